@@ -105,7 +105,7 @@ final class PeerRouting {
     }
 
     /** Returns the running handlers of other instances that would get a message to the service if they ran here. */
-    List<Declared> sharing(Delivery delivery, String type) {
+    List<Destination> sharing(Delivery delivery, String type) {
         Peers peers = peers();
         if (peers.lacking().isEmpty()) {
             return List.of();
@@ -116,6 +116,7 @@ final class PeerRouting {
                         source == null || peers.lacking().contains(new Declared(Kind.SOURCE, it.name(), type, source)))
                 // A stopped handler may be renamed, so that its copies would take effect twice after a rollback.
                 .filter(peers::isRunning)
+                .map(it -> new Destination(new Recipient(service, it.name().isEmpty() ? null : it.name()), it.queue()))
                 .toList();
     }
 

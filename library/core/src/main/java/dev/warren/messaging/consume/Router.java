@@ -5,6 +5,8 @@ import dev.warren.messaging.Participant;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
+import dev.warren.messaging.consume.Routing.Origin;
+import dev.warren.messaging.consume.Routing.Target;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Heard;
@@ -120,42 +122,42 @@ final class Router {
             }
             return;
         }
-        // Each instance reads the journal for its own handlers.
-        boolean isCatchUp = isReplay && !delivery.envelope().getExchange().equals(service.ownExchange());
-        List<Declared> elsewhere = isCatchUp || recipient(queue, delivery).name() != null
-                ? List.of()
-                : peers.sharing(delivery, event.type());
-        if (elsewhere.stream().anyMatch(it -> it.name().isEmpty())) {
-            leaveToPeer(queue, delivery, Optional.empty());
-            return;
-        }
-        boolean isForPeers = !elsewhere.isEmpty()
-                && (unnamed(event.type()).isEmpty()
-                        || (!isAddressed(queue, delivery) && (isReplay || messages.isForeign(delivery))));
-        var local = routes.stream()
+        var here = routes.stream()
                 .filter(it -> !hasOwnQueue(it) || it.queue().equals(queue))
                 .findFirst();
-        var incoming =
-                local.map(it -> incoming(it, delivery, event, context.machine().tracing()));
-        if (routes.size() == 1 && incoming.isPresent() && !isReplay && !isForPeers) {
-            incoming.get().route().execute(incoming.get());
-            return;
+        var local = routes.stream()
+                .filter(it -> here.filter(it::equals).isEmpty())
+                .map(it -> new Destination(it.recipient(), it.queue()))
+                .toList();
+        var ofPeers = peers.sharing(delivery, event.type());
+        // Recognizing a foreign message can take a second parse, and matters only for peers.
+        Origin origin = isReplay
+                ? delivery.envelope().getExchange().equals(service.ownExchange()) ? Origin.REPLAY : Origin.CATCH_UP
+                : !ofPeers.isEmpty() && messages.isForeign(delivery) ? Origin.FOREIGN : Origin.EVENT;
+        Tracing tracing = context.machine().tracing();
+        switch (Routing.decide(
+                origin, target(queue, delivery), unnamed(event.type()).isPresent(), local, ofPeers)) {
+            case Routing.Handle handle -> here.orElseThrow().execute(incoming(here.get(), delivery, event, tracing));
+            case Routing.LeaveToPeer leave -> leaveToPeer(queue, delivery, Optional.empty());
+            case Routing.Forward(var destinations, var entry) -> {
+                UUID inboxId = switch (entry) {
+                    case NONE -> null;
+                    case EVENT -> event.id();
+                    case EVENT_AND_DESTINATIONS -> forwardedId(event, destinations);
+                };
+                settlement.forward(
+                        delivery, destinations, inboxId, here.map(it -> incoming(it, delivery, event, tracing)));
+            }
         }
-        // All history takes this way, which keeps it in order.
-        var others = new ArrayList<Destination>();
-        routes.stream()
-                .filter(it -> local.filter(it::equals).isEmpty())
-                .forEach(it -> others.add(new Destination(it.recipient(), it.queue())));
-        if (isForPeers) {
-            elsewhere.forEach(it -> others.add(new Destination(new Recipient(service, it.name()), it.queue())));
-        }
-        boolean isLast = recipient(queue, delivery).name() == null
-                && unnamed(event.type()).isEmpty();
-        UUID forwarded = isCatchUp ? forwardedId(event, others) : event.id();
-        settlement.forward(delivery, others, isLast ? forwarded : null, incoming);
     }
 
-    /** Of the instances that catch up at once, only those with the same handlers may skip each other's copies. */
+    private Target target(String queue, Delivery delivery) {
+        if (recipient(queue, delivery).name() != null) {
+            return Target.NAMED_HANDLER;
+        }
+        return isAddressed(queue, delivery) ? Target.UNNAMED_HANDLER : Target.ALL_HANDLERS;
+    }
+
     private UUID forwardedId(Heard event, List<Destination> handlers) {
         String queues = handlers.stream().map(Destination::queue).sorted().collect(Collectors.joining(" "));
         return new Recipient(service, queues).inboxId(event.id());
