@@ -62,11 +62,7 @@ public final class Operations {
                 engine.configuration().migrations());
         var keys = new MessageKeys(subjects(description));
         var index = new SearchIndex(
-                infrastructure.database(),
-                keys,
-                infrastructure.clock(),
-                engine.configuration().migrations(),
-                causeIndex);
+                infrastructure.database(), keys, engine.configuration().migrations(), causeIndex);
         var messages = new StoredMessages(participant, infrastructure.database(), keys, infrastructure.clock());
         search = new Search(index, messages, sagas.names());
         this.engine = engine;

@@ -44,7 +44,6 @@ class AwaitIdleIT {
                     }
                     transaction.publish(new Packed(placed.order()));
                 })
-                // One delay has a retry queue, and the other waits in the outbox.
                 .retries(Placed.class, Retries.times(1, Duration.ofSeconds(1)))
                 .retries(Packed.class, Retries.times(1, Duration.ofMillis(700)))
                 .on(Packed.class, (parcel, transaction) -> {

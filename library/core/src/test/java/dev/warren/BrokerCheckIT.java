@@ -121,7 +121,7 @@ class BrokerCheckIT {
                 vhost,
                 "^(?!workshop\\.own$|workshop\\.events\\.dead$)",
                 "^(?!requests$|events\\.journal$)",
-                "^(?!workshop\\.events\\.retry\\.1s$)");
+                "^(?!workshop\\.events\\.dead$)");
 
         assertThat(service().check())
                 .allMatch(it -> it.startsWith("BROKER_PERMISSION: user " + user) && it.contains("Grant"))
@@ -130,7 +130,7 @@ class BrokerCheckIT {
                         "declare the exchange workshop.own",
                         "declare the queue workshop.events.dead",
                         "bind the queue events.journal to the exchange workshop.events",
-                        "read the queue workshop.events.retry.1s",
+                        "read the queue workshop.events.dead",
                         "publish to the exchange requests");
     }
 
@@ -239,12 +239,10 @@ class BrokerCheckIT {
         importWithoutUser(definitions);
         assertThat(service().check()).isEmpty();
 
-        policy("policies", "managed", "^workshop\\.events(\\.retry\\.10s)?$", 5, Map.of("max-length-bytes", 1 << 20));
+        policy("policies", "managed", "^workshop\\.events$", 5, Map.of("max-length-bytes", 1 << 20));
 
         var found = service().check();
-        assertThat(found)
-                .anyMatch(it -> it.startsWith("RETRY_QUEUE: the retry queues [workshop.events.retry.10s]"))
-                .anyMatch(it -> it.startsWith("LENGTH_LIMIT: the queues [workshop.events, workshop.events.retry.10s]"));
+        assertThat(found).anyMatch(it -> it.startsWith("LENGTH_LIMIT: the queues [workshop.events]"));
         assertThat(found)
                 .filteredOn(it -> it.startsWith("DELIVERY_LIMIT: the queues [workshop.events] have RabbitMQ's default"))
                 .hasSize(isVersion3() ? 0 : 1);
@@ -266,14 +264,14 @@ class BrokerCheckIT {
 
     @Test
     void limits_that_leave_no_room_for_an_instance_are_listed() throws Exception {
-        admin.put("vhost-limits/%s/max-queues".formatted(vhost), Map.of("value", 7));
+        admin.put("vhost-limits/%s/max-queues".formatted(vhost), Map.of("value", 4));
         admin.put("user-limits/%s/max-connections".formatted(user), Map.of("value", 1));
         admin.put("user-limits/%s/max-channels".formatted(user), Map.of("value", 4));
 
         assertThat(service().check())
                 .filteredOn(it -> it.startsWith("BROKER_LIMIT"))
                 .satisfiesExactly(
-                        it -> assertThat(it).contains("max-queues = 7", "at least 9"),
+                        it -> assertThat(it).contains("max-queues = 4", "at least 6"),
                         it -> assertThat(it).contains("max-connections = 1"),
                         it -> assertThat(it).contains("max-channels = 4"));
     }

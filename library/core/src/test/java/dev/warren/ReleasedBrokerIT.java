@@ -4,6 +4,7 @@ import static dev.warren.ReleasedLibrary.FORMAT_5;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.rabbitmq.client.AMQP.BasicProperties;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.ReleasedDepot.Crate;
 import dev.warren.local.Await;
@@ -12,10 +13,12 @@ import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
 import dev.warren.messaging.database.Sql;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -99,44 +102,76 @@ class ReleasedBrokerIT {
     }
 
     @Test
-    void retries_continue_when_the_policy_of_a_retry_queue_has_lost_and_the_queues_can_be_recreated() throws Exception {
+    void messages_return_from_a_retry_queue_that_does_not_forward_them_and_it_can_be_deleted() throws Exception {
         String uri = importDefinitionsOf(FORMAT_5);
         broker.policy("provider", ".*", Map.of("message-ttl", 3_600_000, "dead-letter-exchange", "amq.fanout"));
         try (var warren = start(uri)) {
-            publish(warren, "stuck", 5);
-            awaitDone(5);
-            assertThat(warren.health().get("retryQueues")).asString().contains("depot.events.retry.1s", "policy");
+            var channel = broker.channel();
+            for (String key : List.of("warren-postponed", "warren-attempts")) {
+                String id = UUID.randomUUID().toString();
+                var properties = new BasicProperties.Builder()
+                        .messageId(id)
+                        .type("depot.crate.v1")
+                        .contentType("application/json")
+                        .headers(Map.of(
+                                "cloudEvents:specversion",
+                                "1.0",
+                                "cloudEvents:id",
+                                id,
+                                "cloudEvents:source",
+                                "/depot",
+                                "cloudEvents:type",
+                                "depot.crate.v1",
+                                "warren-last-failed-at",
+                                "2020-01-01T00:00:00Z",
+                                key,
+                                1));
+                Sql.transact(database, it -> Sql.update(it, "insert into attempts values (?), (?)", key, key));
+                byte[] body = "{\"name\":\"%s\"}".formatted(key).getBytes(StandardCharsets.UTF_8);
+                channel.basicPublish("depot.own", RETRY_QUEUES.getFirst(), properties.build(), body);
+            }
+            awaitDone(2);
 
-            // A retry that was sent to its queue would now stay in the outbox.
             for (String queue : RETRY_QUEUES) {
-                assertThat(broker.channel().messageCount(queue)).isZero();
+                assertThat(channel.messageCount(queue)).isZero();
                 broker.delete("queues", queue);
             }
-            publish(warren, "diverted", 1);
-            awaitDone(6);
-        }
-        broker.importDefinitions(service().definitions(vhost.name()));
-        try (var restarted = start(uri)) {
-            publish(restarted, "repaired", 1);
-            awaitDone(7);
-            assertThat(restarted.health()).doesNotContainKey("retryQueues");
+            publish(warren, "later", 1);
+            warren.awaitIdle(Await.LIMIT);
+            awaitDone(3);
         }
     }
 
     @Test
-    void a_postponed_message_that_states_no_time_is_also_moved_out_of_such_a_queue() throws Exception {
-        String uri = importDefinitionsOf(FORMAT_5);
-        broker.policy("provider", ".*", Map.of("max-length", 1_000));
-        try (var warren = start(uri)) {
-            var channel = broker.channel();
-            warren.pause("depot.crate.v1");
-            publish(warren, "postponed", 1);
-            await().until(() -> channel.messageCount(RETRY_QUEUES.getFirst()) == 1);
-
-            warren.resume("depot.crate.v1");
-
-            await().until(() -> !texts("select name from attempts").isEmpty());
+    void a_rolling_release_and_its_rollback_repeat_no_attempt() throws Exception {
+        String uri = vhost.amqpUri().toString();
+        Warren warren = start(uri);
+        assertThat(broker.names("queues")).doesNotContainAnyElementsOf(RETRY_QUEUES);
+        Process released = ReleasedDepot.start(
+                ReleasedLibrary.FORMAT_10, tables.jdbcUrl(), tables.owner(), tables.password(), uri);
+        try {
+            try (warren) {
+                awaitDone(1);
+                publish(warren, "back", 20);
+                awaitFirstAttempts(21);
+            }
+            awaitDone(21);
+            try (var again = start(uri)) {
+                publish(again, "forward", 20);
+                awaitFirstAttempts(41);
+                released.getOutputStream().close();
+                awaitDone(41);
+            }
+            assertThat(texts("select distinct count(*) from attempts group by name"))
+                    .containsExactly("3");
+        } finally {
+            released.getOutputStream().close();
+            assertThat(released.waitFor()).isZero();
         }
+    }
+
+    private void awaitFirstAttempts(int count) {
+        await().until(() -> texts("select distinct name from attempts").size() == count);
     }
 
     private String importDefinitionsOf(ReleasedLibrary release) throws Exception {

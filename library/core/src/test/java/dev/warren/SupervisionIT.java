@@ -287,7 +287,6 @@ class SupervisionIT {
                 "handler-timer",
                 "queue-depths",
                 "heartbeat",
-                "retry-queues",
                 "pauses",
                 "handlers-0"));
 

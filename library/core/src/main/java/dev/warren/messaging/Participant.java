@@ -37,7 +37,7 @@ public record Participant(
         Map<String, Set<String>> queues,
         Routes routes) {
 
-    /** The delays of a service's retry queues, shortest first. */
+    /** The delays of the {@linkplain #retryQueue(Duration) retry queues}, shortest first. */
     public static final List<Duration> RETRY_QUEUE_DELAYS =
             List.of(Duration.ofSeconds(1), Duration.ofSeconds(10), Duration.ofMinutes(1));
 
@@ -162,7 +162,8 @@ public record Participant(
     }
 
     /**
-     * Returns the name of the queue in which messages wait for this long before they are retried.
+     * Returns the name under which metrics count the retries with this delay. They wait in the outbox, and a queue of
+     * this name exists only where an earlier release has created it.
      *
      * @throws IllegalArgumentException if the delay is not one of {@link #RETRY_QUEUE_DELAYS}
      */

@@ -123,10 +123,12 @@ record Operator(FeatureSet features, ParcelSystem system) {
 
     /**
      * Returns whether messages wait for each receiver in a queue without consumers. For a handler without its own
-     * queue, that is a retry queue. A message in a consumed queue proves nothing, because it may be about to arrive.
+     * queue, they wait in the outbox. A message in a consumed queue proves nothing, because it may be about to arrive.
      */
     private boolean messagesWait() throws Exception {
-        int waiting = 0;
+        String postponed =
+                "select from outbox where said_at > now() and routing_key = split_part(exchange, '.', 1) || '.events' limit 1";
+        int waiting = Sql.select(system.database.direct, postponed, row -> true).size();
         for (String queue : system.broker.queuesOfService()) {
             var state = system.broker.channel.queueDeclarePassive(queue);
             waiting += state.getMessageCount() > 0 && state.getConsumerCount() == 0 ? 1 : 0;

@@ -106,7 +106,6 @@ final class Shop {
                         Placed.class,
                         handler -> handler.nonTransactional(
                                 (it, message) -> Files.writeString(mail, it.id() + "\n", APPEND)))
-                // The first retry of the default schedule uses a retry queue, and that of a named handler the outbox.
                 .on(Flaky.class, (it, tx) -> recordAtRetry(tx, it.id(), "retry"))
                 .handler(
                         "pack",

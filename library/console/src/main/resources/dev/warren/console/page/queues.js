@@ -13,7 +13,11 @@ export function queueTable(queues) {
     ? badge("Unknown", "warn")
     : h("span", {class: "depth"}, h("progress", {max: deepest, value: waitingIn(queue), "aria-label": queue.name}), h("span", null, number(waitingIn(queue))));
   return h("div", {class: "pairs"}, table([
-    {title: "Queue", cell: (queue) => [mono(queue.name), queue.held > 0 && detail(`${number(queue.held)} taken by this instance`)]},
+    {title: "Queue", cell: (queue) => [
+      mono(queue.name),
+      queue.name.includes(".events.retry.") && detail("Retries in the outbox"),
+      queue.held > 0 && detail(`${number(queue.held)} taken by this instance`),
+    ]},
     {title: "Messages waiting", kind: "number", cell: depth},
   ], queues, (queue) => queue.name));
 }

@@ -8,7 +8,7 @@ import {badge, button, card, detail, facts, heading, mono, notice, time} from ".
 export const KINDS = {
   DELAYED: {label: "Delayed", status: "Delayed", time: "Due", none: "An event that was scheduled with publishAt waits here until it is due."},
   RECURRING: {label: "Recurring", status: "Recurring", time: "Due", none: "The next occurrence of each recurring event appears here."},
-  RETRY: {label: "Retries", status: "Retry", tone: "warn", time: "Due", none: "A message waits here for its next attempt, unless it is in a retry queue."},
+  RETRY: {label: "Retries", status: "Retry", tone: "warn", time: "Due", none: "A message waits here for its next attempt."},
   HELD: {label: "Held", status: "Held", tone: "warn", time: "Held since", none: "An ordered event is held until the earlier events about its subject are handled."},
   UNSENT: {label: "Unsent", status: "Unsent", tone: "warn", time: "Due", none: "An event is unsent from its commit until the broker confirms it."},
 };

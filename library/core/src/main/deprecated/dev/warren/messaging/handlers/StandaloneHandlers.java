@@ -15,6 +15,7 @@ import dev.warren.messaging.outbox.Outbox;
 import dev.warren.messaging.retry.FailedMessages.Failure;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.Connection;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Executor;
@@ -38,7 +39,8 @@ final class StandaloneHandlers {
                 new Outbox(),
                 new Suspects(),
                 environment.machine(),
-                environment.relay());
+                environment.relay(),
+                due -> environment.relay().accept(List.of()));
         return new Deliveries(
                 context, source.messages(), source.unknownTypes(), configuration, meters, new Background.Threads());
     }

@@ -38,6 +38,7 @@ public record Database(
 
     @ApiStatus.Internal
     public ServiceContext contextOf(Participant service, Machine machine, OutboxSweep sweep) {
-        return new ServiceContext(service, transactions, inbox, outbox, suspects, machine, sweep::relay);
+        return new ServiceContext(
+                service, transactions, inbox, outbox, suspects, machine, sweep::relay, sweep::claimAt);
     }
 }

@@ -226,12 +226,9 @@ public final class Bindings implements Upkeep {
         }
     }
 
-    /** Where messages of the participant are: to be handled, to be tried again, and dead. */
+    /** Returns the service's event queues and its dead-letter queue. */
     public List<String> queues() {
         var queues = new ArrayList<>(participant.queues().keySet());
-        for (Duration queueDelay : Participant.RETRY_QUEUE_DELAYS) {
-            queues.add(participant.retryQueue(queueDelay));
-        }
         participant.routes().queues().stream()
                 .filter(queue -> !participant.routes().bindings(queue).isEmpty())
                 .forEach(queues::add);

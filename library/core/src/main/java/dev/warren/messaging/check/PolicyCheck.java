@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.TreeSet;
 
 /**
- * Finds the policies and queue arguments that lose or strand messages. It works out which policy wins, because the
+ * Finds the policies and queue arguments that lose messages. It works out which policy wins, because the
  * broker shows that only for queues that exist, and some versions only with a delay.
  */
 final class PolicyCheck {
@@ -91,9 +91,7 @@ final class PolicyCheck {
                                         .formatted(it))));
             }
         }
-        if (expected.has("x-dead-letter-exchange")) {
-            retryQueue(queue, expected, problems);
-        } else if (queue.isQuorum()) {
+        if (queue.isQuorum()) {
             deliveryLimit(queue, problems);
             queue.lowest("consumer-timeout")
                     .filter(it -> it.value().asLong() <= handlerTimeout.toMillis())
@@ -112,21 +110,6 @@ final class PolicyCheck {
         String rejects = queue.isQuorum() ? "reject-publish" : "reject-publish(-dlx)?";
         return overflow.isEmpty()
                 || overflow.stream().anyMatch(it -> !it.value().asText().matches(rejects));
-    }
-
-    /** An argument takes precedence over a policy for these keys, and comes first. */
-    private static void retryQueue(QueueSettings queue, JsonNode expected, List<Problem> problems) {
-        boolean returns = queue.lowest("message-ttl").isPresent();
-        for (String key : List.of("dead-letter-exchange", "dead-letter-routing-key")) {
-            returns &=
-                    queue.all(key).stream().limit(1).anyMatch(it -> it.value().equals(expected.path("x-" + key)));
-        }
-        if (!returns) {
-            problems.add(new Problem(
-                    "RETRY_QUEUE",
-                    "the retry queues QUEUES have no arguments that return their messages, and their policy does not"
-                            + " apply, so retries are late or lost. Give the generated policies the highest priority"));
-        }
     }
 
     private void deliveryLimit(QueueSettings queue, List<Problem> problems) {

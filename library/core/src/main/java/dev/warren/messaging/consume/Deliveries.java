@@ -121,8 +121,8 @@ public final class Deliveries {
         };
     }
 
-    public RetryQueueWatch retryQueueWatch(Link link) {
-        return new RetryQueueWatch(context, copies, link);
+    public RetryQueueMigration retryQueueMigration(Link link) {
+        return new RetryQueueMigration(context, copies, link);
     }
 
     public Forecast.Trial dryRun() {

@@ -20,8 +20,8 @@ public final class StoredWork implements ProgressMonitor.Source {
             (select distinct on (kind) kind, said_at as since, exchange, routing_key
              from (select case when exchange = ? and routing_key <> ? then 'RETRIES' else 'UNSENT' end as kind, *
                    from (select said_at, exchange, routing_key from /*warren.*/outbox
-                         where claimed_at < ?::timestamptz + interval '2 minutes' order by claimed_at limit 10000) as due
-                   where said_at <= ?) as kinds
+                         where claimed_at < ?::timestamptz + interval '2 minutes' and said_at <= ?
+                         order by claimed_at limit 10000) as due) as kinds
              order by kind, said_at)
             union all
             (select 'HELD', held_at, '', '' from /*warren.*/held_events order by held_at limit 1)""";

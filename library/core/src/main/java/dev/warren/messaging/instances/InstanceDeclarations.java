@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 @ApiStatus.Internal
 public final class InstanceDeclarations {
 
-    /** Counted while the service runs. Messages circle through a retry queue meanwhile, so it must not be hours. */
+    /** Counted while the service runs. Messages are postponed repeatedly meanwhile, so it must not be hours. */
     public static final Duration REMOVED_AFTER = Duration.ofMinutes(10);
 
     /** An SQL condition that is true if several instances run a handler. Bind the service and the handler's name. */

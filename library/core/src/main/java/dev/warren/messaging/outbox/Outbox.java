@@ -82,7 +82,8 @@ public class Outbox {
      * A postponed row is due although its claim is up to a minute ahead.
      */
     private static final String BACKLOG = """
-            select count(*) as messages, min(said_at) as oldest, min(claimed_at) as first_claim
+            select count(*) filter (where said_at <= statement_timestamp()) as messages,
+                   min(said_at) as oldest, min(claimed_at) as first_claim
             from (select said_at, claimed_at from /*warren.*/outbox
                   where claimed_at >= ? and claimed_at <= statement_timestamp() + interval '1 minute'
                   and least(claimed_at, said_at) <= statement_timestamp() order by claimed_at limit ?) as waiting""";
@@ -157,6 +158,8 @@ public class Outbox {
         insert(transaction, INSERT_ONE, message, due, due.minus(age));
     }
 
+    /** @deprecated Warren does not use it. */
+    @Deprecated
     public boolean contains(Connection transaction, UUID id) throws SQLException {
         return !Sql.select(transaction, "select from /*warren.*/outbox where id = ?", row -> true, id)
                 .isEmpty();
@@ -199,14 +202,19 @@ public class Outbox {
 
     /**
      * Claims messages that nobody has relayed for {@code age}: their claim is renewed and they are the caller's to relay.
+     * Returns them in the order of their times.
      *
      * @param large bytes that the large ones among them may have together
      */
     public List<Message> claim(Connection transaction, Instant now, Duration age, int limit, long large)
             throws SQLException {
         String claim = CLAIM + TransactionLease.of(transaction).column();
-        return Sql.selectBytes(
-                transaction, claim, 0, row -> claimed(row, now), lowestClaim(), now.minus(age), limit, large, now);
+        Sql.Reader<Map.Entry<Instant, Message>> reader = row -> Map.entry(row.time("said_at"), claimed(row, now));
+        var rows = Sql.selectBytes(transaction, claim, 0, reader, lowestClaim(), now.minus(age), limit, large, now);
+        return rows.stream()
+                .sorted(Map.Entry.comparingByKey())
+                .map(Map.Entry::getValue)
+                .toList();
     }
 
     /** Sets the claim of each row to its delay from now, rounded up to seconds. */
@@ -284,9 +292,13 @@ public class Outbox {
     /**
      * What waits in the outbox.
      *
-     * @param oldest when the oldest waiting message was said, or null if none waits
+     * @param oldest the time of the first message that waits or is due within the claim age, or null
      */
     public record Backlog(int messages, @Nullable Instant oldest) {
+
+        boolean isEmpty() {
+            return messages == 0 && oldest == null;
+        }
 
         /** How long the oldest has been waiting; zero if none waits. */
         public Duration age(Instant now) {
@@ -312,6 +324,12 @@ public class Outbox {
     }
 
     private static Message message(Row row, BasicProperties properties) throws SQLException {
-        return new Message(row.id("id"), row.text("exchange"), row.text("routing_key"), properties, row.bytes("body"));
+        String exchange = row.text("exchange");
+        String key = row.text("routing_key");
+        // An earlier release may have addressed it to a retry queue that this broker does not have.
+        String queue = key.contains(".events.retry.") && exchange.endsWith(".own")
+                ? key.replaceFirst("\\.retry\\.\\d+s$", "")
+                : key;
+        return new Message(row.id("id"), exchange, queue, properties, row.bytes("body"));
     }
 }

@@ -26,11 +26,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jetbrains.annotations.ApiStatus;
@@ -59,6 +61,13 @@ public final class OutboxSweep {
     /** With more confirms than this at a poll, their rows may have to be deleted before the next one. */
     private static final int MOST_CONFIRMS_WHILE_STEADY = 200;
 
+    /** Retries that are due within the same slot share one claim. */
+    private static final long SLOT_MILLIS = 50;
+
+    /** Limits the memory. The regular polls find the retries of later slots. */
+    private static final int MOST_SLOTS = 100_000;
+
+    private final NavigableSet<Instant> slots = new ConcurrentSkipListSet<>();
     private final Transactions transactions;
     private final Outbox outbox;
     private final Outgoing outgoing;
@@ -124,6 +133,17 @@ public final class OutboxSweep {
         }
     }
 
+    /** Makes the sweep claim a committed message as soon as it is due, instead of at a regular poll. Never blocks. */
+    public void claimAt(Instant due) {
+        Instant slot = Instant.ofEpochMilli((due.toEpochMilli() / SLOT_MILLIS + 1) * SLOT_MILLIS);
+        if (slots.add(slot) && slots.lower(slot) == null) {
+            wakeUps.offer(true);
+        }
+        if (slots.size() > MOST_SLOTS) {
+            slots.pollLast();
+        }
+    }
+
     public Backlog backlog() {
         return backlog;
     }
@@ -148,7 +168,7 @@ public final class OutboxSweep {
         if (!polls.isIdle()) {
             return;
         }
-        if (outbox.backlog(transaction, 1).messages() == 0) {
+        if (outbox.backlog(transaction, 1).isEmpty()) {
             foundEmptyAt = now;
         } else {
             polls.wake();
@@ -185,7 +205,7 @@ public final class OutboxSweep {
     public void run(Machine machine) throws InterruptedException {
         do {
             runOnce(machine.now());
-            awaitWork(pause());
+            awaitWork(pause(machine.now()));
         } while (!stopBy.isDone());
         var pause = new CountDownLatch(1);
         do {
@@ -199,16 +219,18 @@ public final class OutboxSweep {
     }
 
     /** Returns how long the next round can wait, unless {@link #awaitWork} ends earlier. */
-    Duration pause() {
+    Duration pause(Instant now) {
         if (moreWaits) {
             return TICK_WHILE_DRAINING;
         }
-        return polls.isIdle() || (isSteady && !failed && outgoing.isHalfEmpty()) ? UNTIL_NEXT_POLL : TICK;
+        Duration usual = polls.isIdle() || (isSteady && !failed && outgoing.isHalfEmpty()) ? UNTIL_NEXT_POLL : TICK;
+        Instant slot = slots.ceiling(Instant.MIN);
+        return slot != null && slot.isBefore(now.plus(usual)) ? Duration.between(now, slot) : usual;
     }
 
     /** Returns true as soon as the next round is needed, and false after the pause. */
     boolean awaitWork(Duration pause) throws InterruptedException {
-        return wakeUps.poll(pause.toMillis(), TimeUnit.MILLISECONDS) != null;
+        return wakeUps.poll(pause.toNanos(), TimeUnit.NANOSECONDS) != null;
     }
 
     /** @param deadline when the outbox is left as it is */
@@ -224,6 +246,11 @@ public final class OutboxSweep {
             polls.hurry();
         }
         lastRound = now;
+        if (slots.floor(now) != null) {
+            slots.headSet(now, true).clear();
+            polls.wake();
+            moreWaits = true;
+        }
         boolean wasPublishing = publishing;
         publishing = outgoing.isPublishing();
         if (publishing && !wasPublishing) {
@@ -295,6 +322,7 @@ public final class OutboxSweep {
     }
 
     private void poll(Instant now, boolean measures) throws SQLException {
+        boolean expectsRows = moreWaits;
         moreWaits = false;
         int room = publishing ? Math.min(outgoing.room(), claimLimit) : 0;
         List<Message> claimed = transact(transaction -> {
@@ -305,11 +333,11 @@ public final class OutboxSweep {
                 renewClaims(transaction, now);
                 boolean wasQuiet = polls.begin();
                 backlog = outbox.backlog(transaction, settings.capacity());
-                if (wasQuiet && publishing && backlog.messages() == 0) {
+                if (wasQuiet && publishing && backlog.isEmpty()) {
                     polls.foundNothing();
                 }
             }
-            return room == 0 || backlog.messages() == 0
+            return room == 0 || (!expectsRows && backlog.isEmpty())
                     ? List.of()
                     : outbox.claim(transaction, now, settings.claimAge(), room, outgoing.roomForLarge());
         });

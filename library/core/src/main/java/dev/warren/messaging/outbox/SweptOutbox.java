@@ -33,8 +33,8 @@ public final class SweptOutbox extends Outbox {
     private static final Duration MARGIN = Duration.ofSeconds(5);
 
     /**
-     * A refused message or a retry with a timer is claimed up to a minute ahead. A delayed event is left alone: its
-     * claim is earlier than its time.
+     * A refused message is claimed up to a minute ahead. A delayed event or a retry is left alone: its claim
+     * is earlier than its time.
      */
     private static final String CORRECT = """
             update /*warren.*/outbox set said_at = least(said_at, ?), claimed_at = ? where id = any (array(
@@ -48,16 +48,19 @@ public final class SweptOutbox extends Outbox {
 
     private final InstantSource clock;
     private final Duration claimAge;
+    private final WaitingRetries retries;
     private volatile Instant nextFullScan = Instant.MIN;
     private volatile @Nullable Instant lowest;
 
-    public SweptOutbox(InstantSource clock, Duration claimAge) {
+    public SweptOutbox(InstantSource clock, Duration claimAge, WaitingRetries retries) {
+        this.retries = retries;
         this.clock = clock;
         this.claimAge = claimAge;
     }
 
     @Override
     public Backlog backlog(Connection connection, int limit) throws SQLException {
+        retries.count(connection, clock.instant(), claimAge);
         Instant began = clock.instant();
         if (began.isBefore(nextFullScan)
                 && nextFullScan.isBefore(began.plus(LONGEST_BETWEEN_FULL_SCANS.multipliedBy(2)))) {

@@ -5,6 +5,7 @@ import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.topology.Definitions;
 import java.io.IOException;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collections;
@@ -119,6 +120,15 @@ final class MarkerExchange {
         }
     }
 
+    /** A retry returns to the broker, where it can still be lost. */
+    private boolean hasRetries(Connection transaction) throws SQLException {
+        String select = """
+                select from /*warren.*/outbox where claimed_at < now() + interval '2 minutes' and exchange = ?
+                order by claimed_at limit 1""";
+        return !Sql.select(transaction, select, row -> true, context.service().ownExchange())
+                .isEmpty();
+    }
+
     private Result record(@Nullable Marker found, Set<String> watched, boolean isSameJournal) throws SQLException {
         boolean isDrained = isDrained();
         UUID next = UUID.randomUUID();
@@ -149,6 +159,7 @@ final class MarkerExchange {
             } else if (finding == null
                     && row.gap() == null
                     && isDrained
+                    && !hasRetries(transaction)
                     && !stored.isLeftToOthers(context)
                     && !context.hasStopped(context.instances().peers())) {
                 completeUntil = now.minus(MarkerTable.MARGIN);

@@ -107,7 +107,7 @@ public record RecoveryContext(
         return links.consuming().current().orElseThrow(() -> new IOException("there is no connection to the broker"));
     }
 
-    /** Returns the most messages that can be ready for each running subscriber, including retries and dead letters. */
+    /** Returns the most messages that can be ready for each running subscriber, including dead letters. */
     Map<String, Long> depths() throws IOException {
         List<String> queues = running(instances.peers()).stream()
                 .map(Subscriber::queue)
@@ -122,10 +122,6 @@ public record RecoveryContext(
             var depths = new HashMap<String, Long>();
             for (String queue : queues) {
                 depths.put(queue, channel.messageCount(queue));
-            }
-            for (Duration delay : Participant.RETRY_QUEUE_DELAYS) {
-                long retries = channel.messageCount(service.retryQueue(delay));
-                depths.computeIfPresent(service.queue(), (queue, ready) -> ready + retries);
             }
             long dead = channel.messageCount(service.deadQueue());
             depths.replaceAll((queue, ready) -> ready + dead);

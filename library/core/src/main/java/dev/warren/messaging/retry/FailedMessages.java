@@ -31,8 +31,8 @@ import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies of deliveries that could not be handled, addressed to a rung of the retry ladder or to the dead letters. A copy keeps body,
- * properties and message id, so whoever handled it meanwhile skips it; beside them it says why, when and how often it failed.
+ * Creates the retry or the dead letter of a delivery that could not be handled. A copy keeps the body, the properties
+ * and the message id, so the inbox detects duplicates. Its headers state why, when and how often it failed.
  */
 @API(status = INTERNAL)
 public final class FailedMessages {
@@ -53,7 +53,7 @@ public final class FailedMessages {
 
     private static final int QUICK_POSTPONEMENTS = 10;
 
-    /** Where the message was published at first; on its way through the ladder the delivery names other places. */
+    /** The exchange to which the message was first published. A retry arrives through another one. */
     public static final String EXCHANGE = "warren-exchange";
 
     public static final String ROUTING_KEY = "warren-routing-key";
@@ -63,7 +63,7 @@ public final class FailedMessages {
     /** On a message of ours that could not be published as it was. */
     public static final String UNPUBLISHABLE = "warren-unpublishable";
 
-    /** On a message that was sent back from the dead letters: it has climbed the ladder already. */
+    /** On a message that was sent back from the dead letters: it is not retried. */
     public static final String REDRIVEN = "warren-redriven";
 
     /** Addresses, which would deliver the copy to every listener again, and what the broker counts anew for every message. */
@@ -134,7 +134,7 @@ public final class FailedMessages {
      * A copy and whether it goes to the dead letters.
      *
      * @param attempt how often the message has failed by now
-     * @param delay how long the copy must stay in the outbox; zero if it is parked or waits in a retry queue
+     * @param delay how long the copy must stay in the outbox; zero if it is parked
      */
     public record Copy(Message message, long attempt, boolean parked, Duration delay) {
 
@@ -143,34 +143,30 @@ public final class FailedMessages {
         }
     }
 
-    /** Returns a copy that waits in a retry queue, with its delay rounded up accordingly. */
+    /** @deprecated It addresses a retry queue, which Warren no longer creates. Pass the queue to which the copy returns. */
+    @Deprecated
     public static Copy copy(Participant participant, Delivery delivery, Failure failure, Instant now) {
-        long attempt = attempts(Headers.of(delivery.properties())) + 1;
-        var delay = failure.retries().queueDelayAfter(attempt);
-        return copy(new Recipient(participant, null), participant.queue(), delivery, failure, delay, now);
+        Copy copy = copy(new Recipient(participant, null), participant.queue(), delivery, failure, now);
+        if (copy.parked()) {
+            return copy;
+        }
+        String queue = participant.retryQueue(
+                Retries.times(1, copy.delay()).queueDelayAfter(1).orElseThrow());
+        Message it = copy.message();
+        return new Copy(new Message(it.id(), it.exchange(), queue, it.properties(), it.body()), copy.attempt(), false);
     }
 
     /** Returns a copy that returns to the given queue unless it is parked. */
     public static Copy copy(Recipient recipient, String queue, Delivery delivery, Failure failure, Instant now) {
-        long attempt = attempts(Headers.of(delivery.properties())) + 1;
-        return copy(recipient, queue, delivery, failure, failure.retries().delayAfter(attempt), now);
-    }
-
-    private static Copy copy(
-            Recipient recipient,
-            String queue,
-            Delivery delivery,
-            Failure failure,
-            Optional<Duration> delay,
-            Instant now) {
         Participant participant = recipient.service();
         var headers = copiedHeaders(delivery);
         if (failure.postponed()) {
             long times = postponements(headers);
             headers.put(POSTPONED, times + 1);
             Duration wait = times < QUICK_POSTPONEMENTS ? Duration.ofSeconds(1) : Duration.ofSeconds(10);
-            return delayed(participant, queue, wait, delivery, headers);
+            return new Copy(message(participant, queue, delivery, headers, now), attempts(headers), false, wait);
         }
+        Optional<Duration> delay = failure.retries().delayAfter(attempts(headers) + 1);
         String reason = MessageSize.shortened(String.valueOf(failure.reason()));
         headers.remove(POSTPONED);
         headers.remove(STACK_TRACE);
@@ -181,32 +177,22 @@ public final class FailedMessages {
         headers.putIfAbsent(FIRST_FAILED_AT, now.toString());
         headers.put(LAST_FAILED_AT, now.toString());
         return delay.isEmpty() || headers.containsKey(REDRIVEN)
-                ? new Copy(message(participant, participant.deadQueue(), delivery, headers), attempts(headers), true)
-                : delayed(participant, queue, delay.get(), delivery, headers);
-    }
-
-    /** The retry queues have fixed delays and lead back to the service's queue; any other copy waits in the outbox. */
-    private static Copy delayed(
-            Participant participant, String queue, Duration delay, Delivery delivery, Map<String, Object> headers) {
-        var retryQueue = Participant.RETRY_QUEUE_DELAYS.stream()
-                .filter(queueDelay -> queueDelay.equals(delay) && queue.equals(participant.queue()))
-                .findFirst()
-                .map(participant::retryQueue);
-        var message = message(participant, retryQueue.orElse(queue), delivery, headers);
-        return new Copy(message, attempts(headers), false, retryQueue.isPresent() ? Duration.ZERO : delay);
+                ? new Copy(
+                        message(participant, participant.deadQueue(), delivery, headers, now), attempts(headers), true)
+                : new Copy(message(participant, queue, delivery, headers, now), attempts(headers), false, delay.get());
     }
 
     /** Returns a copy for the queue of a handler that should have received the message directly. */
     public static Message forwarded(Recipient recipient, String queue, Delivery delivery) {
         var headers = copiedHeaders(delivery);
         headers.put(HANDLER, recipient.label());
-        return message(recipient.service(), queue, delivery, headers);
+        return message(recipient.service(), queue, delivery, headers, Instant.now());
     }
 
     /** Returns a copy for the end of the service's queue, which does not count as postponed. */
     @ApiStatus.Internal
     public static Message passedOn(Participant service, Delivery delivery) {
-        return message(service, service.queue(), delivery, copiedHeaders(delivery));
+        return message(service, service.queue(), delivery, copiedHeaders(delivery), Instant.now());
     }
 
     private static Map<String, Object> copiedHeaders(Delivery delivery) {
@@ -218,9 +204,10 @@ public final class FailedMessages {
     }
 
     private static Message message(
-            Participant participant, String queue, Delivery delivery, Map<String, Object> headers) {
+            Participant participant, String queue, Delivery delivery, Map<String, Object> headers, Instant now) {
         BasicProperties properties = delivery.properties();
-        UUID id = Generators.timeBasedEpochGenerator().generate();
+        // The metrics derive the delay of a retry from the time in its id.
+        UUID id = Generators.timeBasedEpochGenerator().construct(now.toEpochMilli());
         // An expiration would make the copy vanish; a foreign user id would close the channel that publishes it.
         var copy = properties
                 .builder()

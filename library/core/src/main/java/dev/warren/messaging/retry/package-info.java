@@ -1,4 +1,4 @@
-/** What becomes of a message that could not be handled: three rungs of waiting, then the dead letters. */
+/** Creates the retries and dead letters of messages that could not be handled. */
 @NullMarked
 package dev.warren.messaging.retry;
 

@@ -30,6 +30,7 @@ import dev.warren.messaging.migrations.Migrations;
 import dev.warren.messaging.outbox.OutboxSweep;
 import dev.warren.messaging.outbox.Relay;
 import dev.warren.messaging.outbox.SweptOutbox;
+import dev.warren.messaging.outbox.WaitingRetries;
 import dev.warren.messaging.retry.UnknownTypes;
 import dev.warren.messaging.supervision.Supervisor;
 import dev.warren.messaging.time.Machine;
@@ -102,7 +103,10 @@ public final class MessagePath {
                 machine.tracing());
         sweep = new OutboxSweep(
                 database.transactions(),
-                new SweptOutbox(machine.clock(), configuration.outbox().claimAge()),
+                new SweptOutbox(
+                        machine.clock(),
+                        configuration.outbox().claimAge(),
+                        new WaitingRetries(participant, resources.meters())),
                 relay,
                 configuration.outbox(),
                 (transaction, id, reason, now) ->

@@ -139,7 +139,6 @@ public record PendingWork(
         service.routes().queues().stream()
                 .filter(it -> !service.routes().isTemporary(it))
                 .forEach(queues::add);
-        Participant.RETRY_QUEUE_DELAYS.forEach(delay -> queues.add(service.retryQueue(delay)));
         queues.add(service.deadQueue());
         return queues;
     }

@@ -7,7 +7,7 @@ import dev.warren.messaging.batch.Resources;
 import dev.warren.messaging.broker.Bindings;
 import dev.warren.messaging.broker.Links;
 import dev.warren.messaging.consume.OpenDeliveries;
-import dev.warren.messaging.consume.RetryQueueWatch;
+import dev.warren.messaging.consume.RetryQueueMigration;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.events.EventMessages;
@@ -72,7 +72,7 @@ public final class RunningService {
     public final Registry registry;
     public final Recovery recovery;
     public final UnconsumedQueues unconsumedQueues;
-    final RetryQueueWatch retryQueues;
+    final RetryQueueMigration retryQueues;
     final GapWatch gaps;
     final Cleaner cleaner;
     final LargeTableIndexes indexes;
@@ -134,7 +134,7 @@ public final class RunningService {
         var resources = new Resources(
                 configuration, dependencies.database(), dependencies.transactions(), links, bindings, meters, machine);
         path = new MessagePath(participant, definition.contract(), definition.decider(), resources, type -> false);
-        retryQueues = path.deliveries.retryQueueWatch(links.consuming());
+        retryQueues = path.deliveries.retryQueueMigration(links.consuming());
         handlers = Optional.ofNullable(definition.handlers()).map(it -> newHandlers(it, machine));
         consumers = new Consumers(path, handlers);
         deadLetters = new DeadLetters(
@@ -248,7 +248,6 @@ public final class RunningService {
         consumers.reportTo(progress, connector.deliveries(), gaps);
         handlers.ifPresent(it -> progress.add(Kind.DUE, it::unfinished));
         progress.add(Kind.DUE, instances::unfinished);
-        progress.add(Kind.RETRIES, retryQueues::overdue);
         progress.add(
                 Kind.UNSENT,
                 new StoredWork(participant, dependencies.database(), dependencies.clock(), progress.threshold()));
@@ -323,7 +322,6 @@ public final class RunningService {
         unconsumedQueues.describe(details);
         path.deliveries.waitingForInstance().ifPresent(it -> details.put("instances", it));
         Optional.of(path.refusals()).filter(it -> !it.isEmpty()).ifPresent(it -> details.put("refused", it));
-        retryQueues.problem().ifPresent(it -> details.put("retryQueues", it));
         registry.problem().ifPresent(it -> details.put("registry", it));
         declaration
                 .flatMap(Declaration::requestsProblem)

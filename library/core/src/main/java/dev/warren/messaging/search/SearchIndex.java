@@ -8,9 +8,7 @@ import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.log.ProblemLog;
 import dev.warren.messaging.migrations.BackgroundIndex;
 import java.sql.SQLException;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -35,8 +33,9 @@ public final class SearchIndex implements AutoCloseable {
     private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
 
-    /** The relay usually deletes an event long before this. */
-    private static final Duration YOUNGEST_UNSENT = Duration.ofSeconds(10);
+    /** An event or a short retry leaves the outbox too soon to be worth its keys, unless a search needs them. */
+    private static final String STAYS =
+            "said_at not between now() - interval '10 seconds' and now() + interval '1 minute'";
 
     private static final String UPDATE = """
             update /*warren.*/%s set search_keys = new.keys::uuid[] %s
@@ -62,14 +61,9 @@ public final class SearchIndex implements AutoCloseable {
             this.order = order;
         }
 
-        /** Has one parameter: the time after which a row of the outbox is left to the relay. */
-        private String pending() {
+        private String pending(boolean forSearch) {
             return " from /*warren.*/%s where %s and %s order by %s "
-                    .formatted(
-                            name,
-                            isNew,
-                            this == OUTBOX ? "(said_at <= ? or claimed_at <> said_at)" : "?::timestamptz is not null",
-                            order);
+                    .formatted(name, isNew, this == OUTBOX && !forSearch ? STAYS : "true", order);
         }
     }
 
@@ -78,21 +72,15 @@ public final class SearchIndex implements AutoCloseable {
     private final ProblemLog problems = new ProblemLog(LoggerFactory.getLogger(SearchIndex.class));
     private final DataSource database;
     private final MessageKeys keys;
-    private final Clock clock;
     private final List<BackgroundIndex> indexes = new ArrayList<>();
     private final Semaphore wakeUp = new Semaphore(0);
     private volatile boolean isClosed;
 
     /** @param causes is built before the search's own indexes */
     public SearchIndex(
-            DataSource database,
-            MessageKeys keys,
-            Clock clock,
-            MigrationsConfiguration migrations,
-            BackgroundIndex causes) {
+            DataSource database, MessageKeys keys, MigrationsConfiguration migrations, BackgroundIndex causes) {
         this.database = database;
         this.keys = keys;
-        this.clock = clock;
         indexes.add(causes);
         for (Table table : Table.values()) {
             String on = "on /*warren.*/" + table.name;
@@ -116,13 +104,14 @@ public final class SearchIndex implements AutoCloseable {
 
     private void run() throws InterruptedException {
         Duration pause = SHORTEST_PAUSE;
+        boolean forSearch = false;
         while (true) {
-            var unused = wakeUp.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS);
+            forSearch = wakeUp.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS) || (forSearch && pause.isZero());
             wakeUp.drainPermits();
             if (isClosed) {
                 return;
             }
-            int most = indexEachTable();
+            int most = indexEachTable(forSearch);
             pause = most == BATCH
                     ? Duration.ZERO
                     : most > 0
@@ -132,11 +121,11 @@ public final class SearchIndex implements AutoCloseable {
     }
 
     /** Returns the size of the largest batch. */
-    private int indexEachTable() {
+    private int indexEachTable(boolean forSearch) {
         int most = 0;
         for (Table table : Table.values()) {
             try {
-                most = Math.max(most, indexBatch(table, clock.instant().minus(YOUNGEST_UNSENT)));
+                most = Math.max(most, indexBatch(table, forSearch));
                 problems.ended(table.name, "The console indexes the table %s again".formatted(table.name));
             } catch (SQLException | RuntimeException e) {
                 if (!isClosed) {
@@ -156,15 +145,14 @@ public final class SearchIndex implements AutoCloseable {
      * @return whether all rows are indexed
      */
     public boolean catchUp(Table table, Duration within) throws SQLException {
-        Instant now = clock.instant();
         long began = System.nanoTime();
-        while (!Sql.select(database, "select" + table.pending() + "limit 1", row -> true, now)
+        while (!Sql.select(database, "select" + table.pending(true) + "limit 1", row -> true)
                 .isEmpty()) {
             if (System.nanoTime() - began > within.toNanos()) {
                 wakeUp.release();
                 return false;
             }
-            if (indexBatch(table, now) == 0) {
+            if (indexBatch(table, true) == 0) {
                 // Another transaction has locked the rows.
                 LockSupport.parkNanos(within.dividedBy(20).toNanos());
             }
@@ -173,17 +161,20 @@ public final class SearchIndex implements AutoCloseable {
     }
 
     /** Skips locked rows, so it never waits and cannot deadlock. */
-    private int indexBatch(Table table, Instant youngest) throws SQLException {
+    private int indexBatch(Table table, boolean forSearch) throws SQLException {
         boolean hasCause = table == Table.DEAD_LETTERS;
         String select = "select %s::text as row_id, properties, %s %s %s limit %s for update skip locked"
                 .formatted(
-                        table.id, MessageKeys.BODY, hasCause ? ", handler, type, reason" : "", table.pending(), BATCH);
+                        table.id,
+                        MessageKeys.BODY,
+                        hasCause ? ", handler, type, reason" : "",
+                        table.pending(forSearch),
+                        BATCH);
         String update = UPDATE.formatted(
                 table.name, hasCause ? ", cause = new.cause, indexed_version = version" : "", table.id, table.idType);
         return Sql.transact(database, transaction -> {
             Sql.update(transaction, "set transaction isolation level read committed");
-            List<Keys> rows =
-                    Sql.selectBytes(transaction, select, ROWS_AT_ONCE, row -> keysOf(row, hasCause), youngest);
+            List<Keys> rows = Sql.selectBytes(transaction, select, ROWS_AT_ONCE, row -> keysOf(row, hasCause));
             return rows.isEmpty()
                     ? 0
                     : Sql.update(

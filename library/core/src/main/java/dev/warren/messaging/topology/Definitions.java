@@ -144,9 +144,6 @@ public final class Definitions {
             // Where it puts its bookmark.
             own(participant, JOURNAL);
         }
-        for (Duration queueDelay : Participant.RETRY_QUEUE_DELAYS) {
-            waiting(participant, queueDelay);
-        }
         if (!participant.answers().isEmpty()) {
             // Nobody waits longer for an answer than for an election: a copy on other nodes and on disk would outlive
             // its worth. The oldest request is dropped first, because its caller is the nearest to giving up.
@@ -161,18 +158,6 @@ public final class Definitions {
 
     private void own(Participant participant, String queue) {
         binding(participant.ownExchange(), queue, queue);
-    }
-
-    /** What has waited goes back to the service's queue. Without at-least-once a crash of the broker at this moment would lose it. */
-    private void waiting(Participant participant, Duration queueDelay) {
-        String queue = participant.retryQueue(queueDelay);
-        var expiry = lossless()
-                .put("message-ttl", queueDelay.toMillis())
-                .put("dead-letter-exchange", participant.ownExchange())
-                .put("dead-letter-routing-key", participant.queue())
-                .put("dead-letter-strategy", "at-least-once");
-        queue(queue, "quorum", expiry);
-        own(participant, queue);
     }
 
     /** If another policy limits the queue's length, the queue refuses new messages instead of dropping old ones. */
@@ -204,6 +189,7 @@ public final class Definitions {
                 read.add(queue);
             }
         }
+        // The broker may still have the retry queues of an earlier release.
         for (Duration queueDelay : Participant.RETRY_QUEUE_DELAYS) {
             read.add(participant.retryQueue(queueDelay));
         }

@@ -29,6 +29,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +39,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What each outcome leads to, with a settable clock and without a broker or a database. */
 class SettlementTest implements Route {
@@ -55,6 +58,8 @@ class SettlementTest implements Route {
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     private final List<Object> acknowledged = new ArrayList<>();
     private final List<Message> relayed = new ArrayList<>();
+    private final Map<String, Instant> delayed = new HashMap<>();
+    private final List<Instant> sweeps = new ArrayList<>();
     private final Channel channel = Forwarding.to(this, Channel.class, call -> switch (call.name()) {
         case "isOpen" -> true;
         case "hashCode" -> 1;
@@ -71,11 +76,7 @@ class SettlementTest implements Route {
         @Override
         public void insertUntil(Connection transaction, Message message, Instant due, Duration age) {
             insert(transaction, List.of(message), due);
-        }
-
-        @Override
-        public boolean contains(Connection transaction, UUID id) {
-            return true;
+            delayed.put(message.routingKey(), due);
         }
     };
     private int prefetch = 512;
@@ -116,17 +117,19 @@ class SettlementTest implements Route {
         assertThat(acknowledged).containsExactly(1L);
     }
 
-    @Test
-    void a_retry_waits_for_exactly_its_delay() {
-        var retries = Retries.times(3, Duration.ofSeconds(25));
+    @ParameterizedTest
+    @ValueSource(ints = {1, 10, 25, 60, 86_400})
+    void a_retry_waits_in_the_outbox_for_exactly_its_delay(int seconds) {
+        var retries = Retries.times(3, Duration.ofSeconds(seconds));
+        Instant due = time.now().plusSeconds(seconds);
 
         event(10, time.now(), Map.of()).settle(Outcome.Failed.thrown(new IllegalStateException(), retries));
 
-        time.pass(Duration.ofMillis(24_999));
+        time.pass(MOMENT);
         assertThat(acknowledged).containsExactly(1L);
         assertThat(relayed).isEmpty();
-        time.pass(Duration.ofMillis(1));
-        assertThat(relayed).extracting(Message::routingKey).containsExactly(ECHO.queue());
+        assertThat(delayed).isEqualTo(Map.of(ECHO.queue(), due));
+        assertThat(sweeps).containsExactly(due);
     }
 
     @Test
@@ -167,7 +170,14 @@ class SettlementTest implements Route {
     private IncomingEvent event(int bytes, @Nullable Instant at, Map<String, Object> headers) {
         if (settlement == null || acknowledgements == null) {
             var context = new ServiceContext(
-                    ECHO, work -> work.in(CONNECTION), new Inbox(), outbox, new Suspects(), time, relayed::addAll);
+                    ECHO,
+                    work -> work.in(CONNECTION),
+                    new Inbox(),
+                    outbox,
+                    new Suspects(),
+                    time,
+                    relayed::addAll,
+                    sweeps::add);
             var copies = new MessageCopies(context, new Outages(context), time, Duration.ofSeconds(5));
             acknowledgements = new Acknowledgements(time, prefetch);
             settlement = new Settlement(context, time, acknowledgements, copies, new MessageMeters(registry, ECHO));

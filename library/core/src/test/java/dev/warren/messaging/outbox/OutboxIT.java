@@ -3,14 +3,17 @@ package dev.warren.messaging.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.RuntimeTables;
 import dev.warren.messaging.events.Message;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -89,7 +92,10 @@ class OutboxIT {
         Instant start = Instant.now();
         var time = new AtomicReference<>(start);
         // Every scan appears to take 50 ms.
-        var outbox = new SweptOutbox(() -> time.updateAndGet(it -> it.plusMillis(50)), AGE);
+        var outbox = new SweptOutbox(
+                () -> time.updateAndGet(it -> it.plusMillis(50)),
+                AGE,
+                new WaitingRetries(new Participant("shop", "shop", Set.of()), new SimpleMeterRegistry()));
         try (var tables = new RuntimeTables();
                 var service = tables.database.getConnection()) {
             outbox.insert(service, List.of(message(1)), start.minusSeconds(60));
@@ -103,6 +109,41 @@ class OutboxIT {
             time.set(start.plusSeconds(31));
             assertThat(outbox.backlog(service, 10).messages()).isEqualTo(2);
             assertThat(sizes(outbox.claim(service, start, AGE, 10, 0))).containsExactly(2);
+        }
+    }
+
+    @Test
+    void retries_are_no_backlog_until_they_are_due_and_are_claimed_in_the_order_of_their_times() throws Exception {
+        var outbox = new Outbox();
+        Duration age = Duration.ofHours(1);
+        Instant due = Instant.now().plusSeconds(600);
+        try (var tables = new RuntimeTables();
+                var service = tables.database.getConnection()) {
+            for (int size : List.of(3, 1, 2)) {
+                outbox.insertUntil(service, message(size), due.plusMillis(size), age);
+            }
+
+            assertThat(outbox.backlog(service, 10).messages()).isZero();
+            assertThat(outbox.backlog(service, 10).isEmpty()).isFalse();
+            assertThat(outbox.claim(service, due, age, 10, 0)).isEmpty();
+            assertThat(outbox.claim(service, due.plusSeconds(1), age, 10, 0))
+                    .map(it -> it.body().length)
+                    .containsExactly(1, 2, 3);
+        }
+    }
+
+    @Test
+    void a_row_that_an_earlier_release_addressed_to_a_retry_queue_goes_to_the_queue_of_the_service() throws Exception {
+        var outbox = new Outbox();
+        var retry =
+                new Message(new UUID(0, 1), "shop.own", "shop.events.retry.10s", new BasicProperties(), new byte[0]);
+        try (var tables = new RuntimeTables();
+                var service = tables.database.getConnection()) {
+            outbox.insert(service, List.of(retry), NOW.minus(AGE).minusSeconds(1));
+
+            assertThat(outbox.claim(service, NOW, AGE, 10, 0))
+                    .map(Message::routingKey)
+                    .containsExactly("shop.events");
         }
     }
 

@@ -33,6 +33,7 @@ class OutboxSweepTest {
     private Instant now = Instant.parse("2026-01-31T12:00:00Z");
     private int rows;
     private int polls;
+    private final List<Instant> claims = new ArrayList<>();
     private final List<UUID> renewed = new ArrayList<>();
 
     private final Outbox outbox = new Outbox() {
@@ -40,6 +41,12 @@ class OutboxSweepTest {
         public Backlog backlog(Connection transaction, int limit) {
             polls++;
             return new Backlog(0, null);
+        }
+
+        @Override
+        public List<Message> claim(Connection transaction, Instant time, Duration age, int limit, long large) {
+            claims.add(time);
+            return List.of();
         }
 
         @Override
@@ -93,6 +100,22 @@ class OutboxSweepTest {
     }
 
     @Test
+    void retries_that_are_due_together_are_claimed_once_and_within_50_ms() throws InterruptedException {
+        sweep.runOnce(now);
+        for (int millis = 300; millis < 350; millis++) {
+            sweep.claimAt(now.plusMillis(millis));
+        }
+        assertThat(sweep.awaitWork(Duration.ZERO)).isTrue();
+        assertThat(sweep.pause(now)).isEqualTo(Duration.ofMillis(350));
+
+        for (int millis = 0; millis < 900; millis += 10) {
+            sweep.runOnce(now.plusMillis(millis));
+        }
+
+        assertThat(claims).containsExactly(now.plusMillis(350));
+    }
+
+    @Test
     void under_a_light_load_it_wakes_only_to_poll() throws InterruptedException {
         rounds(3, 10);
 
@@ -134,7 +157,7 @@ class OutboxSweepTest {
         int rounds = 0;
         for (Instant end = now.plusSeconds(seconds); now.isBefore(end); rounds++) {
             sweep.runOnce(now);
-            Duration pause = sweep.pause();
+            Duration pause = sweep.pause(now);
             publish((int) (messagesPerSecond * pause.toMillis() / 1000));
             sweep.awaitWork(Duration.ZERO);
             now = now.plus(pause);

@@ -6,6 +6,7 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Envelope;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.broker.Delivery;
+import dev.warren.messaging.inbox.Recipient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
@@ -34,13 +35,13 @@ class UnknownTypesTest {
         Delivery delivery = first;
         while (total.toHours() == 0 && unknownTypes.postponement(delivery).isPresent()) {
             var copy = FailedMessages.copy(
-                    SHOP, delivery, unknownTypes.postponement(delivery).get(), Instant.EPOCH);
+                    new Recipient(SHOP, null),
+                    SHOP.queue(),
+                    delivery,
+                    unknownTypes.postponement(delivery).get(),
+                    Instant.EPOCH);
             assertThat(copy.attempt()).isZero();
-            total = total.plus(Participant.RETRY_QUEUE_DELAYS.stream()
-                    .filter(queueDelay ->
-                            SHOP.retryQueue(queueDelay).equals(copy.message().routingKey()))
-                    .findFirst()
-                    .orElseThrow());
+            total = total.plus(copy.delay());
             delivery = delivery(SHOP.ownExchange(), SHOP.queue(), copy.message().properties());
         }
         return total;

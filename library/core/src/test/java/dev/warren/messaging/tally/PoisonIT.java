@@ -9,7 +9,6 @@ import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.events.Message;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -153,7 +152,7 @@ class PoisonIT {
         world.admin.put("queues/%s/copies".formatted(vhost), Map.of("durable", true));
         world.admin.post(
                 "bindings/%s/e/%s/q/copies".formatted(vhost, TallyService.TALLY.ownExchange()),
-                Map.of("routing_key", TallyService.TALLY.retryQueue(Duration.ofSeconds(10))));
+                Map.of("routing_key", queue));
 
         // One postponement is left of the minute that it waits for an instance that consumes it.
         world.publish(new Message(

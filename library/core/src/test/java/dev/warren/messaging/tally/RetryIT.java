@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A message that fails is tried again, later and later, under the same id; the ladder's times are shortened. */
+/** A message that fails is tried again, later and later, under the same id. */
 @Tag("broker-version")
 class RetryIT {
 

@@ -6,6 +6,7 @@ import static dev.warren.messaging.Decision.reject;
 
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
+import dev.warren.messaging.Retries;
 import dev.warren.messaging.tally.TallyEvent.Asked;
 import dev.warren.messaging.tally.TallyEvent.Counted;
 import dev.warren.messaging.tally.TallyInput.Add;
@@ -13,6 +14,7 @@ import dev.warren.messaging.tally.TallyInput.AddLater;
 import dev.warren.messaging.tally.TallyInput.AddUnknown;
 import dev.warren.messaging.tally.TallyInput.NumberFound;
 import dev.warren.messaging.tally.TallyInput.TimePassed;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
@@ -41,6 +43,14 @@ final class TallyDecider implements Decider<UUID, Tally, TallyInput, TallyDecide
     public TallyInput toInput(Object event, long sequence) {
         var asked = (Asked) event;
         return new Add(asked.tally(), asked.amount());
+    }
+
+    /** The default schedule with a hundredth of its delays. */
+    @Override
+    public Retries retries(TallyInput input) {
+        return Retries.times(3, Duration.ofMillis(10))
+                .then(3, Duration.ofMillis(100))
+                .then(3, Duration.ofMillis(600));
     }
 
     @Override

@@ -28,7 +28,6 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.regex.Pattern;
 
 /**
  * A vhost, a database and somebody who asks and keeps account of it, so that at the end the world can be compared with what was
@@ -100,15 +99,8 @@ public final class TallyWorld implements AutoCloseable {
         participants.addAll(List.of(joining));
         synchronized (TallyWorld.class) {
             admin.importDefinitions(
-                    hurried(Definitions.of(surroundings.vhost(), participants, Set.of(ASKED, COUNTED), notInJournal)));
+                    Definitions.of(surroundings.vhost(), participants, Set.of(ASKED, COUNTED), notInJournal));
         }
-    }
-
-    /** The retry ladder with a hundredth of its waiting times. */
-    private static String hurried(String definitions) {
-        return Pattern.compile("(\"message-ttl\" : \\d+)00\\b")
-                .matcher(definitions)
-                .replaceAll("$1");
     }
 
     /** Nobody hears any more what the tallies say, until the definitions are imported again. */

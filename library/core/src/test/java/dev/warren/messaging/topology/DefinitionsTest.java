@@ -30,8 +30,7 @@ class DefinitionsTest {
             Set.of("order.placed.v1", "user.reserved.v1", "user.registered.v1", "payment.captured.v1");
 
     /** What every service has, after its name. */
-    private static final List<String> OWN =
-            List.of(".events", ".events.retry.1s", ".events.retry.10s", ".events.retry.60s", ".events.dead");
+    private static final List<String> OWN = List.of(".events", ".events.dead");
 
     private static final String TEXT = Definitions.of("a-vhost", PARTICIPANTS, SPOKEN, Set.of("user.registered.v1"));
     private static final JsonNode JSON = parsed(TEXT);
@@ -143,12 +142,8 @@ class DefinitionsTest {
     }
 
     @Test
-    void what_waits_for_another_attempt_returns_to_the_queue_after_the_time_of_its_rung_and_survives_a_crash_then() {
-        var policy = policy("order-service.events.retry.10s");
-        assertThat(policy.get("message-ttl").asInt()).isEqualTo(10_000);
-        assertThat(policy.get("dead-letter-exchange").asText()).isEqualTo("order-service.own");
-        assertThat(policy.get("dead-letter-routing-key").asText()).isEqualTo("order-service.events");
-        assertThat(policy.get("dead-letter-strategy").asText()).isEqualTo("at-least-once");
+    void no_queue_depends_on_dead_lettering() {
+        assertThat(TEXT).doesNotContain("dead-letter");
     }
 
     /** The definition of the one policy that holds for a queue. */

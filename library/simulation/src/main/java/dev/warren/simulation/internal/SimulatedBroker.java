@@ -11,9 +11,6 @@ import dev.warren.messaging.events.Message;
 import dev.warren.messaging.retry.FailedMessages;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Clock;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -151,7 +148,6 @@ public final class SimulatedBroker {
     private static final byte[] GARBAGE = "{\"orderId\":".getBytes(StandardCharsets.UTF_8);
 
     private final Chance chance;
-    private final Clock clock;
     private final Predicate<String> journalled;
     private final Map<String, Queue> queues = new LinkedHashMap<>();
 
@@ -161,16 +157,11 @@ public final class SimulatedBroker {
     private final Set<String> unbound = new LinkedHashSet<>();
     private final Map<String, Message> published = new LinkedHashMap<>();
     private final Set<Parked> parked = new LinkedHashSet<>();
-    private final List<Delayed> delayed = new ArrayList<>();
     public final List<Poison> poison = new ArrayList<>();
 
-    /** On a rung of the retry ladder. */
-    private record Delayed(Message message, Queue queue, Instant until) {}
-
-    SimulatedBroker(Chance chance, Clock clock, Predicate<String> journalled) {
+    SimulatedBroker(Chance chance, Predicate<String> journalled) {
         this.journalled = journalled;
         this.chance = chance;
-        this.clock = clock;
     }
 
     void declare(Participant participant) {
@@ -255,17 +246,6 @@ public final class SimulatedBroker {
         queue.add(new Message(id, queue.owner.ownExchange(), queue.owner.queue(), properties.build(), GARBAGE));
     }
 
-    /** What has waited long enough goes back to its queue. */
-    void moveOn() {
-        if (!delayed.isEmpty()) {
-            var now = clock.instant();
-            delayed.stream()
-                    .filter(it -> !it.until().isAfter(now))
-                    .forEach(it -> it.queue().add(it.message()));
-            delayed.removeIf(it -> !it.until().isAfter(now));
-        }
-    }
-
     /** What waits in the queues, in whatever order. */
     long waiting() {
         long waiting = 0;
@@ -280,8 +260,7 @@ public final class SimulatedBroker {
     }
 
     boolean isAtRest() {
-        return delayed.isEmpty()
-                && unbound.isEmpty()
+        return unbound.isEmpty()
                 && queues.values().stream().allMatch(queue -> queue.ready.isEmpty() && queue.unacknowledged == 0);
     }
 
@@ -311,11 +290,6 @@ public final class SimulatedBroker {
                 var headers = message.properties().getHeaders();
                 String reason = String.valueOf(headers.get(FailedMessages.REASON));
                 parked.add(new Parked(owner.name(), message.properties().getMessageId(), reason));
-            }
-            for (Duration queueDelay : Participant.RETRY_QUEUE_DELAYS) {
-                if (message.routingKey().equals(owner.retryQueue(queueDelay))) {
-                    delayed.add(new Delayed(message, queue, clock.instant().plus(queueDelay)));
-                }
             }
         }
     }

@@ -60,7 +60,7 @@ public abstract class World {
     /** @param journalled whether the journal takes a type of event */
     protected World(Chance chance, int batchSize, Predicate<String> journalled) {
         this.chance = chance;
-        this.broker = new SimulatedBroker(chance, clock, journalled);
+        this.broker = new SimulatedBroker(chance, journalled);
         this.messaging = new MessagingConfiguration(
                 batchSize,
                 8,
@@ -148,7 +148,6 @@ public abstract class World {
             } else {
                 idle();
             }
-            broker.moveOn();
         }
         return true;
     }
@@ -236,7 +235,6 @@ public abstract class World {
     }
 
     private void disturb() {
-        broker.moveOn();
         if (!clock.instant().isBefore(beatsAt)) {
             beat();
         }

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -46,11 +45,6 @@ public final class Broker implements AutoCloseable {
              {rabbitmq_management,
               [{sample_retention_policies, [{global, [{60, 1}]}, {basic, [{60, 1}]}, {detailed, [{60, 1}]}]}]}].
             """;
-
-    /** Of the retry ladder, whose last rung waits a minute: that is longer than most runs. */
-    private static final Pattern TTL = Pattern.compile("(\"message-ttl\"\\s*:\\s*)([0-9]+)");
-
-    private static final long LONGEST_WAIT_MILLIS = 3_000;
 
     private final RabbitInstallation installation;
     private final Optional<RabbitCluster> cluster;
@@ -91,8 +85,7 @@ public final class Broker implements AutoCloseable {
     public void importDefinitions() {
         String definitions =
                 Definitions.withPasswords(SystemTopology.definitions(node.vhost(), services), this::password);
-        admin().importDefinitions(TTL.matcher(definitions)
-                .replaceAll(ttl -> ttl.group(1) + Math.min(LONGEST_WAIT_MILLIS, Long.parseLong(ttl.group(2)))));
+        admin().importDefinitions(definitions);
     }
 
     /** The password of a service's user. */

@@ -89,7 +89,7 @@ final class Services {
 
     /**
      * A decider that now and then throws over an event, as over a defect that passes with the next deployment. No event fails so often
-     * that it would be parked: it climbs the retry ladder and is handled.
+     * that it would be parked: it is retried and handled.
      */
     private static final class Failing<K extends Comparable<K>, S, I, F> implements Decider<K, S, I, F> {
 

@@ -278,7 +278,7 @@ class PageIT {
     void unhealthy_and_stopped_services_raise_alerts() throws Exception {
         visit.open("#/services");
         for (String service : system.names()) {
-            assertThat(visit.row(service + ".events.retry")).containsText(Pattern.compile("\\*\\d+"));
+            assertThat(visit.row(service + ".events.retry")).containsText(Pattern.compile("in the outbox\\d+"));
         }
         try (var second = new UnwellInstance(system, "notification-service");
                 var only = new UnwellInstance(system, "stock-service")) {

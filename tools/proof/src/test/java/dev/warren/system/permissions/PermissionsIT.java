@@ -19,7 +19,6 @@ import dev.warren.messaging.Participant;
 import dev.warren.messaging.topology.Definitions;
 import dev.warren.system.rig.NeedsNoSystem;
 import dev.warren.system.topology.SystemTopology;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -124,9 +123,6 @@ class PermissionsIT {
     @MethodSource("participants")
     void it_consumes_its_own_queues_and_the_journal_and_no_other(Participant service) throws Exception {
         var own = new TreeSet<>(Set.of(service.queue(), service.deadQueue()));
-        for (Duration queueDelay : Participant.RETRY_QUEUE_DELAYS) {
-            own.add(service.retryQueue(queueDelay));
-        }
         if (Set.of("user-service", "payment-service").contains(service.name())) {
             own.add(service.name() + ".requests");
         }

@@ -8,7 +8,6 @@ import dev.warren.messaging.recovery.MarkerQueue;
 import dev.warren.messaging.topology.Definitions;
 import dev.warren.system.topology.SystemTopology;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 
@@ -42,9 +41,6 @@ public record Guest(Rig rig, Participant service, String password) implements Au
                 var channel = connection.createChannel()) {
             for (String queue : List.of(service.queue(), service.deadQueue(), service.requestQueue())) {
                 channel.queueDelete(queue);
-            }
-            for (Duration queueDelay : Participant.RETRY_QUEUE_DELAYS) {
-                channel.queueDelete(service.retryQueue(queueDelay));
             }
             channel.queueDelete(MarkerQueue.name(service.name()));
             channel.exchangeDelete(MarkerQueue.name(service.name()));

@@ -380,6 +380,12 @@ enum Mutant {
         }
 
         @Override
+        public void insertUntil(Connection transaction, Message message, Instant due, Duration age)
+                throws SQLException {
+            kept.insertUntil(transaction, message, due, age);
+        }
+
+        @Override
         public void delete(Connection transaction, Collection<UUID> confirmed) throws SQLException {
             kept.delete(transaction, confirmed);
         }

@@ -1,0 +1,110 @@
+package dev.warren.messaging.consume;
+
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.GetResponse;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.broker.BrokerTrouble;
+import dev.warren.messaging.broker.Delivery;
+import dev.warren.messaging.broker.Headers;
+import dev.warren.messaging.broker.Link;
+import dev.warren.messaging.broker.Waits;
+import dev.warren.messaging.consume.Outages.AbandonedException;
+import dev.warren.messaging.log.ProblemLog;
+import dev.warren.messaging.retry.FailedMessages;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.concurrent.CompletableFuture;
+import org.jetbrains.annotations.ApiStatus;
+import org.slf4j.LoggerFactory;
+
+/** Moves the messages in the retry queues of earlier releases to the outbox, for as long as those queues exist. */
+@ApiStatus.Internal
+public final class RetryQueueMigration implements AutoCloseable {
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
+
+    private final ServiceContext context;
+    private final MessageCopies copies;
+    private final Link link;
+    private final ProblemLog problems = new ProblemLog(LoggerFactory.getLogger(RetryQueueMigration.class));
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
+    private final Thread thread = Waits.thread("retry-queues", this::run);
+
+    RetryQueueMigration(ServiceContext context, MessageCopies copies, Link link) {
+        this.context = context;
+        this.copies = copies;
+        this.link = link;
+    }
+
+    /** Starts in the background. The tables must exist. */
+    public void start() {
+        thread.start();
+    }
+
+    private void run() throws InterruptedException {
+        var delays = new ArrayList<>(Participant.RETRY_QUEUE_DELAYS);
+        do {
+            link.current().ifPresent(connection -> delays.removeIf(delay -> !drain(connection, delay)));
+        } while (!delays.isEmpty() && !Waits.happens(closed, INTERVAL));
+    }
+
+    /** Returns false if the service has no such queue. The broker logs each refusal, so it is not asked again. */
+    private boolean drain(Connection connection, Duration delay) {
+        String queue = context.service().retryQueue(delay);
+        try {
+            Channel channel = Link.channel(connection);
+            try {
+                for (long left = channel.messageCount(queue); left > 0 && !closed.isDone(); left--) {
+                    GetResponse taken = channel.basicGet(queue, false);
+                    if (taken == null) {
+                        break;
+                    }
+                    var delivery = new Delivery(channel, taken.getEnvelope(), taken.getProps(), taken.getBody());
+                    copies.sendAt(delivery, FailedMessages.passedOn(context.service(), delivery), due(delivery, delay));
+                    delivery.acknowledge();
+                }
+            } finally {
+                Link.abort(channel);
+            }
+            problems.ended(queue, "The retry queue %s can be read again".formatted(queue));
+        } catch (IOException | AbandonedException | RuntimeException e) {
+            // A queue whose node is down is not found either, but with another text.
+            if (BrokerTrouble.isMissingRight(e) || BrokerTrouble.inWords(e).contains("no queue")) {
+                return false;
+            }
+            if (connection.isOpen() && !closed.isDone()) {
+                problems.occurred(
+                        queue,
+                        "The messages in %s cannot be moved to the outbox, which is retried: %s"
+                                .formatted(queue, BrokerTrouble.inWords(e)));
+            }
+        }
+        return true;
+    }
+
+    /** A postponed message does not state since when it waits, so it gets the whole delay. */
+    private Instant due(Delivery delivery, Duration delay) {
+        Instant now = context.machine().now();
+        String failedAt = Headers.text(delivery.properties(), FailedMessages.LAST_FAILED_AT);
+        try {
+            boolean isRetry = FailedMessages.postponements(Headers.of(delivery.properties())) == 0;
+            long waited = failedAt != null && isRetry
+                    ? now.toEpochMilli() - Instant.parse(failedAt).toEpochMilli()
+                    : 0;
+            return now.plus(delay).minusMillis(Math.clamp(waited, 0, delay.toMillis()));
+        } catch (DateTimeParseException unknownTime) {
+            return now.plus(delay);
+        }
+    }
+
+    @Override
+    public void close() throws InterruptedException {
+        closed.complete(null);
+        if (thread.isAlive()) {
+            thread.join(Duration.ofSeconds(1));
+        }
+    }
+}
