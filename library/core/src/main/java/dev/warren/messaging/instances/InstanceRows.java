@@ -23,11 +23,13 @@ record InstanceRows(Participant service, UUID instance) {
     /** Three missed heartbeats. The rule on {@code ordered_types} has the same time. */
     static final Duration SILENCE = Duration.ofSeconds(30);
 
-    private static final String SELECT = "select * from /*warren.*/warren_instances where service = ?";
+    private static final String SELECT =
+            "select id, declared, seen_at, is_stopped, removed_before from /*warren.*/warren_instances where service = ?";
 
     /** Earlier releases record only their handlers, and half as often. */
     private static final String SUBSCRIPTIONS = """
-            select *, max(seen_at) over () as latest from /*warren.*/warren_subscriptions where service = ?""";
+            select handler, type, watched_queue, seen_at, max(seen_at) over () as latest
+            from /*warren.*/warren_subscriptions where service = ?""";
 
     /** A row outlasts its removal, so that its subscriptions are not taken for those of an earlier release. */
     private static final String WRITE = """

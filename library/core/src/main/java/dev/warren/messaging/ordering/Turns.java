@@ -432,7 +432,7 @@ public record Turns(Participant participant, @Nullable String handler) {
     public static Map<String, Instant> types(Connection connection) throws SQLException {
         return Sql.select(
                         connection,
-                        "select * from /*warren.*/ordered_types",
+                        "select type, since from /*warren.*/ordered_types",
                         row -> Map.entry(row.text("type"), row.time("since")))
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));

@@ -43,7 +43,7 @@ record Subscriptions(List<Stored> rows) {
     static Subscriptions read(Connection connection, String service) throws SQLException {
         return new Subscriptions(Sql.select(
                 connection,
-                "select * from /*warren.*/warren_subscriptions where service = ?",
+                "select handler, type, since, seen_at, watched_queue from /*warren.*/warren_subscriptions where service = ?",
                 row -> new Stored(
                         row.text("handler"),
                         row.text("type"),

@@ -1,0 +1,15 @@
+package dev.warren.messaging.ordering;
+
+import dev.warren.messaging.database.AddedColumns;
+import java.sql.SQLException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("slow")
+class OrderedTypeRowsIT {
+
+    @Test
+    void reading_continues_after_a_migration_has_added_a_column() throws SQLException {
+        AddedColumns.runBeforeAndAfter(Turns::types, "ordered_types");
+    }
+}
