@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 import dev.warren.Workshop.Job;
 import dev.warren.Workshop.Note;
 import dev.warren.messaging.Retries;
+import dev.warren.messaging.database.AddedColumns;
 import dev.warren.messaging.database.Sql;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.postgresql.PGStatement;
 
 /** Whatever a handler does affects only its own message. */
 @Tag("broker-version")
@@ -158,6 +160,28 @@ class HandlerIsolationIT {
 
         await().untilAsserted(
                         () -> assertThat(workshop.done()).containsExactlyInAnyOrder("savepoint", "commit", "last"));
+    }
+
+    @Test
+    void a_plan_that_a_migration_has_made_stale_costs_no_attempt() throws Exception {
+        workshop.execute("create table prices (amount int)");
+        workshop.start(workshop.service().retries(Job.class, Retries.NONE).on(Job.class, (job, transaction) -> {
+            try (var query = transaction.connection().prepareStatement("select * from prices")) {
+                query.unwrap(PGStatement.class).setPrepareThreshold(1);
+                query.execute();
+                // HikariCP discards the connection, and the next one in the pool may have the same plan.
+                if (calls.merge(job.name(), 1, Integer::sum) <= 5) {
+                    AddedColumns.add(transaction.connection(), "prices");
+                    query.execute();
+                }
+            }
+            throw new IllegalStateException("the query has succeeded");
+        }));
+
+        workshop.publish(new Job("job"));
+
+        assertThat(workshop.awaitDeadLetters(1).getFirst().reason()).contains("the query has succeeded");
+        assertThat(calls).containsEntry("job", 6);
     }
 
     @Test

@@ -84,7 +84,7 @@ final class BatchExecution<I, S> {
                 if (isOutage) {
                     pauseForOutage(verdict.cause());
                 }
-                if (isOutage || verdict.kind().isConnectionGone()) {
+                if (isOutage || verdict.kind().isConnectionGone() || verdict.kind() == Kind.UNEXPLAINED) {
                     // The commit may have succeeded, and no inbox keeps a command from being applied twice.
                     batch = batch.stream()
                             .filter(arrival -> !isRefused(arrival, e) && !Intake.isStale(arrival))

@@ -19,6 +19,9 @@ public final class FailurePolicy {
     /** The server closed the connection because this transaction was idle or open for too long. */
     private static final Set<String> TRANSACTION_TIMEOUTS = Set.of("25P03", "25P04");
 
+    /** The AWS JDBC wrapper has lost the session in a failover, and keeps the connection open on another server. */
+    private static final Set<String> FAILOVERS = Set.of("08007", "08S02");
+
     private static final Pattern CONNECTION_LOST = Pattern.compile("08...|57P0[1-3]");
 
     /** Connection, login, no database yet, deadlock, resources, shutdown, read-only after a failover, lock timeout. */
@@ -66,11 +69,15 @@ public final class FailurePolicy {
         /** The same in one of Warren's own statements, before the handler was called. */
         MISSING_RESOURCE_BEFORE_CALL,
         NO_CONNECTION_BEFORE_CALL,
+        /** A migration has changed the columns of a prepared statement. Each connection fails once. */
+        STALE_PLAN,
+        /** An {@link SQLException} without an SQLSTATE, which pools and application code both throw. */
+        UNEXPLAINED,
         OTHER;
 
         /** Returns whether an unavailable database causes such failures. */
         public boolean mayBeOutage() {
-            return this != CONFLICT && this != DUPLICATE_KEY && this != OTHER;
+            return this != CONFLICT && this != DUPLICATE_KEY && this != STALE_PLAN && this != OTHER;
         }
 
         /** A read-only connection counts, because Warren discards it. */
@@ -178,21 +185,28 @@ public final class FailurePolicy {
             // A dead letter has nowhere else to go, so it loses nothing by waiting.
             case DEAD_LETTERS -> kind.mayBeOutage() ? Rule.OUTAGE : Rule.failAfter(1);
             case OUTBOX_SWEEP ->
-                kind == Kind.MISSING_RESOURCE ? Rule.OUTAGE : Rule.failAfter(kind.isConnectionGone() ? UNLIMITED : 1);
+                kind == Kind.MISSING_RESOURCE || kind == Kind.UNEXPLAINED
+                        ? Rule.OUTAGE
+                        : Rule.failAfter(kind.isConnectionGone() ? UNLIMITED : 1);
             // The decider classifies the failure again, and makes the test write.
-            case DEADLINE_POLL -> kind.mayBeOutage() && kind != Kind.TIMEOUT ? Rule.OUTAGE : Rule.failAfter(1);
-            // One lost connection says nothing about the event.
-            case DRY_RUN -> Rule.failAfter(kind.isConnectionGone() ? 2 : 1);
+            case DEADLINE_POLL ->
+                kind.mayBeOutage() && kind != Kind.TIMEOUT && kind != Kind.UNEXPLAINED
+                        ? Rule.OUTAGE
+                        : Rule.failAfter(1);
+            // One lost connection or stale plan says nothing about the event.
+            case DRY_RUN -> Rule.failAfter(kind.isConnectionGone() || kind == Kind.STALE_PLAN ? 2 : 1);
         };
     }
 
     private static Rule handlerRule(Kind kind) {
         return switch (kind) {
             case CONFLICT -> Rule.failAfter(5);
+            // Each call may get another connection of the pool.
+            case STALE_PLAN -> Rule.failAfter(20);
             case DUPLICATE_KEY -> Rule.failAfter(2);
             case LOST_CONNECTION -> Rule.failAfter(3);
             // A handler's statements can depend on the message, and can go to another database.
-            case MISSING_RESOURCE, READ_ONLY, TIMEOUT, OTHER -> Rule.failAfter(1);
+            case MISSING_RESOURCE, READ_ONLY, TIMEOUT, UNEXPLAINED, OTHER -> Rule.failAfter(1);
             // The cause may be a connection with another search path, which the test write discards.
             case MISSING_RESOURCE_BEFORE_CALL -> new Rule(3, Action.OUTAGE);
             case NO_CONNECTION_BEFORE_CALL -> Rule.failAfter(UNLIMITED);
@@ -204,9 +218,9 @@ public final class FailurePolicy {
             // A decider is pure, and a conflict is how it learns that another instance changed the state first.
             case CONFLICT -> Rule.failAfter(UNLIMITED);
             case DUPLICATE_KEY -> Rule.failAfter(5);
-            case LOST_CONNECTION, NO_CONNECTION_BEFORE_CALL -> Rule.failAfter(3);
-            // After a failover a pool may hold many read-only connections, and each call discards one.
-            case READ_ONLY -> Rule.failAfter(50);
+            case LOST_CONNECTION, NO_CONNECTION_BEFORE_CALL, UNEXPLAINED -> Rule.failAfter(3);
+            // A failover or a migration affects many connections of a pool, and each call discards or repairs one.
+            case READ_ONLY, STALE_PLAN -> Rule.failAfter(50);
             // All inputs use the same storage, so the next one would fail too.
             case MISSING_RESOURCE, MISSING_RESOURCE_BEFORE_CALL -> Rule.OUTAGE;
             case TIMEOUT, OTHER -> Rule.failAfter(1);
@@ -216,8 +230,8 @@ public final class FailurePolicy {
     /** Splitting a batch costs no attempt, so a batch is repeated less often than one input. */
     private static Rule batchRule(Kind kind) {
         return switch (kind) {
-            case CONFLICT -> Rule.failAfter(5);
-            case LOST_CONNECTION, READ_ONLY -> Rule.failAfter(2);
+            case CONFLICT, STALE_PLAN -> Rule.failAfter(5);
+            case LOST_CONNECTION, READ_ONLY, UNEXPLAINED -> Rule.failAfter(2);
             default -> deciderRule(kind);
         };
     }
@@ -226,10 +240,10 @@ public final class FailurePolicy {
         return switch (Failures.of(failure)) {
             case COLLISION -> Kind.CONFLICT;
             case TAKEN -> Kind.DUPLICATE_KEY;
-            case REJECTED -> Kind.OTHER;
+            case REJECTED -> Failures.isStalePlan(failure) ? Kind.STALE_PLAN : Kind.OTHER;
             case OUTAGE -> {
                 if (!Failures.isAmbiguous(failure)) {
-                    yield Kind.MISSING_RESOURCE;
+                    yield Failures.isUnexplained(failure) ? Kind.UNEXPLAINED : Kind.MISSING_RESOURCE;
                 }
                 if (Failures.isReadOnly(failure)) {
                     yield Kind.READ_ONLY;
@@ -244,15 +258,17 @@ public final class FailurePolicy {
         Kind kind = kindOf(failure);
         String state = Failures.sqlState(failure).orElse("");
         boolean isLost = switch (stage) {
-            case NOT_BEGUN, OPEN -> false;
+            case NOT_BEGUN -> false;
+            case OPEN -> FAILOVERS.contains(state);
             case CONNECTING -> kind.mayBeOutage();
-            case DISCONNECTED -> !TRANSACTION_TIMEOUTS.contains(state);
+            // HikariCP closes a connection that has a stale plan.
+            case DISCONNECTED -> kind != Kind.STALE_PLAN && !TRANSACTION_TIMEOUTS.contains(state);
             case COMMITTING -> CONNECTION_LOST.matcher(state).matches();
         };
         if (isLost) {
             return handlerCalled ? Kind.LOST_CONNECTION : Kind.NO_CONNECTION_BEFORE_CALL;
         }
-        if (kind == Kind.MISSING_RESOURCE && stage == Stage.OPEN && !handlerCalled) {
+        if ((kind == Kind.MISSING_RESOURCE || kind == Kind.UNEXPLAINED) && stage == Stage.OPEN && !handlerCalled) {
             return Kind.MISSING_RESOURCE_BEFORE_CALL;
         }
         return kind == Kind.LOST_CONNECTION ? Kind.MISSING_RESOURCE : kind;

@@ -34,6 +34,8 @@ public enum Failures {
     /** PostgreSQL's {@code read_only_sql_transaction}. */
     private static final String READ_ONLY = "25006";
 
+    private static final Set<String> FOREIGN_KEY_VIOLATIONS = Set.of("23001", "23503");
+
     /** An open connection broke, or was ended by the server, by a pooler, or by Warren because it was read-only. */
     private static final Set<String> LOST_CONNECTION =
             Set.of("08003", "08006", "08P01", "25P03", "25P04", "57P01", "57P02", "57P05", READ_ONLY);
@@ -65,7 +67,7 @@ public enum Failures {
 
     private static Failures ofState(SQLException said) {
         // The pool's own time-outs carry no state.
-        String state = said.getSQLState() == null || said.getSQLState().length() != 5 ? "08000" : said.getSQLState();
+        String state = hasState(said) ? said.getSQLState() : "08000";
         return switch (state) {
             case "23505", "23P01" -> TAKEN;
             // a constraint that was deferred to the commit
@@ -78,6 +80,25 @@ public enum Failures {
             case "26000", "42P05" -> OUTAGE;
             default -> ofClass(state.substring(0, 2));
         };
+    }
+
+    private static boolean hasState(SQLException e) {
+        return e.getSQLState() != null && e.getSQLState().length() == 5;
+    }
+
+    /** Returns whether neither an SQLSTATE nor the class of an {@link SQLException} shows its cause. */
+    static boolean isUnexplained(Throwable e) {
+        return said(e).filter(it -> !hasState(it) && !(it instanceof SQLTransientConnectionException))
+                .isPresent();
+    }
+
+    /** "Cached plan must not change result type". The text is translated, and other errors have the same SQLSTATE. */
+    static boolean isStalePlan(Throwable e) {
+        return causes(e).stream()
+                .anyMatch(it -> it instanceof PSQLException refused
+                        && refused.getServerErrorMessage() != null
+                        && "RevalidateCachedQuery"
+                                .equals(refused.getServerErrorMessage().getRoutine()));
     }
 
     private static Failures ofClass(String stateClass) {
@@ -132,10 +153,14 @@ public enum Failures {
         return description.formatted(reason(e));
     }
 
-    /** Whether what was stored breaks a rule, however often it is tried: data exceptions and integrity constraints. */
+    /**
+     * Whether what was stored breaks a rule, however often it is tried: data exceptions and integrity constraints.
+     * Foreign keys do not count, because an event that was overtaken may still add or delete the other row.
+     */
     public static boolean isAboutValues(Throwable e) {
         return said(e).map(SQLException::getSQLState)
                 .filter(state -> state.startsWith("22") || state.startsWith("23"))
+                .filter(state -> !FOREIGN_KEY_VIOLATIONS.contains(state))
                 .isPresent();
     }
 

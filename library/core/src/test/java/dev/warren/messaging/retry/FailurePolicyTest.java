@@ -18,6 +18,8 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.postgresql.util.PSQLException;
+import org.postgresql.util.ServerErrorMessage;
 
 /** A cell names the result of a failure that repeats, and the call at which it is reached. */
 class FailurePolicyTest {
@@ -39,6 +41,12 @@ class FailurePolicyTest {
             22003         | dead 1    | dead 1    | split 1  | dead 1     | dead 1     | split 1
             23514         | dead 1    | dead 1    | split 1  | dead 1     | dead 1     | split 1
             23505         | dead 2    | dead 1    | split 5  | dead 5     | dead 5     | split 1
+            # foreign key, and one with "on delete restrict"
+            23503         | attempt 1 | attempt 1 | split 1  | attempt 1  | attempt 1  | split 1
+            23001         | attempt 1 | attempt 1 | split 1  | attempt 1  | attempt 1  | split 1
+            # a stale plan has the SQLSTATE of an unsupported feature
+            stale plan    | attempt 20| attempt 1 | split 5  | attempt 50 | attempt 50 | split 1
+            unsupported   | attempt 1 | attempt 1 | split 1  | attempt 1  | attempt 1  | split 1
             # serialization failure, deadlock
             40001         | attempt 5 | attempt 1 | split 5  | endless    | endless    | split 1
             40P01         | attempt 5 | attempt 1 | split 5  | endless    | endless    | split 1
@@ -51,6 +59,11 @@ class FailurePolicyTest {
             # lost connection and read-only; the handler's own connection is still open
             08006         | attempt 1 | attempt 1 | split 2  | attempt 3  | attempt 3  | outage 1
             25006         | attempt 1 | attempt 1 | split 2  | attempt 50 | attempt 50 | outage 1
+            # the driver has moved the connection to another server
+            08007         | attempt 3 | attempt 1 | outage 1 | outage 1   | outage 1   | outage 1
+            08S02         | attempt 3 | attempt 1 | outage 1 | outage 1   | outage 1   | outage 1
+            # from application code, or from a pool
+            no state      | attempt 1 | attempt 1 | split 2  | attempt 3  | attempt 3  | outage 1
             # missing table, missing privilege, full disk
             42P01         | attempt 1 | attempt 1 | outage 1 | outage 1   | outage 1   | outage 1
             42501         | attempt 1 | attempt 1 | outage 1 | outage 1   | outage 1   | outage 1
@@ -79,6 +92,8 @@ class FailurePolicyTest {
             25006        | endless   | outage 1  | attempt 2
             42P01        | outage 1  | outage 1  | attempt 1
             pool timeout | outage 1  | outage 1  | attempt 1
+            no state     | outage 1  | attempt 1 | attempt 1
+            stale plan   | attempt 1 | attempt 1 | attempt 2
             """)
     void other_work_while_the_database_accepts_the_test_write(
             String failure, String sweep, String deadlines, String forecast) {
@@ -88,7 +103,7 @@ class FailurePolicyTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"57014", "55P03", "08006", "57P01", "25006", "42P01", "42501", "53100", "pool timeout"})
+    @CsvSource({"57014", "55P03", "08006", "57P01", "25006", "42P01", "42501", "53100", "pool timeout", "no state"})
     void a_database_error_is_an_outage_for_all_work_if_the_test_write_fails(String failure) {
         isAvailable = false;
 
@@ -97,7 +112,7 @@ class FailurePolicyTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"exception", "non-retryable", "23505", "23514", "40001"})
+    @CsvSource({"exception", "non-retryable", "23505", "23514", "40001", "stale plan"})
     void an_outage_does_not_excuse_a_failure_that_it_cannot_cause(String failure) {
         isAvailable = false;
 
@@ -111,11 +126,14 @@ class FailurePolicyTest {
             # An interceptor fails.
             42P01        | NOT_BEGUN    | false  | attempt 1 | outage 1
             pool timeout | CONNECTING   | false  | endless   | outage 1
+            no state     | CONNECTING   | false  | endless   | outage 1
             exception    | CONNECTING   | false  | attempt 1 | attempt 1
             # Warren's own statements fail. A lock on an inbox row concerns one message.
             42P01        | OPEN         | false  | outage 3  | outage 1
             42501        | OPEN         | false  | outage 3  | outage 1
             53100        | OPEN         | false  | outage 3  | outage 1
+            no state     | OPEN         | false  | outage 3  | outage 1
+            08S02        | OPEN         | false  | endless   | outage 1
             55P03        | OPEN         | false  | attempt 1 | outage 1
             08006        | DISCONNECTED | false  | endless   | outage 1
             # The connection is lost, whatever the handler makes of that, unless its transaction took too long.
@@ -127,6 +145,8 @@ class FailurePolicyTest {
             57P01        | COMMITTING   | false  | endless   | outage 1
             40001        | COMMITTING   | true   | attempt 5 | attempt 5
             23505        | COMMITTING   | true   | dead 2    | dead 2
+            # HikariCP closes the connection after this error.
+            stale plan   | DISCONNECTED | true   | attempt 20| attempt 20
             """)
     void the_stage_of_a_handler_shows_whose_fault_it_is(
             String name, Stage stage, boolean called, String available, String unavailable) {
@@ -190,6 +210,10 @@ class FailurePolicyTest {
         return "endless";
     }
 
+    private static SQLException notSupported(String routine) {
+        return new PSQLException(new ServerErrorMessage("SERROR\0C0A000\0Mfailed\0R" + routine + "\0\0"));
+    }
+
     private static Throwable failure(String nameOrSqlState) {
         return switch (nameOrSqlState) {
             case "exception" -> new IllegalStateException();
@@ -198,6 +222,9 @@ class FailurePolicyTest {
             case "excluded" -> new IllegalStateException(new ParseException("no date", 0));
             case "unreadable" -> new UnreadableMessageException("no JSON");
             case "pool timeout" -> new SQLTransientConnectionException("timed out");
+            case "no state" -> new SQLException("failed");
+            case "stale plan" -> new IllegalStateException(notSupported("RevalidateCachedQuery"));
+            case "unsupported" -> notSupported("CheckSelectLocking");
             default -> new IllegalStateException(new SQLException("failed", nameOrSqlState));
         };
     }

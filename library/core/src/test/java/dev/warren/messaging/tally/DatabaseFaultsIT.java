@@ -64,6 +64,22 @@ class DatabaseFaultsIT {
     }
 
     @Test
+    void an_input_that_fails_without_an_sqlstate_is_retried_and_does_not_block_the_others() {
+        double retried = service.metered(RETRIED);
+        Tallies.UNREADABLE.add(faulty);
+        try {
+            world.ask(faulty, 1);
+            world.ask(healthy, 2);
+
+            await().until(() -> world.books.total(healthy) == 2 && service.metered(RETRIED) > retried);
+            assertThat(service.runtime.databaseTrouble()).isNull();
+        } finally {
+            Tallies.UNREADABLE.remove(faulty);
+        }
+        world.awaitAccountsInOrder();
+    }
+
+    @Test
     void a_connection_that_is_killed_once_costs_no_attempt() throws SQLException {
         double retried = service.metered(RETRIED);
         execute("create sequence kills");

@@ -15,11 +15,16 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /** Tallies in a table. */
 final class Tallies implements States<UUID, Tally, TallyInput> {
+
+    /** Loading these fails without an SQLSTATE, which no trigger can cause. */
+    static final Set<UUID> UNREADABLE = ConcurrentHashMap.newKeySet();
 
     private static final Table<Tally> TALLIES = new Table<>(
             "tallies",
@@ -32,6 +37,9 @@ final class Tallies implements States<UUID, Tally, TallyInput> {
     @Override
     public Map<UUID, Tally> load(Connection transaction, Collection<TallyInput> inputs) throws SQLException {
         var ids = inputs.stream().map(TallyInput::tally).distinct().toList();
+        if (ids.stream().anyMatch(UNREADABLE::contains)) {
+            throw new SQLException("the tally is unreadable");
+        }
         return TALLIES.lock(transaction, ids).stream().collect(Collectors.toMap(Tally::id, tally -> tally));
     }
 
