@@ -7,7 +7,7 @@ info:
     attributes are headers, and its data is the body.
 
     Read the event type from the message properties. Do not use the routing key, because it changes when a message
-    passes through a retry queue.
+    is retried.
 
     Events are delivered at least once and in any order. Use `id` to detect duplicates, and `sequence` to order the
     events of one subject.

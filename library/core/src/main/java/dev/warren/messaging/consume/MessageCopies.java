@@ -3,7 +3,9 @@ package dev.warren.messaging.consume;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.consume.Outages.AbandonedException;
+import dev.warren.messaging.consume.Settlement.Source;
 import dev.warren.messaging.events.Message;
+import dev.warren.messaging.inbox.Recipient;
 import dev.warren.messaging.ordering.Predecessors;
 import dev.warren.messaging.ordering.Turns;
 import dev.warren.messaging.ordering.WaitingEvents;
@@ -15,6 +17,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -55,36 +58,15 @@ final class MessageCopies {
         });
     }
 
-    /** Records that an ordered event is unfinished, because its copy leaves the outbox before it is handled. */
-    void noteWaiting(Settlement.Source source) throws AbandonedException {
-        var properties = source.delivery().properties();
-        String id = String.valueOf(properties.getMessageId());
-        if (Predecessors.areNamed(properties)
-                && Predecessors.isId(id)
-                && FailedMessages.postponements(Headers.of(properties)) == 0) {
-            outages.transact(source.delivery(), transaction -> {
-                new WaitingEvents(source.recipient())
-                        .add(
-                                transaction,
-                                UUID.fromString(id),
-                                properties,
-                                context.machine().now());
-                return id;
-            });
-        }
-    }
-
-    /** Stores the retry or the dead letter of a delivery. */
-    Copy store(Settlement.Source source, Failure failure, @Nullable String stackTrace) throws AbandonedException {
+    /** Stores the retry or the dead letter of a delivery. A dead letter ends the wait of a saga's deadlines. */
+    Copy store(Source source, Failure failure, @Nullable String stackTrace, Optional<ReturningMessage> returning)
+            throws AbandonedException {
         Instant now = context.machine().now();
-        Copy copy = FailedMessages.copy(source.recipient(), source.queue(), source.delivery(), failure, now);
-        Message message = copy.message();
-        if (copy.parked()) {
-            send(source.delivery(), stackTrace == null ? message : withStackTrace(message, stackTrace));
-        } else {
-            sendAt(source.delivery(), message, now.plus(copy.delay()));
-        }
         String queue = source.queue();
+        Copy copy = FailedMessages.copy(source.recipient(), queue, source.delivery(), failure, now);
+        Message message =
+                copy.parked() && stackTrace != null ? withStackTrace(copy.message(), stackTrace) : copy.message();
+        send(source.delivery(), source.recipient(), message, copy.delay(), returning);
         // Those of the service's queue are counted with its retries.
         if (failure.postponed() && !queue.equals(context.service().queue())) {
             postponed.merge(queue, 1, Integer::sum);
@@ -93,35 +75,43 @@ final class MessageCopies {
         return copy;
     }
 
-    void send(Delivery delivery, Message copy) throws AbandonedException {
-        context.relay().accept(outages.transact(delivery, transaction -> {
-            context.outbox()
-                    .insert(transaction, List.of(copy), context.machine().now());
-            return List.of(copy);
-        }));
+    /** Returns a delivery to the service's queue without counting an attempt or a postponement. */
+    void passOn(Delivery delivery, Recipient recipient, Duration delay) throws AbandonedException {
+        send(delivery, recipient, FailedMessages.passedOn(context.service(), delivery), delay, Optional.empty());
     }
 
-    /** @param delay until the message returns; zero for a dead letter, which ends the wait */
-    void holdDeadlines(Delivery delivery, ReturningMessage message, Duration delay) throws AbandonedException {
-        outages.transact(delivery, transaction -> {
+    /** A copy with a delay is stored as a delayed event, which the sweep of any instance can claim once it is due. */
+    private void send(
+            Delivery delivery, Recipient recipient, Message copy, Duration delay, Optional<ReturningMessage> returning)
+            throws AbandonedException {
+        var properties = delivery.properties();
+        String id = String.valueOf(properties.getMessageId());
+        boolean isOrdered = Predecessors.areNamed(properties) && Predecessors.isId(id);
+        Instant due = outages.transact(delivery, transaction -> {
             Instant now = context.machine().now();
-            message.store(transaction, now, now.plus(delay));
-            return message;
+            if (isOrdered && FailedMessages.postponements(Headers.of(properties)) == 0) {
+                new WaitingEvents(recipient).add(transaction, UUID.fromString(id), properties, now);
+            }
+            if (delay.isZero()) {
+                context.outbox().insert(transaction, List.of(copy), now);
+            } else {
+                context.outbox().insertUntil(transaction, copy, now.plus(delay), claimAge);
+            }
+            if (returning.isPresent()) {
+                returning.get().store(transaction, now, now.plus(delay));
+            }
+            return now.plus(delay);
         });
+        if (delay.isZero()) {
+            context.relay().accept(List.of(copy));
+        } else {
+            context.sweepAt().accept(due);
+        }
     }
 
     private static Message withStackTrace(Message copy, String stackTrace) {
         var properties = Headers.with(copy.properties(), FailedMessages.STACK_TRACE, stackTrace);
         return new Message(copy.id(), copy.exchange(), copy.routingKey(), properties, copy.body());
-    }
-
-    /** Stores a copy as a delayed event, which the sweep of any instance can claim once it is due. */
-    void sendAt(Delivery delivery, Message copy, Instant due) throws AbandonedException {
-        outages.transact(delivery, transaction -> {
-            context.outbox().insertUntil(transaction, copy, due, claimAge);
-            return copy;
-        });
-        context.sweepAt().accept(due);
     }
 
     int postponed(String queue) {

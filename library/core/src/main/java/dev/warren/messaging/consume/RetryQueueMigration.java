@@ -10,12 +10,13 @@ import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.consume.Outages.AbandonedException;
+import dev.warren.messaging.inbox.Recipient;
 import dev.warren.messaging.log.ProblemLog;
 import dev.warren.messaging.retry.FailedMessages;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.concurrent.CompletableFuture;
 import org.jetbrains.annotations.ApiStatus;
@@ -63,7 +64,7 @@ public final class RetryQueueMigration implements AutoCloseable {
                         break;
                     }
                     var delivery = new Delivery(channel, taken.getEnvelope(), taken.getProps(), taken.getBody());
-                    copies.sendAt(delivery, FailedMessages.passedOn(context.service(), delivery), due(delivery, delay));
+                    copies.passOn(delivery, Recipient.of(context.service(), taken.getProps()), rest(delivery, delay));
                     delivery.acknowledge();
                 }
             } finally {
@@ -86,18 +87,13 @@ public final class RetryQueueMigration implements AutoCloseable {
     }
 
     /** A postponed message does not state since when it waits, so it gets the whole delay. */
-    private Instant due(Delivery delivery, Duration delay) {
-        Instant now = context.machine().now();
+    private Duration rest(Delivery delivery, Duration delay) {
         String failedAt = Headers.text(delivery.properties(), FailedMessages.LAST_FAILED_AT);
-        try {
-            boolean isRetry = FailedMessages.postponements(Headers.of(delivery.properties())) == 0;
-            long waited = failedAt != null && isRetry
-                    ? now.toEpochMilli() - Instant.parse(failedAt).toEpochMilli()
-                    : 0;
-            return now.plus(delay).minusMillis(Math.clamp(waited, 0, delay.toMillis()));
-        } catch (DateTimeParseException unknownTime) {
-            return now.plus(delay);
+        if (failedAt == null || FailedMessages.postponements(Headers.of(delivery.properties())) > 0) {
+            return delay;
         }
+        long waited = Instant.parse(failedAt).until(context.machine().now(), ChronoUnit.MILLIS);
+        return delay.minusMillis(Math.clamp(waited, 0, delay.toMillis()));
     }
 
     @Override

@@ -132,7 +132,7 @@ final class Router {
         var ofPeers = peers.sharing(delivery, event.type());
         // Recognizing a foreign message can take a second parse, and matters only for peers.
         Origin origin = isReplay
-                ? delivery.envelope().getExchange().equals(service.ownExchange()) ? Origin.REPLAY : Origin.CATCH_UP
+                ? isCopy(delivery) ? Origin.REPLAY : Origin.CATCH_UP
                 : !ofPeers.isEmpty() && messages.isForeign(delivery) ? Origin.FOREIGN : Origin.EVENT;
         Tracing tracing = context.machine().tracing();
         switch (Routing.decide(
@@ -222,9 +222,11 @@ final class Router {
 
     /** Only the service itself can publish to its own exchange, so a header from anywhere else addresses nothing. */
     private @Nullable String label(Delivery delivery) {
-        return delivery.envelope().getExchange().equals(service.ownExchange())
-                ? Headers.text(delivery.properties(), Recipient.HEADER)
-                : null;
+        return isCopy(delivery) ? Headers.text(delivery.properties(), Recipient.HEADER) : null;
+    }
+
+    private boolean isCopy(Delivery delivery) {
+        return delivery.envelope().getExchange().equals(service.ownExchange());
     }
 
     private boolean isPostponed(String queue, Delivery delivery) {
@@ -240,8 +242,7 @@ final class Router {
 
     /** A retry or a redrive of a past event can reach any instance. */
     private void declineReplay(String queue, Delivery delivery) {
-        boolean mayBeFromJournal =
-                service.catchesUp() && !delivery.envelope().getExchange().equals(service.ownExchange());
+        boolean mayBeFromJournal = service.catchesUp() && !isCopy(delivery);
         if (!mayBeFromJournal && peers.mayHandle(recipient(queue, delivery), delivery)) {
             leaveToPeer(queue, delivery, Optional.empty());
         } else {

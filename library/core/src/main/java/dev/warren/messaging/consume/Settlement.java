@@ -4,11 +4,11 @@ import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.consume.Outages.AbandonedException;
 import dev.warren.messaging.inbox.Recipient;
-import dev.warren.messaging.retry.FailedMessages;
 import dev.warren.messaging.retry.FailedMessages.Copy;
 import dev.warren.messaging.retry.FailedMessages.Failure;
 import dev.warren.messaging.tracing.Tracing;
 import io.opentelemetry.api.trace.Span;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -79,7 +79,6 @@ final class Settlement {
                                 failed.reason());
                         finish(event, Outcome.Done.HANDLED);
                     } else {
-
                         store(source, failed.classified(), failed, route.returning(event));
                     }
                     // Only now, or another suspect could crash the process while this one has no counter.
@@ -135,8 +134,7 @@ final class Settlement {
     /** Offers a delivery of the service's queue to the next consumer without a delay. */
     void passOn(Source source) {
         submit(source.delivery(), () -> {
-            copies.noteWaiting(source);
-            copies.send(source.delivery(), FailedMessages.passedOn(context.service(), source.delivery()));
+            copies.passOn(source.delivery(), source.recipient(), Duration.ZERO);
             acknowledgements.finish(source.delivery());
             source.span().setAttribute(OUTCOME, "postponed").end();
         });
@@ -154,11 +152,7 @@ final class Settlement {
             Source source, Failure failure, Outcome.@Nullable Failed failed, Optional<ReturningMessage> returning)
             throws AbandonedException {
         String stackTrace = failed == null ? null : failed.stackTrace();
-        copies.noteWaiting(source);
-        Copy copy = copies.store(source, failure, stackTrace);
-        if (returning.isPresent()) {
-            copies.holdDeadlines(source.delivery(), returning.get(), copy.delay());
-        }
+        Copy copy = copies.store(source, failure, stackTrace, returning);
         acknowledgements.finish(source.delivery());
         if (failure.postponed()) {
             log.debug("Message {} is postponed: {}", describe(source.delivery()), failure.reason());
