@@ -97,7 +97,7 @@ public final class ScheduledEvents {
 
     /**
      * Makes a waiting retry due, so that the next sweep sends it. Returns false for any other message. The row gets a new
-     * id, which tells the timer of the instance that stored it not to send it again.
+     * id, so that the timer of an earlier release does not send it again.
      */
     public boolean retryNow(Connection transaction, UUID id) throws SQLException {
         Instant now = clock.instant();

@@ -118,6 +118,8 @@ class ReleasedBrokerIT {
                                 "1.0",
                                 "cloudEvents:id",
                                 id,
+                                "cloudEvents:sequence",
+                                "1",
                                 "cloudEvents:source",
                                 "/depot",
                                 "cloudEvents:type",

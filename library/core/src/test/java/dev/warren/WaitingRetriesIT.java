@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.warren.Workshop.Job;
 import dev.warren.Workshop.Note;
 import dev.warren.messaging.Retries;
+import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -71,6 +72,19 @@ class WaitingRetriesIT {
         }
 
         await().until(shop::done, List.of("a")::equals);
+    }
+
+    @Test
+    void the_check_of_a_build_with_other_handlers_ignores_postponed_messages() throws Exception {
+        Warren warren = shop.start(failing());
+        warren.pause("workshop.job.v1");
+        shop.publish(new Job("a"));
+        String hold = """
+                update outbox set said_at = now() + interval '1 hour', claimed_at = now() + interval '59 minutes'
+                where said_at > now() and claimed_at < said_at""";
+        await().until(() -> warren.transact(it -> Sql.update(it, hold)) == 1);
+
+        assertThat(shop.service().check()).noneMatch(it -> it.contains("waiting retries"));
     }
 
     private WarrenBuilder failing() {

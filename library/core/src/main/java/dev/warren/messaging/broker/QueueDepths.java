@@ -14,7 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,13 +41,15 @@ public final class QueueDepths implements AutoCloseable {
     public QueueDepths(Link link, List<String> queues, MeterRegistry meters) {
         this.link = link;
         this.queues = queues;
-        for (String queue : queues) {
-            Gauge.builder("warren.queue.messages", ready, it -> it.getOrDefault(queue, Double.NaN))
-                    .tag("queue", queue)
-                    .description(
-                            "Messages ready for delivery in a queue of the service; NaN while the count is unknown")
-                    .register(meters);
-        }
+        queues.forEach(queue -> gauge(meters, queue, () -> ready.getOrDefault(queue, Double.NaN)));
+    }
+
+    @ApiStatus.Internal
+    public static void gauge(MeterRegistry meters, String queue, Supplier<Number> messages) {
+        Gauge.builder("warren.queue.messages", messages)
+                .tag("queue", queue)
+                .description("Messages ready for delivery in a queue of the service; NaN while the count is unknown")
+                .register(meters);
     }
 
     /** Returns the number of ready messages, or empty if it is unknown. */

@@ -35,9 +35,12 @@ record StoredEvents(
     static List<StoredEvents> all(Deployment deployment) {
         List<Object> own = List.of(deployment.service().ownExchange());
         String later = "said_at > now() and exchange ";
+        // A postponed message of the service's queue may be waiting for an instance with other handlers.
+        String retries = later + "= ? and (routing_key <> ? or position('warren-postponed' in properties) = 0)";
+        List<Object> names = List.of(own.getFirst(), deployment.service().queue());
         return List.of(
                 new StoredEvents("delayed events", "outbox", "id", "uuid", later + "<> ?", own, Expected.DECLARED),
-                new StoredEvents("waiting retries", "outbox", "id", "uuid", later + "= ?", own, Expected.CONSUMED),
+                new StoredEvents("waiting retries", "outbox", "id", "uuid", retries, names, Expected.CONSUMED),
                 new StoredEvents(
                         "held events", "held_events", "message_id", "text", "true", List.of(), Expected.CONSUMED),
                 new StoredEvents(

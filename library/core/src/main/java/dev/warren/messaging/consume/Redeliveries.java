@@ -2,7 +2,6 @@ package dev.warren.messaging.consume;
 
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
-import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.consume.Outages.AbandonedException;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.inbox.Recipient;
@@ -16,16 +15,12 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Replaces a message that has repeatedly returned to its queue with a copy, whose delivery count starts at zero. Without
  * that, pauses, restarts, crashes and consumer timeouts would add up to the queue's delivery limit. Thread-safe.
  */
 final class Redeliveries {
-    private static final Logger log = LoggerFactory.getLogger(Deliveries.LOGGER_NAME);
-
     /** Not 1, because a copy goes to the end of the queue, and a single restart should keep the order. */
     private static final int RETURNS_BEFORE_COPY = 2;
 
@@ -98,15 +93,7 @@ final class Redeliveries {
         jobs.incrementAndGet();
         background.execute(() -> {
             try {
-                job.run();
-            } catch (AbandonedException e) {
-                log.debug("Stopped processing a message; the broker will redeliver it");
-            } catch (RuntimeException | Error e) {
-                Link.abort(delivery.channel());
-                log.error(
-                        "A message could not be copied or passed to its handler; it will be redelivered. If this"
-                                + " repeats, fix the cause",
-                        e);
+                Settlement.run(delivery, job);
             } finally {
                 jobs.decrementAndGet();
             }

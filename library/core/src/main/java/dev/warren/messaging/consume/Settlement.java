@@ -200,20 +200,24 @@ final class Settlement {
 
     private void submit(Delivery delivery, Job job) {
         background.execute(() -> {
-            try {
-                if (delivery.channel().isOpen()) {
-                    job.run();
-                }
-            } catch (AbandonedException e) {
-                log.debug("Stopped processing message {}; the broker will redeliver it", describe(delivery));
-            } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError | OutOfMemoryError e) {
-                Link.abort(delivery.channel());
-                log.error(
-                        "The outcome of message {} could not be stored; it will be redelivered. If this repeats, fix"
-                                + " the cause",
-                        describe(delivery),
-                        e);
+            if (delivery.channel().isOpen()) {
+                run(delivery, job);
             }
         });
+    }
+
+    static void run(Delivery delivery, Job job) {
+        try {
+            job.run();
+        } catch (AbandonedException e) {
+            log.debug("Stopped processing message {}; the broker will redeliver it", describe(delivery));
+        } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError | OutOfMemoryError e) {
+            Link.abort(delivery.channel());
+            log.error(
+                    "The outcome of message {} could not be stored; it will be redelivered. If this repeats, fix"
+                            + " the cause",
+                    describe(delivery),
+                    e);
+        }
     }
 }

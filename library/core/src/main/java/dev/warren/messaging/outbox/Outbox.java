@@ -82,11 +82,12 @@ public class Outbox {
      * A postponed row is due although its claim is up to a minute ahead.
      */
     private static final String BACKLOG = """
-            select count(*) filter (where said_at <= statement_timestamp()) as messages,
-                   min(said_at) as oldest, min(claimed_at) as first_claim
+            select count(*) as messages, min(claimed_at) as first_claim, coalesce(min(said_at), (
+                select said_at from /*warren.*/outbox
+                where claimed_at between ? and statement_timestamp() order by claimed_at limit 1)) as oldest
             from (select said_at, claimed_at from /*warren.*/outbox
                   where claimed_at >= ? and claimed_at <= statement_timestamp() + interval '1 minute'
-                  and least(claimed_at, said_at) <= statement_timestamp() order by claimed_at limit ?) as waiting""";
+                  and said_at <= statement_timestamp() order by claimed_at limit ?) as waiting""";
 
     /** The driver sends this as minus infinity. */
     private static final Instant BEGINNING = Instant.parse("-9999-01-01T00:00:00Z");
@@ -270,6 +271,7 @@ public class Outbox {
                             measured(row.time("first_claim"));
                             return new Backlog((int) row.number("messages"), row.time("oldest"));
                         },
+                        lowestClaim(),
                         lowestClaim(),
                         limit)
                 .getFirst();

@@ -1,8 +1,8 @@
 package dev.warren.messaging.outbox;
 
 import dev.warren.messaging.Participant;
+import dev.warren.messaging.broker.QueueDepths;
 import dev.warren.messaging.database.Sql;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -24,32 +24,31 @@ public final class WaitingRetries {
                   where claimed_at between ? and ? and said_at > ? and exchange = ? and routing_key = ?) as waiting
             group by 1""";
 
+    private static final long VALID_NANOS = Duration.ofSeconds(15).toNanos();
+
     private final Participant service;
-    private final Every poll = new Every(Duration.ofSeconds(3));
+    private volatile long countedAt = System.nanoTime() - VALID_NANOS;
     private volatile Map<Long, Long> counts = Map.of();
 
     /** The gauges have the names of retry queues, which dashboards and alerts select. */
     public WaitingRetries(Participant service, MeterRegistry meters) {
         this.service = service;
         for (Duration delay : Participant.RETRY_QUEUE_DELAYS) {
-            Gauge.builder("warren.queue.messages", this, it -> it.counts.getOrDefault(delay.toSeconds(), 0L))
-                    .tag("queue", service.retryQueue(delay))
-                    .description(
-                            "Messages ready for delivery in a queue of the service; NaN while the count is unknown")
-                    .register(meters);
+            QueueDepths.gauge(meters, service.retryQueue(delay), () -> waiting(delay));
         }
     }
 
     void count(Connection connection, Instant now, Duration claimAge) throws SQLException {
-        if (isDue(now)) {
+        if (System.nanoTime() - countedAt > VALID_NANOS / 5) {
             Object[] values = {now.minus(claimAge), now.plusSeconds(60), now, service.ownExchange(), service.queue()};
             var rows =
                     Sql.select(connection, COUNT, it -> Map.entry(it.number("seconds"), it.number("messages")), values);
             counts = rows.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+            countedAt = System.nanoTime();
         }
     }
 
-    private synchronized boolean isDue(Instant now) {
-        return poll.isDue(now);
+    private double waiting(Duration delay) {
+        return System.nanoTime() - countedAt < VALID_NANOS ? counts.getOrDefault(delay.toSeconds(), 0L) : Double.NaN;
     }
 }

@@ -125,6 +125,9 @@ class OutboxIT {
 
             assertThat(outbox.backlog(service, 10).messages()).isZero();
             assertThat(outbox.backlog(service, 10).isEmpty()).isFalse();
+            outbox.insert(
+                    service, List.of(message(8), message(9)), Instant.now().minusSeconds(5));
+            assertThat(outbox.backlog(service, 2).messages()).isEqualTo(2);
             assertThat(outbox.claim(service, due, age, 10, 0)).isEmpty();
             assertThat(outbox.claim(service, due.plusSeconds(1), age, 10, 0))
                     .map(it -> it.body().length)
