@@ -5,8 +5,8 @@ import dev.warren.messaging.Participant;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
-import dev.warren.messaging.consume.Routing.Origin;
-import dev.warren.messaging.consume.Routing.Target;
+import dev.warren.messaging.consume.Dispatch.Origin;
+import dev.warren.messaging.consume.Dispatch.Target;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Heard;
@@ -135,11 +135,11 @@ final class Router {
                 ? isCopy(delivery) ? Origin.REPLAY : Origin.CATCH_UP
                 : !ofPeers.isEmpty() && messages.isForeign(delivery) ? Origin.FOREIGN : Origin.EVENT;
         Tracing tracing = context.machine().tracing();
-        switch (Routing.decide(
+        switch (Dispatch.decide(
                 origin, target(queue, delivery), unnamed(event.type()).isPresent(), local, ofPeers)) {
-            case Routing.Handle handle -> here.orElseThrow().execute(incoming(here.get(), delivery, event, tracing));
-            case Routing.LeaveToPeer leave -> leaveToPeer(queue, delivery, Optional.empty());
-            case Routing.Forward(var destinations, var entry) -> {
+            case Dispatch.Handle handle -> here.orElseThrow().execute(incoming(here.get(), delivery, event, tracing));
+            case Dispatch.LeaveToPeer leave -> leaveToPeer(queue, delivery, Optional.empty());
+            case Dispatch.Forward(var destinations, var entry) -> {
                 UUID inboxId = switch (entry) {
                     case NONE -> null;
                     case EVENT -> event.id();

@@ -4,16 +4,16 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** What happens to a decoded delivery for which this instance has a handler. */
-sealed interface Routing {
+sealed interface Dispatch {
 
     /** Its only handler takes it from this queue. */
-    record Handle() implements Routing {}
+    record Handle() implements Dispatch {}
 
     /** Another instance has the unnamed handler of its type. */
-    record LeaveToPeer() implements Routing {}
+    record LeaveToPeer() implements Dispatch {}
 
     /** Copies go to other queues first. Then the handler of this queue takes it, if there is one. */
-    record Forward(List<Destination> destinations, InboxEntry entry) implements Routing {}
+    record Forward(List<Destination> destinations, InboxEntry entry) implements Dispatch {}
 
     /** What is committed to the inbox with the copies, so that a duplicate is not forwarded again. */
     enum InboxEntry {
@@ -47,7 +47,7 @@ sealed interface Routing {
      * @param local the handlers in this instance that need the delivery but consume other queues
      * @param peers the handlers of the type that only other instances have
      */
-    static Routing decide(
+    static Dispatch decide(
             Origin origin, Target target, boolean hasUnnamed, List<Destination> local, List<Destination> peers) {
         boolean concernsPeers = origin != Origin.CATCH_UP && target != Target.NAMED_HANDLER;
         if (concernsPeers && peers.stream().anyMatch(it -> it.recipient().name() == null)) {

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class RoutingTest {
+class DispatchTest {
     private static final Participant SHOP = new Participant("shop", "shop", Set.of());
 
     @ParameterizedTest
@@ -40,16 +40,16 @@ class RoutingTest {
             CATCH_UP | ALL_HANDLERS    | false   | pack  | mail unnamed | [pack] EVENT_AND_DESTINATIONS
             """)
     void each_handler_gets_one_copy(
-            Routing.Origin origin,
-            Routing.Target target,
+            Dispatch.Origin origin,
+            Dispatch.Target target,
             boolean hasUnnamed,
             String local,
             String peers,
             String expected) {
-        String result = switch (Routing.decide(origin, target, hasUnnamed, handlers(local), handlers(peers))) {
-            case Routing.Handle handle -> "handle";
-            case Routing.LeaveToPeer leave -> "peer";
-            case Routing.Forward it ->
+        String result = switch (Dispatch.decide(origin, target, hasUnnamed, handlers(local), handlers(peers))) {
+            case Dispatch.Handle handle -> "handle";
+            case Dispatch.LeaveToPeer leave -> "peer";
+            case Dispatch.Forward it ->
                 it.destinations().stream().map(Destination::queue).toList() + " " + it.entry();
         };
 
