@@ -145,6 +145,7 @@
                         </goals>
                         <configuration>
                             <reportNameSuffix>jackson-jdbc</reportNameSuffix>
+                            <excludedGroups>serde</excludedGroups>
                             <systemPropertyVariables>
                                 <stack>jackson-jdbc</stack>
                             </systemPropertyVariables>

@@ -156,7 +156,8 @@ final class Description {
         if (givenContract != null) {
             return givenContract;
         }
-        var writer = new EventWriter(codec, Set.copyOf(routing.destinations.keySet()), routing.frameworkHeaders);
+        var writer = new EventWriter(
+                codec, Set.copyOf(routing.destinations.keySet()), routing.frameworkHeaders, routing.marksMapper);
         return events().contract(names(published.stream()), writer, privacy());
     }
 

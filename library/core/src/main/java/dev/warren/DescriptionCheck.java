@@ -36,6 +36,7 @@ record DescriptionCheck(Description service) {
                 .filter(it -> !checked.usesFramework(it, service.routing.destinations.containsKey(it)))
                 .toList();
         written.forEach(it -> EventClassCheck.requireContent(checked, it));
+        service.published.stream().filter(it -> !written.contains(it)).forEach(checked::requireFrameworkContent);
         service.routing.destinations.keySet().forEach(checked::publishesToExistingExchange);
         written.stream()
                 .filter(it -> !service.consumed.contains(it))

@@ -102,7 +102,11 @@ final class EngineOptions {
     }
 
     /** Returns the data source for Warren's own statements. */
-    private DataSource tables() {
+    boolean onlyMigrates() {
+        return read(MessagingConfiguration.class).migrations().only();
+    }
+
+    DataSource tables() {
         return new Schema(read(MessagingConfiguration.class).schema()).on(given(database, "database"));
     }
 

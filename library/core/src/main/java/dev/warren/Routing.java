@@ -21,6 +21,7 @@ final class Routing {
     final Map<String, Routes.Temporary> temporaryQueues = new HashMap<>();
     TypeNames typeNames = TypeNames.NONE;
     FrameworkHeaders frameworkHeaders = FrameworkHeaders.NONE;
+    boolean marksMapper = true;
 
     /** The application's queues, whose messages are reported if nothing consumes them. */
     final Set<String> watchedQueues = new HashSet<>();

@@ -4,6 +4,7 @@ import dev.warren.messaging.Commands;
 import dev.warren.messaging.batch.ServiceRuntime.Service;
 import dev.warren.messaging.check.StartupCheck;
 import dev.warren.messaging.database.Schema;
+import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.events.Traces;
@@ -99,15 +100,25 @@ final class ServiceParts {
         publisher.storeUntil(due, transaction, id, event, null, Traces.next(SpanContext.getInvalid()), headers);
     }
 
-    /** Starts the handlers, with the sagas as the decider if there are any. */
-    void startHandlers(Duration timeout) throws InterruptedException {
+    /**
+     * Starts the handlers, with the sagas as the decider if there are any.
+     *
+     * @param firstCheck runs after the migrations, and returns the reasons to refuse the start
+     */
+    void startHandlers(Duration timeout, Sql.Work<List<String>> firstCheck) throws InterruptedException {
         var handlers = new Handlers.Application(
                 definitions,
                 service.consumeInterceptors,
                 service.managesTransactions,
                 commits::relayIfCommitted,
                 service.sagas.consumedByHandler().keySet(),
-                it -> sagas.release.beforeStart(it, engine.service().instances.read(it)),
+                it -> {
+                    List<String> problems = firstCheck.in(it);
+                    return problems.isEmpty()
+                            ? sagas.release.beforeStart(
+                                    it, engine.service().instances.read(it))
+                            : problems;
+                },
                 service.newestTypes());
         start(sagas.decider(), handlers, timeout);
     }

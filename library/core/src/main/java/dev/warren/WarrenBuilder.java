@@ -45,6 +45,7 @@ import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
 import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Configures and starts a service. Obtain a builder from {@link Warren#service}. Only {@link #database} and
@@ -57,11 +58,13 @@ public final class WarrenBuilder {
 
     private final Description service;
     private final EngineOptions engine;
+    private final JsonDefaults jsonDefaults;
     private Duration startupTimeout = Duration.ofMinutes(1);
 
     WarrenBuilder(String name) {
         service = new Description(name);
         engine = new EngineOptions(service);
+        jsonDefaults = new JsonDefaults(service, engine);
     }
 
     /** Sets the service's PostgreSQL database. Warren creates its outbox, inbox and other tables there. */
@@ -256,6 +259,7 @@ public final class WarrenBuilder {
      * @throws IllegalArgumentException if the configuration is incomplete or inconsistent
      */
     public List<String> check() throws InterruptedException {
+        jsonDefaults.chooseForCheck();
         return engine.check(startupTimeout);
     }
 
@@ -460,6 +464,37 @@ public final class WarrenBuilder {
     }
 
     /**
+     * Makes the start call {@link #useJsonOfFormat8} if the service's tables come from that format or an earlier one.
+     *
+     * @param advisedValue the value of {@code warren.json} that has the same effect, or null if the property is set
+     * @hidden
+     */
+    @ApiStatus.Internal
+    public void keepEarlierJson(@Nullable String advisedValue) {
+        jsonDefaults.followOrigin(advisedValue);
+    }
+
+    /**
+     * Makes existing queues and exchanges work as in data format 8. Call it after the codec and the headers are set.
+     *
+     * @hidden
+     */
+    @ApiStatus.Internal
+    public void useJsonOfFormat8() {
+        jsonDefaults.useFormat8();
+    }
+
+    /**
+     * Returns whether a broker is set.
+     *
+     * @hidden
+     */
+    @ApiStatus.Internal
+    public boolean hasBroker() {
+        return engine.broker != null;
+    }
+
+    /**
      * Lets a framework fail {@link Warren#awaitIdle} where its result would mislead a test.
      *
      * @hidden
@@ -476,6 +511,7 @@ public final class WarrenBuilder {
      */
     @API(status = API.Status.INTERNAL)
     public void checkEventClasses() {
+        jsonDefaults.warn();
         service.check().requireReadableEvents();
     }
 
@@ -532,9 +568,10 @@ public final class WarrenBuilder {
      */
     public Warren start() throws InterruptedException {
         service.check().requireHandlers();
+        jsonDefaults.chooseForStart(startupTimeout);
         service.check().requireReadableEvents();
         var parts = engine.newParts();
-        parts.startHandlers(startupTimeout);
+        parts.startHandlers(startupTimeout, jsonDefaults::record);
         return new Warren(parts);
     }
 

@@ -8,6 +8,7 @@ import dev.warren.messaging.encoding.MessageBody;
 import dev.warren.messaging.encoding.MisnamedFieldException;
 import java.io.IOException;
 import java.lang.reflect.Type;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,22 @@ record ApplicationCodec(
         ApplicationMapper application,
         boolean forOwnEvents,
         @Nullable CheckedCodec naming) implements ForwardingCodec {
+
+    /** Format 8 had no {@code warren.json}, so an application that sets it has chosen to change its JSON. */
+    @Override
+    public CheckedCodec asInFormat8() {
+        return forOwnEvents ? this : own;
+    }
+
+    @Override
+    public List<String> disputedFields(Type event) {
+        return application.disputedFields(event, own);
+    }
+
+    @Override
+    public void requireFrameworkContent(Class<?> event) {
+        application.requireContent(event);
+    }
 
     @Override
     public boolean usesFramework(Type event, boolean isPlain) {

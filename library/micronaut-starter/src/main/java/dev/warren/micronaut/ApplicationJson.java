@@ -25,6 +25,7 @@ record ApplicationJson(ApplicationContext context) {
     void applyTo(WarrenBuilder service) {
         String chosen = context.getProperty(PROPERTY, String.class, "");
         boolean forOwnEvents = chosen.equalsIgnoreCase("application");
+        service.keepEarlierJson(chosen.isEmpty() ? "default" : null);
         if (chosen.equalsIgnoreCase("default")) {
             return;
         }
@@ -32,8 +33,9 @@ record ApplicationJson(ApplicationContext context) {
             throw new IllegalStateException(
                     "%s must be default or application but was \"%s\"".formatted(PROPERTY, chosen));
         }
-        ApplicationMapper mapper =
-                context.findBean(JsonMapper.class).map(ApplicationMapper::new).orElse(null);
+        ApplicationMapper mapper = context.findBean(JsonMapper.class)
+                .map(it -> new ApplicationMapper(it, context))
+                .orElse(null);
         if (mapper != null) {
             service.checkedCodec(new ApplicationCodec(Jackson2Codec.byDefault(), mapper, forOwnEvents, naming(mapper)));
         } else if (forOwnEvents) {

@@ -3,14 +3,21 @@ package dev.warren.micronaut;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.encoding.CheckedCodec;
+import dev.warren.messaging.encoding.EventClassCheck;
+import dev.warren.messaging.encoding.Jackson2Codec;
+import io.micronaut.context.ApplicationContext;
 import io.micronaut.core.beans.exceptions.IntrospectionException;
 import io.micronaut.core.type.Argument;
 import io.micronaut.json.JsonMapper;
 import java.io.IOException;
 import java.lang.reflect.Type;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,31 +30,54 @@ final class ApplicationMapper {
     private static final Logger log = LoggerFactory.getLogger(ApplicationMapper.class);
 
     private final JsonMapper mapper;
+    private final ApplicationContext beans;
     /** Serde names the missing part of a class only at the first attempt. */
     private final Map<Type, Boolean> readable = new ConcurrentHashMap<>();
 
-    ApplicationMapper(JsonMapper mapper) {
+    private final Set<Type> reported = ConcurrentHashMap.newKeySet();
+
+    ApplicationMapper(JsonMapper mapper, ApplicationContext beans) {
         this.mapper = mapper;
+        this.beans = beans;
     }
 
     boolean isSerde() {
         return mapper.getClass().getName().startsWith("io.micronaut.serde.");
     }
 
+    List<String> disputedFields(Type event, CheckedCodec jackson) {
+        return isSerde() && knows(event) ? new SerdeCheck(mapper, beans).disputedFields(event, jackson) : List.of();
+    }
+
+    /** @throws IllegalArgumentException if the event would be sent without its content */
+    void requireContent(Class<?> event) {
+        if (isSerde()) {
+            new SerdeCheck(mapper, beans).requireContent(event);
+        } else {
+            beans.findBean(ObjectMapper.class)
+                    .ifPresent(it -> EventClassCheck.requireContent(new Jackson2Codec(it), event));
+        }
+    }
+
+    /** Like {@link #knows}, but warns once of each unknown class. */
     boolean reads(Type event) {
+        boolean isKnown = knows(event);
+        if (!isKnown && reported.add(event)) {
+            log.warn(
+                    "{} is converted with Warren's mapper, because Serde cannot read it. To use Serde's JSON,"
+                            + " annotate it and the classes of its fields with @Serdeable. Otherwise set warren.json=default",
+                    event.getTypeName());
+        }
+        return isKnown;
+    }
+
+    private boolean knows(Type event) {
         return readable.computeIfAbsent(event, type -> {
             try {
                 var unused = mapper.readValue("{}".getBytes(UTF_8), Argument.of(type));
                 return true;
             } catch (IOException | RuntimeException e) {
-                boolean isUnknown = isUnknownClass(e);
-                if (isUnknown) {
-                    log.warn(
-                            "{} is converted with Warren's mapper, because Serde cannot read it. To use Serde's JSON,"
-                                    + " annotate it and the classes of its fields with @Serdeable. Otherwise set warren.json=default",
-                            type.getTypeName());
-                }
-                return !isUnknown;
+                return !isUnknownClass(e);
             }
         });
     }

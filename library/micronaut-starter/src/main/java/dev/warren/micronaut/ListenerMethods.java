@@ -48,6 +48,7 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
 
     private final ApplicationContext context;
     private final List<Found> found = new ArrayList<>();
+    private boolean isRead;
 
     ListenerMethods(ApplicationContext context) {
         this.context = context;
@@ -55,11 +56,16 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
 
     @Override
     public void process(BeanDefinition<?> bean, ExecutableMethod<?, ?> method) {
+        // With eager singletons, a bean's initialization can start Warren, which would then lack this listener.
+        if (isRead) {
+            throw Backend.notStarted();
+        }
         found.add(new Found(bean, method));
     }
 
     /** @throws IllegalStateException if a method cannot be a listener */
     List<Listener> all() {
+        isRead = true;
         return found.stream()
                 .filter(it -> !isOnlyBaseClass(it.bean()))
                 .map(it -> listener(it.bean(), it.method()))

@@ -78,8 +78,9 @@ final class ManagedTransactions {
                 || !resource.isActive(status)) {
             throw new IllegalStateException("""
                     Cannot %s: there is no active transaction on the primary data source. Call WarrenTemplate \
-                    from a @Transactional method, and not from a @TransactionalEventListener. Jakarta's annotation \
-                    needs micronaut-data-processor""".formatted(task));
+                    from a @Transactional method, and not from a @TransactionalEventListener. An @Async method \
+                    inherits its caller's transaction, which may have ended, so give it \
+                    @Transactional(propagation = REQUIRES_NEW). Jakarta's annotation needs micronaut-data-processor""".formatted(task));
         }
         if (resource.isReadOnly(status)) {
             throw new IllegalStateException(

@@ -17,6 +17,9 @@ final class WarrenShutdown implements ApplicationEventListener<ShutdownEvent>, O
 
     @Override
     public void onApplicationEvent(ShutdownEvent event) {
+        event.getSource()
+                .getActiveBeanRegistrations(RabbitListeners.class)
+                .forEach(it -> it.getBean().stop());
         try {
             // After a failed startup there may be no backend, and no data source to create one with.
             for (var backend : event.getSource().getActiveBeanRegistrations(OutboxBackend.class)) {

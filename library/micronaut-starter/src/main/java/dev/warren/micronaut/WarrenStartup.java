@@ -12,21 +12,27 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.context.event.ApplicationEventListener;
 import io.micronaut.context.event.StartupEvent;
+import io.micronaut.context.exceptions.NonUniqueBeanException;
 import io.micronaut.core.order.Ordered;
 import io.micronaut.core.type.Argument;
 import io.micronaut.data.connection.jdbc.advice.DelegatingDataSource;
+import io.micronaut.inject.qualifiers.Qualifiers;
+import io.micronaut.rabbitmq.annotation.RabbitConnection;
 import io.micronaut.rabbitmq.connect.RabbitConnectionFactoryConfig;
 import io.opentelemetry.api.OpenTelemetry;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /** Starts Warren from the application's beans and properties, after its migrations and before its HTTP server. */
 @Singleton
 final class WarrenStartup implements ApplicationEventListener<StartupEvent>, Ordered {
 
     private final ApplicationContext context;
+    private boolean hasBegun;
+    private @Nullable RuntimeException failure;
 
     WarrenStartup(ApplicationContext context) {
         this.context = context;
@@ -40,6 +46,28 @@ final class WarrenStartup implements ApplicationEventListener<StartupEvent>, Ord
 
     @Override
     public void onApplicationEvent(StartupEvent event) {
+        startOnce();
+        context.getBean(RabbitListeners.class).start();
+    }
+
+    /** Runs on the thread that starts the context. It repeats a failure, which an early caller may have caught. */
+    void startOnce() {
+        if (!hasBegun) {
+            hasBegun = true;
+            try {
+                start();
+            } catch (RuntimeException e) {
+                failure = e;
+            } finally {
+                context.getBean(EarlyCalls.class).startEnded();
+            }
+        }
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    private void start() {
         boolean enabled = isEnabled();
         try {
             var listening = context.getBean(ListenerMethods.class).beanTypes();
@@ -78,6 +106,9 @@ final class WarrenStartup implements ApplicationEventListener<StartupEvent>, Ord
         context.getBeansOfType(ConsumeInterceptor.class).forEach(service::consumeInterceptor);
         context.getBeansOfType(PublishInterceptor.class).forEach(service::publishInterceptor);
         context.getBeansOfType(WarrenCustomizer.class).forEach(it -> it.customize(service));
+        if (connects && !service.hasBroker()) {
+            throw severalBrokers();
+        }
         return service;
     }
 
@@ -123,9 +154,28 @@ final class WarrenStartup implements ApplicationEventListener<StartupEvent>, Ord
         DataSource database = context.findBean(DataSource.class)
                 .orElseThrow(() -> new IllegalStateException("Warren needs a PostgreSQL data source. Add a connection "
                         + "pool such as micronaut-jdbc-hikari, and set datasources.default.url"));
-        var broker = context.getBean(RabbitConnectionFactoryConfig.class);
-        var nodes = broker.getAddresses().orElseGet(() -> List.of(new Address(broker.getHost(), broker.getPort())));
         // Micronaut's wrapper has no connection outside a transaction, and Warren turns off the factory's recovery.
-        service.database(DelegatingDataSource.unwrapDataSource(database)).broker(broker.clone(), nodes);
+        service.database(DelegatingDataSource.unwrapDataSource(database));
+        broker().ifPresent(it -> service.broker(
+                it.clone(), it.getAddresses().orElseGet(() -> List.of(new Address(it.getHost(), it.getPort())))));
+    }
+
+    private Optional<RabbitConnectionFactoryConfig> broker() {
+        try {
+            return Optional.of(context.getBean(RabbitConnectionFactoryConfig.class));
+        } catch (NonUniqueBeanException several) {
+            return context.findBean(
+                    RabbitConnectionFactoryConfig.class, Qualifiers.byName(RabbitConnection.DEFAULT_CONNECTION));
+        }
+    }
+
+    private IllegalStateException severalBrokers() {
+        var names = context.getBeansOfType(RabbitConnectionFactoryConfig.class).stream()
+                .map(RabbitConnectionFactoryConfig::getName)
+                .sorted()
+                .toList();
+        return new IllegalStateException("""
+                Warren uses one broker, but rabbitmq.servers has %s. Configure Warren's broker as \
+                rabbitmq.servers.default, or pass its URI to broker(…) in a WarrenCustomizer""".formatted(names));
     }
 }

@@ -18,6 +18,9 @@ import org.apiguardian.api.API;
 /**
  * Publishes events and starts sagas in the application's Micronaut transactions. Inject it as a bean. Thread-safe.
  *
+ * <p>A call that publishes before Warren's start waits for it, for a minute at most. It fails in a constructor or a
+ * {@code @PostConstruct} method that runs before the start.
+ *
  * <p>If {@code warren.enabled} is false, it records them for {@link WarrenTester} instead.
  *
  * @since 0.1.0
@@ -27,9 +30,16 @@ import org.apiguardian.api.API;
 public final class WarrenTemplate {
 
     private final Backend backend;
+    private final EarlyCalls earlyCalls;
 
-    WarrenTemplate(Backend backend) {
+    WarrenTemplate(Backend backend, EarlyCalls earlyCalls) {
         this.backend = backend;
+        this.earlyCalls = earlyCalls;
+    }
+
+    private Backend started() {
+        earlyCalls.awaitStart();
+        return backend;
     }
 
     /**
@@ -47,7 +57,7 @@ public final class WarrenTemplate {
 
     /** Like {@link #publish(Object)}, with headers; see {@link Warren#publish(Connection, Object, Map)}. */
     public void publish(Object event, Map<String, String> headers) {
-        backend.publish(event, headers);
+        started().publish(event, headers);
     }
 
     /**
@@ -73,7 +83,7 @@ public final class WarrenTemplate {
 
     /** Like {@link #publishAt(Instant, Object)}, with headers. */
     public UUID publishAt(Instant due, Object event, Map<String, String> headers) {
-        return backend.publishAt(due, event, headers);
+        return started().publishAt(due, event, headers);
     }
 
     /**
@@ -84,7 +94,7 @@ public final class WarrenTemplate {
      * @throws IllegalStateException if there is no active transaction on the primary data source
      */
     public boolean cancel(UUID id) {
-        return backend.cancel(id);
+        return started().cancel(id);
     }
 
     /**
@@ -96,7 +106,7 @@ public final class WarrenTemplate {
      * @throws IllegalArgumentException if the application does not have this saga
      */
     public <T> boolean startSaga(SagaDefinition<T> saga, T data) {
-        return backend.startSaga(saga, data);
+        return started().startSaga(saga, data);
     }
 
     /**
@@ -107,7 +117,7 @@ public final class WarrenTemplate {
      * @return false if the instance has already completed, failed or been cancelled
      */
     public boolean cancelSaga(SagaDefinition<?> saga, Object key, String reason) {
-        return backend.cancelSaga(saga, key, reason);
+        return started().cancelSaga(saga, key, reason);
     }
 
     /** Returns access to the messages that could not be handled, to inspect, edit, redrive or discard them. */

@@ -251,4 +251,18 @@ class StartupTest {
             assertThatThrownBy(application::start).hasMessageStartingWith(reason);
         }
     }
+
+    @Test
+    void with_several_brokers_the_start_explains_how_to_choose_one() {
+        Map<String, Object> properties = Map.of(
+                "micronaut.application.name", "undecided",
+                "datasources.default.url", "jdbc:h2:mem:undecided",
+                "rabbitmq.servers.main.host", "127.0.0.1",
+                "rabbitmq.servers.partner.host", "127.0.0.1");
+
+        try (var application = ApplicationContext.builder(properties).build()) {
+            assertThatThrownBy(application::start)
+                    .hasMessageContainingAll("[main, partner]", "rabbitmq.servers.default", "WarrenCustomizer");
+        }
+    }
 }

@@ -73,6 +73,10 @@ record Application(ConfigurableListableBeanFactory beans, Environment environmen
         builder.frameworkHeaders(
                 routes.sources().isEmpty() ? Map.of() : typeNames(consumed),
                 json == ApplicationJson.DEFAULT ? FrameworkHeaders.NONE : new TemplateHeaders(beans));
+        builder.keepEarlierJson(json == null ? "format-8" : null);
+        if (json == ApplicationJson.FORMAT_8) {
+            builder.useJsonOfFormat8();
+        }
         var warnings = new MovedListenerWarnings(methods, routes, properties);
         warnings.warnOfIgnoredSettings();
         warnings.warnOfLostOrder(new QueueBeans(beans).withSingleActiveConsumer());

@@ -13,7 +13,8 @@ import org.springframework.util.ClassUtils;
 /** The values of {@code warren.json}, which chooses the mapper for events. */
 enum ApplicationJson {
     DEFAULT,
-    APPLICATION;
+    APPLICATION,
+    FORMAT_8;
 
     private static final boolean HAS_JACKSON_3 =
             ClassUtils.isPresent("tools.jackson.databind.ObjectMapper", ApplicationJson.class.getClassLoader());

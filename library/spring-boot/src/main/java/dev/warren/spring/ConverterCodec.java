@@ -19,8 +19,22 @@ import org.springframework.messaging.converter.SmartMessageConverter;
 import org.springframework.messaging.support.GenericMessage;
 import org.springframework.util.ClassUtils;
 
-/** Reads the messages of existing queues as a {@code @RabbitListener} would. Warren's codec does everything else. */
-record ConverterCodec(CheckedCodec own, ApplicationConverter application) implements ForwardingCodec {
+/**
+ * Reads the messages of existing queues as a {@code @RabbitListener} would. Warren's codec does everything else.
+ *
+ * @param comparesReadings whether a message of Warren is read in both ways, as in data format 8
+ */
+record ConverterCodec(CheckedCodec own, ApplicationConverter application, boolean comparesReadings)
+        implements ForwardingCodec {
+
+    ConverterCodec(CheckedCodec own, ApplicationConverter application) {
+        this(own, application, false);
+    }
+
+    @Override
+    public CheckedCodec asInFormat8() {
+        return new ConverterCodec(own.asInFormat8(), application, true);
+    }
 
     /**
      * The converter reads every message, unless Warren's default mapper has written it. The other reader is tried
@@ -34,12 +48,39 @@ record ConverterCodec(CheckedCodec own, ApplicationConverter application) implem
         if (!message.isFromWarren()) {
             return convertOrRead(message, type);
         }
+        if (comparesReadings) {
+            return readWithBoth(message, type);
+        }
         boolean isOwn = message.hasDefaultJson();
         try {
             return isOwn ? own.read(message, type) : convertOrRead(message, type);
         } catch (IOException writtenWithAnotherMapper) {
             return isOwn ? convertOrRead(message, type) : own.read(message, type);
         }
+    }
+
+    /** Another publisher can set the same properties as Warren, and Warren can write with the application's mapper. */
+    private Object readWithBoth(ForeignMessage message, Type type) throws IOException {
+        Object read;
+        try {
+            read = own.read(message, type);
+        } catch (IOException writtenWithAnotherMapper) {
+            return convertOrRead(message, type);
+        }
+        Object converted;
+        try {
+            converted = convertOrRead(message, type);
+        } catch (IOException writtenWithWarrensMapper) {
+            return read;
+        }
+        return switch (TwoReadings.compare(read, converted, own)) {
+            case SAME, FIRST_HAS_MORE -> read;
+            case SECOND_HAS_MORE -> converted;
+            case DIFFERENT -> throw new IOException("""
+                    the application's MessageConverter and Warren's mapper read different values, and either may \
+                    match the publisher. Pass the converter's mapper to json(…) in a WarrenCustomizer, or set \
+                    warren.json=default to read with Warren's mapper""");
+        };
     }
 
     private Object convertOrRead(ForeignMessage message, Type type) throws IOException {

@@ -23,7 +23,7 @@ import org.springframework.context.SmartLifecycle;
  * Has the application's {@code Queue}, {@code Exchange} and {@code Binding} beans declared. Spring AMQP does that whenever
  * it connects, which it never does once Warren has replaced its templates and listeners. Thread-safe.
  */
-final class DeclarableBeans implements SmartLifecycle {
+final class DeclarableBeans implements SmartLifecycle, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(DeclarableBeans.class);
     private static final Duration INTERVAL = Duration.ofSeconds(5);
 
@@ -103,6 +103,12 @@ final class DeclarableBeans implements SmartLifecycle {
         if (stopping != null) {
             stopping.complete(true);
         }
+    }
+
+    /** See {@link EarlyCalls#close}. */
+    @Override
+    public void close() {
+        stop();
     }
 
     @Override

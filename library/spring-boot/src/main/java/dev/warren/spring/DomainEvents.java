@@ -32,6 +32,7 @@ final class DomainEvents implements ApplicationListener<ApplicationEvent>, Order
 
     private final ConfigurableListableBeanFactory beans;
     private final Mode mode;
+    private final EarlyCalls earlyCalls;
     private final EventOrigins origins = new EventOrigins();
     private final ProblemLog unsent = new ProblemLog(log);
     private final Map<Class<?>, Boolean> leftToApplication = new ConcurrentHashMap<>();
@@ -39,9 +40,10 @@ final class DomainEvents implements ApplicationListener<ApplicationEvent>, Order
     /** Not injected: Spring creates a listener for the first event, which can precede the application's database. */
     private volatile @Nullable Backend backend;
 
-    DomainEvents(ConfigurableListableBeanFactory beans, Mode mode) {
+    DomainEvents(ConfigurableListableBeanFactory beans, Mode mode, EarlyCalls earlyCalls) {
         this.beans = beans;
         this.mode = mode;
+        this.earlyCalls = earlyCalls;
     }
 
     void publishTo(Backend backend) {
@@ -54,6 +56,9 @@ final class DomainEvents implements ApplicationListener<ApplicationEvent>, Order
             return;
         }
         Object event = published instanceof PayloadApplicationEvent<?> wrapper ? wrapper.getPayload() : published;
+        if (isEvent(event.getClass())) {
+            earlyCalls.awaitStart();
+        }
         Backend target = backend;
         if (target == null) {
             if (isEvent(event.getClass())) {

@@ -12,9 +12,15 @@ class DomainEventsConfiguration {
 
     static final String BEAN = "warrenDomainEvents";
 
+    @Bean
+    static EarlyCalls warrenEarlyCalls(ConfigurableListableBeanFactory beans) {
+        return new EarlyCalls(beans);
+    }
+
     @Bean(BEAN)
-    DomainEvents warrenDomainEvents(ConfigurableListableBeanFactory beans, Environment environment) {
+    DomainEvents warrenDomainEvents(
+            ConfigurableListableBeanFactory beans, Environment environment, EarlyCalls earlyCalls) {
         var mode = Binder.get(environment).bind("warren.domain-events", DomainEvents.Mode.class);
-        return new DomainEvents(beans, mode.orElseGet(() -> DomainEvents.Mode.AUTO));
+        return new DomainEvents(beans, mode.orElseGet(() -> DomainEvents.Mode.AUTO), earlyCalls);
     }
 }

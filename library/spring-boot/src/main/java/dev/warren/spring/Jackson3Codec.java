@@ -3,6 +3,8 @@ package dev.warren.spring;
 import dev.warren.messaging.encoding.CheckedCodec;
 import dev.warren.messaging.encoding.EventClass;
 import java.io.IOException;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +26,8 @@ import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.AnnotatedParameter;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.ser.bean.BeanSerializerBase;
+import tools.jackson.databind.ser.impl.UnknownSerializer;
 
 /** Reports only the original message of a failure, because the full one can quote personal data. */
 record Jackson3Codec(ObjectMapper mapper, Jackson3Reader reader) implements CheckedCodec {
@@ -89,6 +93,20 @@ record Jackson3Codec(ObjectMapper mapper, Jackson3Reader reader) implements Chec
     @Override
     public int jacksonVersion(Class<?> event) {
         return 3;
+    }
+
+    /** Reports only a class of which no field is written. */
+    @Override
+    public List<String> unwrittenFields(Class<?> event, Class<?> type) {
+        try {
+            var serializer = mapper._serializationContext().findValueSerializer(type);
+            boolean isEmpty = !Modifier.isAbstract(type.getModifiers())
+                    && (serializer instanceof UnknownSerializer || serializer instanceof BeanSerializerBase)
+                    && !serializer.properties().hasNext();
+            return isEmpty ? EventClass.fields(type).map(Field::getName).toList() : List.of();
+        } catch (JacksonException reportedWhenAnEventIsWritten) {
+            return List.of();
+        }
     }
 
     @Override

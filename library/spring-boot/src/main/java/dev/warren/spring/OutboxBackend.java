@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
@@ -18,7 +18,7 @@ import org.springframework.util.function.SingletonSupplier;
 /** Runs Warren on the application's database and broker. Thread-safe. */
 final class OutboxBackend implements Backend {
 
-    private final ApplicationTransactions transactions;
+    private final SingletonSupplier<ApplicationTransactions> transactions;
     private final SingletonSupplier<WarrenBuilder> service;
     private final Supplier<MeterRegistry> meters;
     private volatile @Nullable PublishedTypes published;
@@ -29,25 +29,29 @@ final class OutboxBackend implements Backend {
 
     /** @param service called once, when all beans are initialized, with a task that blocks until Warren has started */
     OutboxBackend(
-            ApplicationTransactions transactions,
-            Function<Runnable, WarrenBuilder> service,
+            Supplier<ApplicationTransactions> transactions,
+            BiFunction<ApplicationTransactions, Runnable, WarrenBuilder> service,
             Supplier<MeterRegistry> meters) {
-        this.transactions = transactions;
-        this.service = SingletonSupplier.of(() -> service.apply(this::awaitStart));
+        this.transactions = SingletonSupplier.of(transactions);
+        this.service = SingletonSupplier.of(() -> service.apply(transactions(), this::awaitStart));
         this.meters = meters;
+    }
+
+    private ApplicationTransactions transactions() {
+        return transactions.obtain();
     }
 
     @Override
     public void start() {
         // Otherwise a transaction manager for another database would make the first event a dead letter.
-        transactions
+        transactions()
                 .required()
-                .executeWithoutResult(status -> transactions.inCurrent("handle events", Connection::getAutoCommit));
+                .executeWithoutResult(status -> transactions().inCurrent("handle events", Connection::getAutoCommit));
         WarrenBuilder builder = service.obtain().meterRegistry(meters.get());
         published = new PublishedTypes(builder.contract());
         started = new CompletableFuture<>();
         try {
-            warren = builder.transactions(new EventTransactions(transactions, this::awaitStart))
+            warren = builder.transactions(new EventTransactions(transactions(), this::awaitStart))
                     .start();
             started.complete(warren);
         } catch (InterruptedException e) {
@@ -90,7 +94,7 @@ final class OutboxBackend implements Backend {
 
     @Override
     public void publishInAnyTransaction(Object event) {
-        transactions.inCurrentOrNew(() -> publish(event, Map.of()));
+        transactions().inCurrentOrNew(() -> publish(event, Map.of()));
     }
 
     @Override
@@ -99,7 +103,7 @@ final class OutboxBackend implements Backend {
     }
 
     private <T> T store(Object event, Sql.Work<T> work) {
-        return transactions.inCurrent("publish " + event.getClass().getSimpleName(), transaction -> {
+        return transactions().inCurrent("publish " + event.getClass().getSimpleName(), transaction -> {
             PublishedTypes types = published;
             if (types == null) {
                 throw Backend.notStarted();
@@ -111,12 +115,12 @@ final class OutboxBackend implements Backend {
 
     @Override
     public boolean cancel(UUID id) {
-        return transactions.inCurrent("cancel a scheduled event", transaction -> warren().cancel(transaction, id));
+        return transactions().inCurrent("cancel a scheduled event", transaction -> warren().cancel(transaction, id));
     }
 
     @Override
     public <T> boolean startSaga(SagaDefinition<T> saga, T data) {
-        return transactions.inCurrent("start saga " + saga.name(), transaction -> {
+        return transactions().inCurrent("start saga " + saga.name(), transaction -> {
             reportCommit(transaction);
             return running(saga).startSaga(transaction, saga, data);
         });
@@ -124,7 +128,7 @@ final class OutboxBackend implements Backend {
 
     @Override
     public boolean cancelSaga(SagaDefinition<?> saga, Object key, String reason) {
-        return transactions.inCurrent("cancel saga " + saga.name(), transaction -> {
+        return transactions().inCurrent("cancel saga " + saga.name(), transaction -> {
             reportCommit(transaction);
             return running(saga).cancelSaga(transaction, saga, key, reason);
         });

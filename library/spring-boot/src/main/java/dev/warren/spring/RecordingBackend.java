@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -18,16 +19,20 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.env.Environment;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionOperations;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Records events instead of sending them, and refuses what the outbox would refuse. Thread-safe. */
 final class RecordingBackend implements Backend {
 
     final RecordedEvents events = new RecordedEvents(Recording::newTable);
     final RecordedSagas sagas = new RecordedSagas(Recording::newTable);
-    final Application application;
+    private final SingletonSupplier<Application> application;
 
-    /** Null in a context without a database, where {@code @Transactional} has no effect. */
-    private final @Nullable ApplicationTransactions transactions;
+    /**
+     * Empty in a context without a database, where {@code @Transactional} has no effect. It is looked up at the start,
+     * because JPA's transaction manager depends on entity listeners that may publish.
+     */
+    private final SingletonSupplier<Optional<ApplicationTransactions>> transactions;
 
     private final boolean isSlice;
     private volatile boolean started;
@@ -36,21 +41,35 @@ final class RecordingBackend implements Backend {
 
     /** @param isSlice whether the context lacks the listeners and customizers that determine what may be published */
     RecordingBackend(ConfigurableListableBeanFactory beans, Environment environment, boolean isSlice) {
-        DataSource database = beans.getBeanProvider(DataSource.class).getIfUnique();
-        var manager = beans.getBeanProvider(PlatformTransactionManager.class).getIfUnique();
-        transactions =
-                database == null || manager == null ? null : new ApplicationTransactions(beans, database, manager);
-        application = new Application(
+        transactions = SingletonSupplier.of(() -> findTransactions(beans));
+        application = SingletonSupplier.of(() -> new Application(
                 beans,
                 environment,
-                transactions == null ? TransactionOperations.withoutTransaction() : transactions.required());
+                transactions
+                        .obtain()
+                        .map(ApplicationTransactions::required)
+                        .orElseGet(TransactionOperations::withoutTransaction)));
         this.isSlice = isSlice;
+    }
+
+    private static Optional<ApplicationTransactions> findTransactions(ConfigurableListableBeanFactory beans) {
+        DataSource database = beans.getBeanProvider(DataSource.class).getIfUnique();
+        var manager = beans.getBeanProvider(PlatformTransactionManager.class).getIfUnique();
+        return database == null || manager == null
+                ? Optional.empty()
+                : Optional.of(new ApplicationTransactions(beans, database, manager));
+    }
+
+    Application application() {
+        return application.obtain();
     }
 
     @Override
     public void start() {
+        // Also in a slice, because transactions must be observed from their beginning.
+        var unused = transactions.obtain();
         if (!started && !isSlice) {
-            var described = new DisabledService(application.describe("application"));
+            var described = new DisabledService(application().describe("application"));
             published = new PublishedTypes(described.contract());
             service = described;
         }
@@ -83,11 +102,8 @@ final class RecordingBackend implements Backend {
 
     @Override
     public void publishInAnyTransaction(Object event) {
-        if (transactions == null) {
-            publish(event, Map.of());
-        } else {
-            transactions.inCurrentOrNew(() -> publish(event, Map.of()));
-        }
+        Runnable publish = () -> publish(event, Map.of());
+        transactions.obtain().ifPresentOrElse(it -> it.inCurrentOrNew(publish), publish);
     }
 
     @Override
@@ -101,7 +117,8 @@ final class RecordingBackend implements Backend {
         if (types != null) {
             types.requireWritable(event);
         }
-        return events.add(new RecordedEvents.Entry(event, headers, due), application.all(PublishInterceptor.class));
+        return events.add(
+                new RecordedEvents.Entry(event, headers, due), application().all(PublishInterceptor.class));
     }
 
     @Override
@@ -146,15 +163,13 @@ final class RecordingBackend implements Backend {
                     + " Use a @SpringBootTest with warren.enabled=false, not a test slice");
         }
         // A new builder, because delivering events in a test changes the other one.
-        var builder = application.describe("");
+        var builder = application().describe("");
         target.customize(builder);
         return builder.check();
     }
 
     private void requireReady(String task) {
-        if (transactions != null) {
-            transactions.requireCurrent(task);
-        }
+        transactions.obtain().ifPresent(it -> it.requireCurrent(task));
         if (!started) {
             throw Backend.notStarted();
         }

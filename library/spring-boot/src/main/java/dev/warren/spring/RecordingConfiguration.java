@@ -10,8 +10,8 @@ import org.springframework.context.annotation.Import;
 class RecordingConfiguration {
 
     @Bean
-    WarrenTemplate warrenTemplate(RecordingBackend backend, DomainEvents domainEvents) {
-        return new WarrenTemplate(backend, domainEvents);
+    WarrenTemplate warrenTemplate(RecordingBackend backend, DomainEvents domainEvents, EarlyCalls earlyCalls) {
+        return new WarrenTemplate(backend, domainEvents, earlyCalls);
     }
 
     @Bean

@@ -71,23 +71,25 @@ class WarrenAutoConfiguration {
         return new CalledTransactions(beans);
     }
 
+    /** Needs the transaction manager only at the start, because JPA's depends on entity listeners that may publish. */
     @Bean
     WarrenTemplate warrenTemplate(
             ConfigurableListableBeanFactory beans,
             Environment environment,
             DataSource database,
-            PlatformTransactionManager manager,
+            ObjectProvider<PlatformTransactionManager> manager,
             BrokerConnection broker,
             ObjectProvider<MeterRegistry> meters,
-            DomainEvents domainEvents) {
-        var transactions = new ApplicationTransactions(beans, database, manager);
-        var application = new Application(beans, environment, transactions.required());
+            DomainEvents domainEvents,
+            EarlyCalls earlyCalls) {
         var backend = new OutboxBackend(
-                transactions,
-                awaitStart -> broker.applyTo(application.describe(
-                                "", awaitStart, new ListenerTransactions(beans, transactions, awaitStart)::of))
+                () -> new ApplicationTransactions(beans, database, manager.getObject()),
+                (transactions, awaitStart) -> broker.applyTo(new Application(
+                                        beans, environment, transactions.required())
+                                .describe(
+                                        "", awaitStart, new ListenerTransactions(beans, transactions, awaitStart)::of))
                         .database(database),
                 () -> meters.getIfUnique(() -> Metrics.globalRegistry));
-        return new WarrenTemplate(backend, domainEvents);
+        return new WarrenTemplate(backend, domainEvents, earlyCalls);
     }
 }

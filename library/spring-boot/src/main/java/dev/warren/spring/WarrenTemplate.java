@@ -21,23 +21,33 @@ import org.springframework.jdbc.UncategorizedSQLException;
  * <p>It also starts and stops Warren. Listeners start after all beans are initialized, which is after the application's
  * database migrations, and before the web server. They stop after the web server has stopped.
  *
+ * <p>A call that publishes before the start waits for it, for a minute at most. It fails in a constructor or a
+ * {@code @PostConstruct} method. The class is not final, so that it can be injected with {@code @Lazy}.
+ *
  * <p>In test slices and if {@code warren.enabled} is false, it records events for {@link WarrenTester} instead.
  *
  * @since 0.1.0
  */
 @API(status = STABLE)
-public final class WarrenTemplate implements SmartLifecycle {
+public class WarrenTemplate implements SmartLifecycle {
 
     /** Begins before the web server, whose requests publish events, and ends after it. */
     static final int BEFORE_REQUESTS = DEFAULT_PHASE - 4096;
 
     private final Backend backend;
     private final DomainEvents domainEvents;
+    private final EarlyCalls earlyCalls;
     private volatile boolean running;
 
-    WarrenTemplate(Backend backend, DomainEvents domainEvents) {
+    WarrenTemplate(Backend backend, DomainEvents domainEvents, EarlyCalls earlyCalls) {
         this.backend = backend;
         this.domainEvents = domainEvents;
+        this.earlyCalls = earlyCalls;
+    }
+
+    private Backend started() {
+        earlyCalls.awaitStart();
+        return backend;
     }
 
     /**
@@ -57,7 +67,7 @@ public final class WarrenTemplate implements SmartLifecycle {
     /** Like {@link #publish(Object)}, with headers; see {@link Warren#publish(Connection, Object, Map)}. */
     public void publish(Object event, Map<String, String> headers) {
         if (!domainEvents.hasPublished(event, headers)) {
-            backend.publish(event, headers);
+            started().publish(event, headers);
             domainEvents.exclude(event);
         }
     }
@@ -85,7 +95,7 @@ public final class WarrenTemplate implements SmartLifecycle {
 
     /** Like {@link #publishAt(Instant, Object)}, with headers. */
     public UUID publishAt(Instant due, Object event, Map<String, String> headers) {
-        UUID id = backend.publishAt(due, event, headers);
+        UUID id = started().publishAt(due, event, headers);
         domainEvents.exclude(event);
         return id;
     }
@@ -98,7 +108,7 @@ public final class WarrenTemplate implements SmartLifecycle {
      * @throws IllegalStateException if there is no active transaction on the application's database
      */
     public boolean cancel(UUID id) {
-        return backend.cancel(id);
+        return started().cancel(id);
     }
 
     /**
@@ -110,7 +120,7 @@ public final class WarrenTemplate implements SmartLifecycle {
      * @throws IllegalArgumentException if the application does not have this saga
      */
     public <T> boolean startSaga(SagaDefinition<T> saga, T data) {
-        return backend.startSaga(saga, data);
+        return started().startSaga(saga, data);
     }
 
     /**
@@ -121,7 +131,7 @@ public final class WarrenTemplate implements SmartLifecycle {
      * @return false if the instance has already completed, failed or been cancelled
      */
     public boolean cancelSaga(SagaDefinition<?> saga, Object key, String reason) {
-        return backend.cancelSaga(saga, key, reason);
+        return started().cancelSaga(saga, key, reason);
     }
 
     /** Returns access to the messages that could not be handled, to inspect, edit, redrive or discard them. */
@@ -151,7 +161,7 @@ public final class WarrenTemplate implements SmartLifecycle {
         if (!running) {
             // First, because listeners can run before the start returns.
             domainEvents.publishTo(backend);
-            backend.start();
+            earlyCalls.start(backend::start);
             running = true;
         }
     }

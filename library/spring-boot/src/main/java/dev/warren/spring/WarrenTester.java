@@ -38,7 +38,7 @@ public final class WarrenTester {
 
     WarrenTester(RecordingBackend backend) {
         this.backend = backend;
-        this.application = backend.application;
+        this.application = backend.application();
     }
 
     /** Returns the published events, oldest first. Scheduled events are only in {@link #recorded}. */

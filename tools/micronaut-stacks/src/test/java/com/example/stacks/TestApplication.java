@@ -24,13 +24,20 @@ final class TestApplication implements AutoCloseable {
     static final boolean HAS_SERDE_AND_JPA = System.getProperty("stack").equals("serde-jpa");
 
     final TestVhost vhost = TestBroker.freshVhost();
-    final ApplicationContext context;
-    final WarrenTemplate template;
-    final List<String> startupWarnings;
+    ApplicationContext context;
+    WarrenTemplate template;
+    List<String> startupWarnings;
     private final TestDatabase database = TestDatabase.fresh();
+    private final String environment;
 
     TestApplication(String environment, Map<String, Object> settings) throws InterruptedException, SQLException {
         query("create table note (id bigserial primary key, text text unique)");
+        this.environment = environment;
+        start(settings);
+    }
+
+    /** Starts a new context on the same database and virtual host. Close the previous one first. */
+    void start(Map<String, Object> settings) throws InterruptedException {
         var properties = new HashMap<>(settings);
         properties.put("micronaut.application.name", "stacks");
         properties.put("datasources.default.url", database.jdbcUrl());

@@ -25,6 +25,7 @@ import io.micronaut.security.rules.SecurityRule;
 /** Mounts the console. With Micronaut Security, its routes require a signed-in user, whose roles the console checks. */
 @Controller(value = "${warren.console.path:/warren}", consumes = MediaType.ALL, produces = MediaType.ALL)
 @Requires(property = "warren.console.enabled", value = "true")
+@Requires(property = "warren.enabled", notEquals = "false")
 @Requires(classes = WarrenTemplate.class)
 @Secured(SecurityRule.IS_AUTHENTICATED)
 class ConsoleController implements ApplicationEventListener<ServerStartupEvent> {

@@ -104,6 +104,14 @@ class MicronautConsoleIT {
         }
     }
 
+    @Test
+    void the_console_is_off_while_warren_is_disabled() throws IOException {
+        try (var application = start(
+                Map.of("warren.console.enabled", true, "warren.enabled", false, "micronaut.security.enabled", false))) {
+            assertThat(client(application).get("/warren/").status()).isEqualTo(404);
+        }
+    }
+
     private static ApplicationContext start(Map<String, Object> more) {
         var properties = new HashMap<>(more);
         properties.putAll(Map.of(

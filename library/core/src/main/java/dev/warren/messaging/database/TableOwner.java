@@ -1,10 +1,12 @@
 package dev.warren.messaging.database;
 
+import com.fasterxml.uuid.Generators;
 import dev.warren.messaging.Participant;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import javax.sql.DataSource;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -88,8 +90,10 @@ public final class TableOwner {
         if (own(all).isPresent() || !problems(all).isEmpty()) {
             return all;
         }
-        String insert = "insert into /*warren.*/warren_services (name, is_guest) values (?, ?)";
-        Sql.update(transaction, insert, service.name(), !others(all).isEmpty());
+        // ServiceOrigin recognizes the registrations of earlier releases by the column's default, a random UUID.
+        UUID id = Generators.timeBasedEpochGenerator().generate();
+        String insert = "insert into /*warren.*/warren_services (name, id, is_guest) values (?, ?, ?)";
+        Sql.update(transaction, insert, service.name(), id, !others(all).isEmpty());
         return Sql.select(transaction, SELECT, Registration::of);
     }
 

@@ -42,6 +42,19 @@ public interface CheckedCodec {
         return Optional.empty();
     }
 
+    /** Returns the codec that the same configuration gave in data format 8. */
+    default CheckedCodec asInFormat8() {
+        return this;
+    }
+
+    /** Describes the fields of an event that Serde and Jackson are known to encode differently. */
+    default List<String> disputedFields(Type event) {
+        return List.of();
+    }
+
+    /** @throws IllegalArgumentException if the framework's mapper would write none of the fields of a class */
+    default void requireFrameworkContent(Class<?> event) {}
+
     /** Is told at startup of each class whose consumers do not use Warren. */
     default void publishesToExistingExchange(Class<?> event) {}
 

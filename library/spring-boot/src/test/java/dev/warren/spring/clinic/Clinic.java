@@ -5,7 +5,9 @@ import dev.warren.spring.WarrenListener;
 import dev.warren.spring.WarrenTemplate;
 import dev.warren.spring.contracts.Billing.InvoiceSent;
 import jakarta.persistence.Entity;
+import jakarta.persistence.EntityListeners;
 import jakarta.persistence.Id;
+import jakarta.persistence.PostRemove;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -38,6 +40,21 @@ class Clinic {
         return visit;
     }
 
+    /** JPA creates it before the transaction manager exists. */
+    static class FinalInvoice {
+        private final WarrenTemplate warren;
+
+        FinalInvoice(WarrenTemplate warren) {
+            this.warren = warren;
+        }
+
+        @PostRemove
+        void send(Owner owner) {
+            warren.publish(new InvoiceSent(owner.name));
+        }
+    }
+
+    @EntityListeners(FinalInvoice.class)
     @Entity(name = "owners")
     static class Owner extends AbstractAggregateRoot<Owner> {
         @Id

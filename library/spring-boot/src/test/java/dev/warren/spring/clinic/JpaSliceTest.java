@@ -62,4 +62,12 @@ class JpaSliceTest {
 
         assertThat(warren.published()).isEmpty();
     }
+
+    @Test
+    @Transactional(propagation = Propagation.NOT_SUPPORTED)
+    void an_entity_listener_publishes_with_the_injected_template() {
+        owners.delete(owners.save(Owner.register("Edsger")));
+
+        assertThat(warren.published()).containsExactly(new OwnerRegistered("Edsger"), new InvoiceSent("Edsger"));
+    }
 }

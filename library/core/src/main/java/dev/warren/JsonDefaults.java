@@ -1,0 +1,150 @@
+package dev.warren;
+
+import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.encoding.CheckedCodec;
+import dev.warren.messaging.encoding.FrameworkHeaders;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets the application of a starter keep its JSON. The defaults for existing queues and exchanges changed after data
+ * format 8, so they depend on the {@link ServiceOrigin}.
+ */
+final class JsonDefaults {
+    private static final Logger log = LoggerFactory.getLogger(JsonDefaults.class);
+
+    private final Description service;
+    private final EngineOptions engine;
+    private boolean needsOrigin;
+    private boolean isFromFormat8;
+
+    /** The value of {@code warren.json} that keeps the JSON of format 8, or null if the property is set. */
+    private @Nullable String advisedValue;
+
+    JsonDefaults(Description service, EngineOptions engine) {
+        this.service = service;
+        this.engine = engine;
+    }
+
+    void followOrigin(@Nullable String advisedValue) {
+        needsOrigin = true;
+        this.advisedValue = advisedValue;
+    }
+
+    /** Chooses only once, so that a service that is stopped and started again stays the same. */
+    void chooseForStart(Duration timeout) throws InterruptedException {
+        if (needsOrigin && !engine.onlyMigrates()) {
+            var known = read().filter(it -> it != ServiceOrigin.UNREGISTERED);
+            choose(known.isPresent() ? known.get() : readAfterMigrations(timeout));
+        }
+    }
+
+    /** Changes no table. The deployment check itself reports a database that cannot be read. */
+    void chooseForCheck() {
+        if (needsOrigin) {
+            read().ifPresent(this::choose);
+        }
+    }
+
+    private Optional<ServiceOrigin> read() {
+        try {
+            return Optional.of(Sql.transact(engine.tables(), it -> ServiceOrigin.read(it, service.name)));
+        } catch (SQLException | RuntimeException e) {
+            log.debug("The tables cannot be read before the migrations: {}", Failures.reason(e));
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Runs a start up to the check of the tables, where it is refused before any message is handled. It therefore waits
+     * for the database and for other instances' migrations, and reports their failures, as every start does.
+     */
+    private ServiceOrigin readAfterMigrations(Duration timeout) throws InterruptedException {
+        var origin = new CompletableFuture<ServiceOrigin>();
+        try {
+            engine.newParts().startHandlers(timeout, transaction -> {
+                origin.complete(ServiceOrigin.read(transaction, service.name));
+                return List.of("the mapper is not chosen yet");
+            });
+        } catch (IllegalStateException refused) {
+            if (!origin.isDone()) {
+                throw refused;
+            }
+        }
+        return origin.resultNow();
+    }
+
+    private void choose(ServiceOrigin origin) {
+        needsOrigin = false;
+        isFromFormat8 = origin != ServiceOrigin.CURRENT;
+        warn();
+        if (isFromFormat8) {
+            useFormat8();
+        }
+    }
+
+    void useFormat8() {
+        if (service.codec instanceof JacksonCodec(CheckedCodec checked)) {
+            service.codec = new JacksonCodec(checked.asInFormat8());
+        }
+        service.routing.typeNames = TypeNames.NONE;
+        service.routing.frameworkHeaders = FrameworkHeaders.NONE;
+        service.routing.marksMapper = false;
+    }
+
+    /** Runs as a check of the tables, which precedes the record of this instance, and finds no problems. */
+    List<String> record(Connection transaction) throws SQLException {
+        if (isFromFormat8) {
+            ServiceOrigin.recordFormat8(transaction, service.name);
+        }
+        return List.of();
+    }
+
+    /** Logs one warning at most, and none if the property is set. */
+    void warn() {
+        if (advisedValue == null) {
+            return;
+        }
+        var sentences = new ArrayList<String>();
+        if (isFromFormat8) {
+            sentences.add("""
+                    %s keeps the JSON of data format 8, because its tables come from that format or an earlier one. \
+                    Set warren.json=%s to keep it also in tests and on a new database""".formatted(service.name, advisedValue));
+        }
+        List<String> fields = disputedFields();
+        if (!fields.isEmpty()) {
+            sentences.add("""
+                    Serde and Jackson encode %s differently, and Warren uses %s for existing queues and exchanges. Set \
+                    warren.json=default if their other publishers and consumers use Jackson. If they use Serde, set \
+                    warren.json=application, which also applies to Warren's own exchanges""".formatted(String.join(", ", fields), isFromFormat8 ? "Jackson" : "Serde"));
+        }
+        if (!sentences.isEmpty()) {
+            log.warn("{}", String.join(". ", sentences));
+        }
+    }
+
+    private List<String> disputedFields() {
+        if (!(service.codec instanceof JacksonCodec(CheckedCodec checked))) {
+            return List.of();
+        }
+        var routes = service.participant().routes();
+        return Stream.concat(
+                        service.published.stream().filter(service.routing.destinations::containsKey),
+                        service.consumed.stream()
+                                .filter(it ->
+                                        routes.hasSource(service.definition(it).name())))
+                .distinct()
+                .flatMap(event -> checked.disputedFields(service.genericTypes.getOrDefault(event, event)).stream())
+                .toList();
+    }
+}

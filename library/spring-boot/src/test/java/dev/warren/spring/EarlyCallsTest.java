@@ -1,0 +1,68 @@
+package dev.warren.spring;
+
+import static dev.warren.spring.DisabledApplication.onH2;
+import static dev.warren.spring.DisabledApplication.withoutDatabase;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.warren.spring.contracts.Billing.InvoiceSent;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.transaction.support.TransactionTemplate;
+
+@Isolated
+class EarlyCallsTest {
+    private static final InvoiceSent INVOICE = new InvoiceSent("Ada");
+
+    record BeforeTheLifecycle(@Lazy WarrenTemplate warren, TransactionTemplate transactions)
+            implements SmartInitializingSingleton {
+        @Override
+        public void afterSingletonsInstantiated() {
+            transactions.executeWithoutResult(status -> warren.publish(INVOICE));
+        }
+    }
+
+    @Test
+    void a_call_on_the_starting_thread_starts_warren() {
+        onH2().withBean(BeforeTheLifecycle.class)
+                .run(context -> assertThat(context.getBean(WarrenTester.class).published())
+                        .containsExactly(INVOICE));
+    }
+
+    static class Worker {
+        final Thread thread;
+
+        Worker(ApplicationEventPublisher events) {
+            // Creates the listeners, for which the thread would otherwise wait.
+            events.publishEvent("starting");
+            thread = Thread.ofPlatform().start(() -> events.publishEvent(INVOICE));
+            await().until(() -> thread.getState() != Thread.State.RUNNABLE);
+        }
+    }
+
+    @Test
+    void a_call_on_another_thread_waits_for_the_start() {
+        withoutDatabase().withBean(Worker.class).run(context -> {
+            context.getBean(Worker.class).thread.join();
+            assertThat(context.getBean(WarrenTester.class).published()).containsExactly(INVOICE);
+        });
+    }
+
+    record Initializer(WarrenTemplate warren) implements InitializingBean {
+        @Override
+        public void afterPropertiesSet() {
+            warren.publish(INVOICE);
+        }
+    }
+
+    @Test
+    void a_call_during_the_creation_of_a_bean_stops_the_start() {
+        withoutDatabase()
+                .withBean(Initializer.class)
+                .run(context -> assertThat(context).getFailure().hasStackTraceContaining("@PostConstruct"));
+    }
+}
