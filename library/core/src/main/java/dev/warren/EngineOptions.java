@@ -101,11 +101,11 @@ final class EngineOptions {
         return Settings.read(group, (setting, type) -> settings.get(setting));
     }
 
-    /** Returns the data source for Warren's own statements. */
     boolean onlyMigrates() {
         return read(MessagingConfiguration.class).migrations().only();
     }
 
+    /** Returns the data source for Warren's own statements. */
     DataSource tables() {
         return new Schema(read(MessagingConfiguration.class).schema()).on(given(database, "database"));
     }

@@ -43,7 +43,10 @@ final class JsonDefaults {
 
     /** Chooses only once, so that a service that is stopped and started again stays the same. */
     void chooseForStart(Duration timeout) throws InterruptedException {
-        if (needsOrigin && !engine.onlyMigrates()) {
+        if (needsOrigin && engine.onlyMigrates()) {
+            // The event classes are still checked, and another mapper could refuse them.
+            chooseForCheck();
+        } else if (needsOrigin) {
             var known = read().filter(it -> it != ServiceOrigin.UNREGISTERED);
             choose(known.isPresent() ? known.get() : readAfterMigrations(timeout));
         }

@@ -14,6 +14,7 @@ import dev.warren.messaging.database.TableOwner;
 import dev.warren.messaging.encoding.FrameworkHeaders;
 import dev.warren.messaging.encoding.MessageBody;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -75,6 +76,21 @@ class JsonDefaultsIT {
 
         execute("drop table messaging_schema_history");
         assertThat(origin("garage")).isEqualTo(CURRENT);
+    }
+
+    @Test
+    void a_start_that_only_migrates_also_follows_the_origin() throws Exception {
+        execute(RELEASED_REGISTRATION);
+        var service = new Description("garage");
+        var engine = new EngineOptions(service);
+        engine.database = pool;
+        engine.set("messaging.migrations.only", true);
+        var defaults = new JsonDefaults(service, engine);
+        defaults.followOrigin(null);
+
+        defaults.chooseForStart(Duration.ZERO);
+
+        assertThat(service.routing.marksMapper).isFalse();
     }
 
     @Test
