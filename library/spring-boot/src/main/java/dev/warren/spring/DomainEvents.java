@@ -57,7 +57,7 @@ final class DomainEvents implements ApplicationListener<ApplicationEvent>, Order
         }
         Object event = published instanceof PayloadApplicationEvent<?> wrapper ? wrapper.getPayload() : published;
         if (isEvent(event.getClass())) {
-            earlyCalls.awaitStart();
+            earlyCalls.awaitStartUnlessInitializing();
         }
         Backend target = backend;
         if (target == null) {

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.spring.contracts.Billing.InvoiceSent;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -33,14 +35,31 @@ class EarlyCallsTest {
                         .containsExactly(INVOICE));
     }
 
-    static class Worker {
+    /** Publishes from an earlier phase than Warren's, as a listener container may. */
+    static class Worker implements SmartLifecycle {
         final Thread thread;
 
         Worker(ApplicationEventPublisher events) {
-            // Creates the listeners, for which the thread would otherwise wait.
-            events.publishEvent("starting");
-            thread = Thread.ofPlatform().start(() -> events.publishEvent(INVOICE));
+            thread = Thread.ofPlatform().unstarted(() -> events.publishEvent(INVOICE));
+        }
+
+        @Override
+        public void start() {
+            thread.start();
             await().until(() -> thread.getState() != Thread.State.RUNNABLE);
+        }
+
+        @Override
+        public void stop() {}
+
+        @Override
+        public boolean isRunning() {
+            return thread.isAlive();
+        }
+
+        @Override
+        public int getPhase() {
+            return 0;
         }
     }
 
@@ -50,6 +69,23 @@ class EarlyCallsTest {
             context.getBean(Worker.class).thread.join();
             assertThat(context.getBean(WarrenTester.class).published()).containsExactly(INVOICE);
         });
+    }
+
+    record Importer(ApplicationEventPublisher events) implements InitializingBean {
+        @Override
+        public void afterPropertiesSet() throws InterruptedException {
+            // Creates the listeners, for which the thread would otherwise wait.
+            events.publishEvent("starting");
+            var thread = Thread.ofPlatform().start(() -> events.publishEvent(INVOICE));
+            assertThat(thread.join(Duration.ofSeconds(20))).isTrue();
+        }
+    }
+
+    @Test
+    void a_spring_event_does_not_block_a_thread_for_which_a_bean_waits() {
+        withoutDatabase()
+                .withBean(Importer.class)
+                .run(context -> assertThat(context).hasNotFailed());
     }
 
     record Initializer(WarrenTemplate warren) implements InitializingBean {
