@@ -38,7 +38,8 @@ final class ApplicationTransactions {
         required = new TransactionTemplate(manager);
         requiresNew = new TransactionTemplate(manager);
         requiresNew.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
-        completed = new CompletedTransactions(database);
+        completed = beans.getBean(EarlyCalls.class).completed;
+        // A manager of a parent context has not passed the post-processor.
         beans.getBeanProvider(ConfigurableTransactionManager.class).forEach(completed::observe);
     }
 
@@ -136,7 +137,7 @@ final class ApplicationTransactions {
 
     /** Runs the work in the current transaction, or in a new one if there is none or it has already ended. */
     void inCurrentOrNew(Runnable work) {
-        if (TransactionSynchronizationManager.isActualTransactionActive() && !completed.includesCurrent()) {
+        if (TransactionSynchronizationManager.isActualTransactionActive() && !completed.includesCurrent(database)) {
             work.run();
         } else {
             requiresNew.executeWithoutResult(status -> work.run());
@@ -145,7 +146,7 @@ final class ApplicationTransactions {
 
     /** @throws IllegalStateException if there is no open transaction on the application's database */
     void requireCurrent(String task) {
-        if (completed.includesCurrent()) {
+        if (completed.includesCurrent(database)) {
             throw new IllegalStateException("""
                     Cannot %s: the transaction has already been committed or rolled back. \
                     Use @TransactionalEventListener(phase = TransactionPhase.BEFORE_COMMIT), \

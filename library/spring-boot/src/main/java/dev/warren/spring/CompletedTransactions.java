@@ -7,6 +7,7 @@ import java.util.WeakHashMap;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.Ordered;
+import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
@@ -19,24 +20,19 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 final class CompletedTransactions implements TransactionExecutionListener {
 
-    private final DataSource database;
-
     /** Spring's connection holders, which it discards with their transactions. */
     private final Set<Object> completed = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
-
-    CompletedTransactions(DataSource database) {
-        this.database = database;
-    }
 
     void observe(ConfigurableTransactionManager manager) {
         // The application may have set an immutable collection.
         var listeners = new ArrayList<>(manager.getTransactionExecutionListeners());
+        listeners.remove(this);
         listeners.add(this);
         manager.setTransactionExecutionListeners(listeners);
     }
 
     /** Returns whether the transaction that Spring reports for the calling thread has ended already. */
-    boolean includesCurrent() {
+    boolean includesCurrent(DataSource database) {
         Object holder = TransactionSynchronizationManager.getResource(database);
         // Spring ends synchronization before it calls event listeners; this also covers managers that are not beans.
         return holder != null
@@ -45,13 +41,16 @@ final class CompletedTransactions implements TransactionExecutionListener {
 
     @Override
     public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
-        Object holder = TransactionSynchronizationManager.getResource(database);
-        if (holder != null
-                && failure == null
+        if (failure == null
                 && transaction.isNewTransaction()
                 && TransactionSynchronizationManager.isSynchronizationActive()) {
-            completed.remove(holder);
-            TransactionSynchronizationManager.registerSynchronization(new Completion(holder));
+            for (Object resource :
+                    TransactionSynchronizationManager.getResourceMap().values()) {
+                if (resource instanceof ConnectionHolder holder) {
+                    completed.remove(holder);
+                    TransactionSynchronizationManager.registerSynchronization(new Completion(holder));
+                }
+            }
         }
     }
 

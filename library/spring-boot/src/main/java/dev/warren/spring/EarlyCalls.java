@@ -10,6 +10,7 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionOperations;
@@ -26,6 +27,7 @@ final class EarlyCalls
                 AutoCloseable {
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
 
+    final CompletedTransactions completed = new CompletedTransactions();
     private final ConfigurableListableBeanFactory beans;
     private final Thread refreshing = Thread.currentThread();
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -35,6 +37,15 @@ final class EarlyCalls
 
     EarlyCalls(ConfigurableListableBeanFactory beans) {
         this.beans = beans;
+    }
+
+    /** A transaction that begins before Warren's start may publish too, so its end must be known. */
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        if (bean instanceof ConfigurableTransactionManager manager && bean instanceof PlatformTransactionManager) {
+            completed.observe(manager);
+        }
+        return bean;
     }
 
     /** Runs Warren's start, and then releases the waiting callers. */

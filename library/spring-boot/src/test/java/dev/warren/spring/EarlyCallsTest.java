@@ -14,6 +14,8 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 @Isolated
@@ -33,6 +35,26 @@ class EarlyCallsTest {
         onH2().withBean(BeforeTheLifecycle.class)
                 .run(context -> assertThat(context.getBean(WarrenTester.class).published())
                         .containsExactly(INVOICE));
+    }
+
+    record AfterTheCommit(WarrenTemplate warren, TransactionTemplate transactions)
+            implements SmartInitializingSingleton, TransactionSynchronization {
+        @Override
+        public void afterSingletonsInstantiated() {
+            transactions.executeWithoutResult(
+                    status -> TransactionSynchronizationManager.registerSynchronization(this));
+        }
+
+        @Override
+        public void afterCommit() {
+            warren.publish(INVOICE);
+        }
+    }
+
+    @Test
+    void a_call_after_the_commit_of_a_transaction_that_preceded_the_start_is_refused() {
+        onH2().withBean(AfterTheCommit.class)
+                .run(context -> assertThat(context).getFailure().hasStackTraceContaining("already been committed"));
     }
 
     /** Publishes from an earlier phase than Warren's, as a listener container may. */
