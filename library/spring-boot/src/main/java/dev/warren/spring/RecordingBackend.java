@@ -29,7 +29,7 @@ final class RecordingBackend implements Backend {
     private final SingletonSupplier<Application> application;
 
     /**
-     * Empty in a context without a database, where {@code @Transactional} has no effect. It is looked up at the start,
+     * Empty in a context without a database, where {@code @Transactional} has no effect. It is looked up when needed,
      * because JPA's transaction manager depends on entity listeners that may publish.
      */
     private final SingletonSupplier<Optional<ApplicationTransactions>> transactions;
@@ -66,8 +66,6 @@ final class RecordingBackend implements Backend {
 
     @Override
     public void start() {
-        // Also in a slice, because transactions must be observed from their beginning.
-        var unused = transactions.obtain();
         if (!started && !isSlice) {
             var described = new DisabledService(application().describe("application"));
             published = new PublishedTypes(described.contract());

@@ -53,7 +53,10 @@ class EarlyCallsTest {
 
     @Test
     void a_call_after_the_commit_of_a_transaction_that_preceded_the_start_is_refused() {
-        onH2().withBean(AfterTheCommit.class)
+        // The tester looks up the transactions early, and a real application has none.
+        onH2().withInitializer(context -> context.addBeanFactoryPostProcessor(
+                        beans -> beans.getBeanDefinition("warrenTester").setLazyInit(true)))
+                .withBean(AfterTheCommit.class)
                 .run(context -> assertThat(context).getFailure().hasStackTraceContaining("already been committed"));
     }
 

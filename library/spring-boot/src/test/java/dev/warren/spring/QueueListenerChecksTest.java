@@ -84,6 +84,7 @@ class QueueListenerChecksTest {
         var database = new DriverManagerDataSource("jdbc:h2:mem:");
         beans.registerSingleton("archive", new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")));
         beans.registerSingleton("elsewhere", new Elsewhere());
+        beans.registerSingleton("earlyCalls", new EarlyCalls(beans));
         var transactions = new ListenerTransactions(
                 beans, new ApplicationTransactions(beans, database, new JdbcTransactionManager(database)), () -> {});
 

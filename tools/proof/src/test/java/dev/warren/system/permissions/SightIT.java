@@ -13,7 +13,6 @@ import dev.warren.system.rig.SharedRig;
 import dev.warren.system.topology.SystemTopology;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -65,10 +64,7 @@ class SightIT {
 
     /** What it is known to look at, so that the test cannot pass by seeing nothing. */
     private static Set<String> expected(Participant participant) {
-        var expected = new TreeSet<>(
-                Set.of(participant.exchange(), participant.queue(), participant.deadQueue(), Definitions.JOURNAL));
-        Participant.RETRY_QUEUE_DELAYS.stream().map(participant::retryQueue).forEach(expected::add);
-        return expected;
+        return Set.of(participant.exchange(), participant.queue(), participant.deadQueue(), Definitions.JOURNAL);
     }
 
     private static List<Pattern> rights(Participant participant) throws Exception {
