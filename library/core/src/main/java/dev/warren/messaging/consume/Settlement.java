@@ -211,7 +211,7 @@ final class Settlement {
             job.run();
         } catch (AbandonedException e) {
             log.debug("Stopped processing message {}; the broker will redeliver it", describe(delivery));
-        } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError | OutOfMemoryError e) {
+        } catch (RuntimeException | VirtualMachineError | LinkageError | AssertionError e) {
             Link.abort(delivery.channel());
             log.error(
                     "The outcome of message {} could not be stored; it will be redelivered. If this repeats, fix"

@@ -180,8 +180,9 @@ public final class FailurePolicy {
             case NON_TRANSACTIONAL_HANDLER -> Rule.failAfter(1);
             case DECIDER_BATCH -> batchRule(kind);
             case DECIDER_INPUT -> deciderRule(kind);
-            // It has no retry schedule.
-            case EFFECT_RESULT -> kind == Kind.TIMEOUT ? Rule.failAfter(3) : deciderRule(kind);
+            // It has no retry schedule, so a pool's timeout without an SQLSTATE must not end it.
+            case EFFECT_RESULT ->
+                kind == Kind.UNEXPLAINED ? Rule.OUTAGE : kind == Kind.TIMEOUT ? Rule.failAfter(3) : deciderRule(kind);
             // A dead letter has nowhere else to go, so it loses nothing by waiting.
             case DEAD_LETTERS -> kind.mayBeOutage() ? Rule.OUTAGE : Rule.failAfter(1);
             case OUTBOX_SWEEP ->

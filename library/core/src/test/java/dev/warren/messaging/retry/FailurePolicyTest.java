@@ -63,7 +63,7 @@ class FailurePolicyTest {
             08007         | attempt 3 | attempt 1 | outage 1 | outage 1   | outage 1   | outage 1
             08S02         | attempt 3 | attempt 1 | outage 1 | outage 1   | outage 1   | outage 1
             # from application code, or from a pool
-            no state      | attempt 1 | attempt 1 | split 2  | attempt 3  | attempt 3  | outage 1
+            no state      | attempt 1 | attempt 1 | split 2  | attempt 3  | outage 1   | outage 1
             # missing table, missing privilege, full disk
             42P01         | attempt 1 | attempt 1 | outage 1 | outage 1   | outage 1   | outage 1
             42501         | attempt 1 | attempt 1 | outage 1 | outage 1   | outage 1   | outage 1
