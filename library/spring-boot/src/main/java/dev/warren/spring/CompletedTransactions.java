@@ -23,6 +23,9 @@ final class CompletedTransactions implements TransactionExecutionListener {
     /** Spring's connection holders, which it discards with their transactions. */
     private final Set<Object> completed = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
+    /** A transaction of another manager does not suspend these, and its end is not theirs. */
+    private final Set<Object> open = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
     void observe(ConfigurableTransactionManager manager) {
         // The application may have set an immutable collection.
         var listeners = new ArrayList<>(manager.getTransactionExecutionListeners());
@@ -46,7 +49,7 @@ final class CompletedTransactions implements TransactionExecutionListener {
                 && TransactionSynchronizationManager.isSynchronizationActive()) {
             for (Object resource :
                     TransactionSynchronizationManager.getResourceMap().values()) {
-                if (resource instanceof ConnectionHolder holder) {
+                if (resource instanceof ConnectionHolder holder && open.add(holder)) {
                     completed.remove(holder);
                     TransactionSynchronizationManager.registerSynchronization(new Completion(holder));
                 }
@@ -74,6 +77,7 @@ final class CompletedTransactions implements TransactionExecutionListener {
 
         @Override
         public void afterCompletion(int status) {
+            open.remove(holder);
             completed.add(holder);
         }
     }

@@ -33,6 +33,7 @@ final class EarlyCalls
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile boolean hasSingletons;
     private volatile boolean hasBegun;
+    private volatile boolean isOverdue;
     private volatile @Nullable WarrenTemplate startedEarly;
 
     EarlyCalls(ConfigurableListableBeanFactory beans) {
@@ -51,6 +52,7 @@ final class EarlyCalls
     /** Runs Warren's start, and then releases the waiting callers. */
     void start(Runnable start) {
         hasBegun = true;
+        isOverdue = false;
         try {
             start.run();
         } finally {
@@ -68,7 +70,10 @@ final class EarlyCalls
         }
         if (!Thread.currentThread().equals(refreshing)) {
             try {
-                var unused = ended.await(LONGEST_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+                // The starting thread may be waiting for this one, and each further call would add a minute.
+                if (!isOverdue && !ended.await(LONGEST_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+                    isOverdue = !hasBegun;
+                }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

@@ -15,6 +15,8 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.event.EventListener;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.event.TransactionPhase;
@@ -154,6 +156,22 @@ class DomainEventsTest {
     void a_received_event_that_is_passed_to_springs_listeners_is_not_sent_back() {
         onH2().withBean(Incoming.class).run(context -> {
             context.getBean(WarrenTester.class).deliver(invoice);
+
+            assertThat(published(context)).isEmpty();
+        });
+    }
+
+    @Test
+    void an_event_after_a_transaction_on_another_database_is_rolled_back_with_its_own() {
+        var reporting = new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:"));
+        onH2().run(context -> {
+            context.getAutowireCapableBeanFactory().initializeBean(reporting, "reporting");
+
+            context.getBean(TransactionTemplate.class).executeWithoutResult(status -> {
+                new TransactionTemplate(reporting).executeWithoutResult(inner -> {});
+                context.publishEvent(invoice);
+                status.setRollbackOnly();
+            });
 
             assertThat(published(context)).isEmpty();
         });
