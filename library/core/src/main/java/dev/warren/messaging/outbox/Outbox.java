@@ -82,12 +82,13 @@ public class Outbox {
      * A postponed row is due although its claim is up to a minute ahead.
      */
     private static final String BACKLOG = """
-            select count(*) as messages, min(claimed_at) as first_claim, coalesce(min(said_at), (
-                select said_at from /*warren.*/outbox
-                where claimed_at between ? and statement_timestamp() order by claimed_at limit 1)) as oldest
-            from (select said_at, claimed_at from /*warren.*/outbox
-                  where claimed_at >= ? and claimed_at <= statement_timestamp() + interval '1 minute'
-                  and said_at <= statement_timestamp() order by claimed_at limit ?) as waiting""";
+            select count(*) filter (where is_counted) as messages, min(said_at) as oldest, min(claimed_at) as first_claim
+            from ((select said_at, claimed_at, false as is_counted from /*warren.*/outbox
+                   where claimed_at between ? and statement_timestamp() order by claimed_at limit 1)
+                  union all
+                  (select said_at, claimed_at, true from /*warren.*/outbox
+                   where claimed_at >= ? and claimed_at <= statement_timestamp() + interval '1 minute'
+                   and said_at <= statement_timestamp() order by claimed_at limit ?)) as waiting""";
 
     /** The driver sends this as minus infinity. */
     private static final Instant BEGINNING = Instant.parse("-9999-01-01T00:00:00Z");
