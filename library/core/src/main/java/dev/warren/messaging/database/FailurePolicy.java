@@ -194,7 +194,7 @@ public final class FailurePolicy {
                 kind.mayBeOutage() && kind != Kind.TIMEOUT && kind != Kind.UNEXPLAINED
                         ? Rule.OUTAGE
                         : Rule.failAfter(1);
-            // One lost connection or stale plan says nothing about the event.
+            // One lost connection or stale plan does not show that the event would fail.
             case DRY_RUN -> Rule.failAfter(kind.isConnectionGone() || kind == Kind.STALE_PLAN ? 2 : 1);
         };
     }
