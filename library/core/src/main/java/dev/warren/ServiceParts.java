@@ -7,7 +7,6 @@ import dev.warren.messaging.database.Schema;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Message;
-import dev.warren.messaging.events.Traces;
 import dev.warren.messaging.handlers.HandlerDefinition;
 import dev.warren.messaging.handlers.Handlers;
 import dev.warren.messaging.limit.Guard;
@@ -22,17 +21,13 @@ import dev.warren.messaging.runtime.Dependencies;
 import dev.warren.messaging.runtime.Engine;
 import dev.warren.messaging.runtime.ServiceDefinition;
 import dev.warren.saga.store.CommandIds;
-import io.opentelemetry.api.trace.SpanContext;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -88,16 +83,10 @@ final class ServiceParts {
                 service.name,
                 service.repeats,
                 publisher::typeOf,
-                this::storeOccurrence,
+                publisher::storeOccurrence,
                 infrastructure.database(),
                 infrastructure.clock());
         engine.addOnDemandParts(this::closeOwnParts);
-    }
-
-    private void storeOccurrence(
-            Instant due, Connection transaction, UUID id, Object event, Map<String, String> headers)
-            throws SQLException {
-        publisher.storeUntil(due, transaction, id, event, null, Traces.next(SpanContext.getInvalid()), headers);
     }
 
     /**

@@ -13,6 +13,7 @@ import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.consume.IncomingEvent;
 import dev.warren.messaging.consume.Outcome;
 import dev.warren.messaging.effects.EffectRunner.Asked;
+import dev.warren.messaging.events.Correlation;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.EventScope;
 import dev.warren.messaging.events.Heard;
@@ -191,7 +192,9 @@ final class Fold<K extends Comparable<K>, S, I, F> {
 
     private Message write(K key, S state, PublishedEvent said, Arrival<I, S> arrival) {
         String scope = key instanceof EventScope it ? it.scope() : "";
-        var plain = messages.writeInScope(scope, said, causation(arrival), arrival.trace());
+        var plain = Correlation.inherit(
+                messages.writeInScope(scope, said, causation(arrival), arrival.trace()),
+                arrival.delivered().orElse(null));
         var written = state instanceof Envelopes it ? it.address(said.sequence(), plain) : plain;
         var message = arrival.replay().map(written::replayed).orElse(written);
         MessageSize.check(message.properties(), message.body());

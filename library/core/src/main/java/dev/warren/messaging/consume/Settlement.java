@@ -1,8 +1,10 @@
 package dev.warren.messaging.consume;
 
 import dev.warren.messaging.broker.Delivery;
+import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.consume.Outages.AbandonedException;
+import dev.warren.messaging.events.Correlation;
 import dev.warren.messaging.inbox.Recipient;
 import dev.warren.messaging.retry.FailedMessages.Copy;
 import dev.warren.messaging.retry.FailedMessages.Failure;
@@ -171,7 +173,9 @@ final class Settlement {
         var properties = source.delivery().properties();
         try {
             MDC.put("trace_id", source.span().getSpanContext().getTraceId());
-            Optional.ofNullable(properties.getCorrelationId()).ifPresent(it -> MDC.put("correlation_id", it));
+            Optional.ofNullable(properties.getCorrelationId())
+                    .or(() -> Optional.ofNullable(Headers.text(properties, Correlation.HEADER)))
+                    .ifPresent(it -> MDC.put("correlation_id", it));
             Optional.ofNullable(properties.getMessageId()).ifPresent(it -> MDC.put("event_id", it));
             Optional.ofNullable(properties.getType()).ifPresent(it -> MDC.put("event_type", it));
             log.warn(

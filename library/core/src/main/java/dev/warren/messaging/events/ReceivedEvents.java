@@ -26,7 +26,7 @@ final class ReceivedEvents {
     static final String JSON = "application/json";
 
     /** For who cannot send a colon there. */
-    private static final String OTHER_PREFIX = "cloudEvents_";
+    static final String OTHER_PREFIX = "cloudEvents_";
 
     private static final String VERSION = "specversion";
     private static final String CONTENT_TYPE = "datacontenttype";

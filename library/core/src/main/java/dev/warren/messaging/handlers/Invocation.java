@@ -3,6 +3,7 @@ package dev.warren.messaging.handlers;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.MessageMetadata;
+import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.consume.SagaOrigin;
 import dev.warren.messaging.database.Schema;
 import dev.warren.messaging.events.Message;
@@ -41,6 +42,12 @@ public final class Invocation implements Cause {
     @Override
     public UUID messageId() {
         return task.event().id();
+    }
+
+    @Override
+    @ApiStatus.Internal
+    public Delivery delivery() {
+        return task.delivery();
     }
 
     @ApiStatus.Internal

@@ -1,5 +1,6 @@
 package dev.warren.messaging.outbox;
 
+import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.events.Message;
 import io.opentelemetry.api.trace.SpanContext;
 import java.sql.Connection;
@@ -12,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 public interface Cause {
 
     UUID messageId();
+
+    Delivery delivery();
 
     SpanContext trace();
 

@@ -13,6 +13,7 @@ import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.TransactionLease;
 import dev.warren.messaging.erasure.Erasures;
 import dev.warren.messaging.events.ApplicationHeaders;
+import dev.warren.messaging.events.Correlation;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.EventScope;
 import dev.warren.messaging.events.Message;
@@ -158,9 +159,8 @@ public final class Publisher {
                 transaction,
                 ids.construct(now.toEpochMilli()),
                 said,
-                causation(cause, headers),
-                trace(cause),
-                intercepted(event, headers));
+                intercepted(event, headers),
+                origin(cause, headers));
         checks.write(transaction, it -> {
             var named = ordered.contains(event.getClass())
                     ? ordering.name(schema.on(it), contract.subject().apply(event), message, now)
@@ -178,7 +178,8 @@ public final class Publisher {
             PublishedEvent event,
             @Nullable Cause cause)
             throws SQLException {
-        var message = address.apply(messages.writeInScope(scope.scope(), event, causation(cause), trace(cause)));
+        var message = address.apply(
+                correlated(messages.writeInScope(scope.scope(), event, causation(cause), trace(cause)), cause));
         MessageSize.check(message.properties(), message.body());
         store(transaction, message, event, cause);
     }
@@ -212,9 +213,8 @@ public final class Publisher {
             Instant due, Connection transaction, Object event, Map<String, String> headers, @Nullable Cause cause)
             throws SQLException {
         var all = intercepted(event, headers);
-        return checked(
-                transaction,
-                it -> storeUntil(due, it, ids.generate(), event, causation(cause, headers), trace(cause), all));
+        var origin = origin(cause, headers);
+        return checked(transaction, it -> storeUntil(due, it, ids.generate(), event, all, origin));
     }
 
     /** Runs work on Warren's tables in the caller's transaction, unless that is read-only or on another database. */
@@ -226,11 +226,19 @@ public final class Publisher {
         return cause == null ? null : cause.messageId();
     }
 
+    /** What an event records about the message that caused it. */
+    private record Origin(
+            @Nullable UUID causation, @Nullable Cause cause, SpanContext trace) {}
+
     /** Applications use the header for ids of their own too, and those do not replace the cause. */
-    private @Nullable UUID causation(@Nullable Cause cause, Map<String, String> headers) {
+    private Origin origin(@Nullable Cause cause, Map<String, String> headers) {
         String named = headers.isEmpty() ? null : headers.get(IN_REPLY_TO);
         UUID command = named == null ? null : commandIds.apply(named);
-        return command != null ? command : causation(cause);
+        return new Origin(command != null ? command : causation(cause), cause, trace(cause));
+    }
+
+    private static Message correlated(Message message, @Nullable Cause cause) {
+        return Correlation.inherit(message, cause == null ? null : cause.delivery());
     }
 
     private static SpanContext trace(@Nullable Cause cause) {
@@ -244,22 +252,17 @@ public final class Publisher {
         return headers;
     }
 
-    /**
-     * Stores an event that goes out once it is due, whoever runs then. Of several with one id there is one.
-     *
-     * @return what {@link #cancel} takes
-     */
-    public UUID storeUntil(
-            Instant due,
-            Connection transaction,
-            UUID id,
-            Object event,
-            @Nullable UUID causation,
-            SpanContext trace,
-            Map<String, String> headers)
+    /** Stores an occurrence of a recurring event, which begins a new trace. Of several with one id there is one. */
+    public void storeOccurrence(Instant due, Connection transaction, UUID id, Object event, Map<String, String> headers)
+            throws SQLException {
+        storeUntil(due, transaction, id, event, headers, new Origin(null, null, Traces.next(SpanContext.getInvalid())));
+    }
+
+    private UUID storeUntil(
+            Instant due, Connection transaction, UUID id, Object event, Map<String, String> headers, Origin origin)
             throws SQLException {
         Instant time = due.truncatedTo(ChronoUnit.MILLIS);
-        var message = write(transaction, id, new PublishedEvent(event, micros(time), time), causation, trace, headers);
+        var message = write(transaction, id, new PublishedEvent(event, micros(time), time), headers, origin);
         String type = message.properties().getType();
         if (messages.erasesOnlyWhenPublished(type)) {
             problems.occurred(
@@ -285,12 +288,7 @@ public final class Publisher {
     }
 
     private Message write(
-            Connection transaction,
-            UUID id,
-            PublishedEvent said,
-            @Nullable UUID causation,
-            SpanContext trace,
-            Map<String, String> headers)
+            Connection transaction, UUID id, PublishedEvent said, Map<String, String> headers, Origin origin)
             throws SQLException {
         if (transaction.getAutoCommit()) {
             throw new IllegalStateException(
@@ -298,7 +296,8 @@ public final class Publisher {
                                     + " setAutoCommit(false) before publishing")
                             .formatted(said.event().getClass().getSimpleName()));
         }
-        var message = messages.write(id, said, causation, trace).withHeaders(headers);
+        var message = correlated(messages.write(id, said, origin.causation(), origin.trace()), origin.cause())
+                .withHeaders(headers);
         MessageSize.check(message.properties(), message.body());
         return message;
     }

@@ -29,7 +29,7 @@ public final class Recording {
         Instant placed = Instant.ofEpochMilli(order.getMostSignificantBits() >>> MILLIS_SHIFT);
         var events = new ArrayList<FlowEvent>();
         new JournalSource(broker, placed.minus(EARLIER), limit).each(told -> {
-            if (order.toString().equals(told.properties().getCorrelationId())) {
+            if (told.isOfOrder(order.toString())) {
                 Told json = told.inJson();
                 events.add(Wire.read(json.properties(), json.body()));
             }

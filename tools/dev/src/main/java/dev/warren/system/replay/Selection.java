@@ -21,7 +21,6 @@ public record Selection(Instant from, Instant to, Set<String> types, Optional<St
     boolean includes(Told told) {
         return told.at().filter(at -> !at.isBefore(from) && !at.isAfter(to)).isPresent()
                 && (types.isEmpty() || types.contains(told.type()))
-                && order.filter(id -> !id.equals(told.properties().getCorrelationId()))
-                        .isEmpty();
+                && order.map(told::isOfOrder).orElse(true);
     }
 }

@@ -33,6 +33,11 @@ public record Told(BasicProperties properties, byte[] body) {
                         .map(Object::toString);
     }
 
+    /** Returns whether the event belongs to the order. An inherited correlation id is only in the attribute. */
+    boolean isOfOrder(String order) {
+        return order.equals(attribute("correlationid").orElse(properties.getCorrelationId()));
+    }
+
     /** The same in JSON, if it is in another encoding and can be read. */
     public Told inJson() {
         return Encodings.asJson(properties, body)
