@@ -151,6 +151,11 @@
                 </includes>
                 <targetPath>dev/warren/local</targetPath>
             </resource>
+            <!-- For tests outside this repository. -->
+            <resource>
+                <directory>${project.basedir}/../../events-schema/src/test/resources/fixtures</directory>
+                <targetPath>dev/warren/local/fixtures/shop</targetPath>
+            </resource>
         </resources>
     </build>
 
