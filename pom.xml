@@ -1063,6 +1063,7 @@
                 <module>examples/saga</module>
                 <module>examples/spring-boot</module>
                 <module>examples/micronaut</module>
+                <module>examples/loyalty</module>
                 <module>tools/released</module>
                 <module>tools/spring-versions</module>
                 <module>tools/languages</module>

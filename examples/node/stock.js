@@ -1,5 +1,6 @@
 const amqp = require('amqplib')
 const http = require('http')
+const announce = require('./heartbeats')
 const env = process.env
 const ordered = {}
 
@@ -15,15 +16,26 @@ async function start() {
     hostname, port, vhost: env.RABBITMQ_VIRTUAL_HOST, username: env.RABBITMQ_USERNAME, password: env.RABBITMQ_PASSWORD
   })
   const channel = await connection.createChannel()
-  channel.on('close', () => exit('the channel or its connection was closed'))
+  const onClose = () => exit('the channel or its connection was closed')
+  channel.on('close', onClose)
   await channel.prefetch(100)
   await channel.consume('stock.events', (message) => {
     if (!message) exit('the broker cancelled the consumer')
     for (const { sku, quantity } of JSON.parse(message.content).items) ordered[sku] = (ordered[sku] ?? 0) + quantity
     channel.ack(message)
   })
-  http.createServer((request, response) => response.end(JSON.stringify(ordered)))
-    .listen(env.MICRONAUT_SERVER_PORT, env.MICRONAUT_SERVER_HOST)
+  const self = { service: 'stock', address: env.MICRONAUT_SERVER_HOST, port: Number(env.MICRONAUT_SERVER_PORT) }
+  http.createServer((request, response) => {
+    response.statusCode = ['/', '/health/readiness'].includes(request.url) ? 200 : 404
+    response.end(JSON.stringify(response.statusCode === 200 ? ordered : {}))
+  }).listen(self.port, self.address)
+
+  const leave = announce(channel, { ...self, consumes: ['order.placed.v2'] })
+  process.once('SIGTERM', () => {
+    leave()
+    channel.off('close', onClose)
+    channel.close().finally(() => process.exit())
+  })
 }
 
 start()

@@ -1,11 +1,14 @@
 """Counts the ordered units of each product and serves the counts over HTTP."""
 import json
 import os
+import signal
 import threading
 from collections import Counter
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
 import pika
+
+from heartbeats import Heartbeats
 
 env = os.environ
 ordered = Counter()
@@ -13,6 +16,8 @@ ordered = Counter()
 
 class Page(BaseHTTPRequestHandler):
     def do_GET(self):
+        if self.path not in ("/", "/health/readiness"):
+            return self.send_error(404)
         self.send_response(200)
         self.end_headers()
         self.wfile.write(json.dumps(ordered).encode())
@@ -30,8 +35,17 @@ broker = pika.BlockingConnection(pika.ConnectionParameters(host, int(port), env[
 channel = broker.channel()
 channel.basic_qos(prefetch_count=100)
 channel.basic_consume("stock.events", count)
-page = HTTPServer((env["MICRONAUT_SERVER_HOST"], int(env["MICRONAUT_SERVER_PORT"])), Page)
+address = env["MICRONAUT_SERVER_HOST"], int(env["MICRONAUT_SERVER_PORT"])
+page = HTTPServer(address, Page)
 threading.Thread(target=page.serve_forever, daemon=True).start()
-# pika does not reconnect. This call raises when the connection closes, which ends the process.
-channel.start_consuming()
-raise SystemExit("Stopped consuming: the broker cancelled the consumer")
+heartbeats = Heartbeats(channel, "stock", *address, consumes=["order.placed.v2"])
+heartbeats.start()
+stopping = threading.Event()
+signal.signal(signal.SIGTERM, lambda *_: stopping.set())
+while not stopping.is_set():
+    # pika does not reconnect. This call raises when the connection closes, which ends the process.
+    broker.process_data_events(time_limit=1)
+    if not channel.consumer_tags:
+        raise SystemExit("Stopped consuming: the broker cancelled the consumer")
+heartbeats.leave()
+broker.close()

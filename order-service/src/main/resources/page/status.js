@@ -13,9 +13,13 @@ const INTERVAL_MILLIS = 3000;
 /** The gateway's codes for an instance that gave no response. */
 const NO_RESPONSE = ["NO_INSTANCE", "BAD_GATEWAY", "GATEWAY_TIMEOUT"];
 
+/** The ids of the instances that do not serve /health to this page. */
+const withoutHealth = new Set();
+
 /**
  * A status is {waiting, paused, services, provider, problem}. A service is {name, foreign, instances, parked, isPaused}, with
- * `missing` if it has vanished without deregistering. Each instance has a `health` in words.
+ * `missing` if it has vanished without deregistering. A foreign service lacks the shop's routes for metrics and dead letters.
+ * Each instance has a `health` in words.
  */
 export function watchStatus({isStaff, isOperator}, onChange) {
   const names = new Set(SERVICES);
@@ -29,8 +33,8 @@ export function watchStatus({isStaff, isOperator}, onChange) {
     // Once a missing service is dismissed, it leaves the list.
     vanished.data.filter((it) => !SERVICES.includes(it.name)).forEach((it) => names.delete(it.name));
     const instances = await Promise.all(data.items.map(withHealth));
-    // A service stays in the list when its last instance stops, unless it only registered over HTTP.
-    instances.filter((it) => !it.foreign).forEach((it) => names.add(it.name));
+    // A service with the shop's HTTP layer stays in the list when its last instance stops.
+    instances.filter((it) => it.hasShopRoutes).forEach((it) => names.add(it.name));
     return {
       problem: null,
       services: [...new Set([...names, ...[...instances, ...vanished.data].map((it) => it.name)])].map((name) => {
@@ -71,12 +75,21 @@ export function watchStatus({isStaff, isOperator}, onChange) {
 
 /** Asks each instance by its id, because a healthy instance could otherwise answer for an unhealthy one. */
 async function withHealth(instance) {
-  if (instance.foreign) return {...instance, health: instance.ready ? WELL : "not ready"};
+  const byHeartbeat = {...instance, health: instance.ready ? WELL : "not ready"};
+  if (instance.foreign || withoutHealth.has(instance.id)) return byHeartbeat;
   const {data, problem} = await tryGet(`/services/${instance.id}/health`);
   // An unhealthy instance sends its details with status 503.
-  const health = data ?? (problem.body?.details && problem.body);
-  const {deadLetters, handlers} = health?.details?.messaging?.details ?? {};
-  if (health) return {...instance, health: inWords(health), parked: deadLetters, isPaused: handlers?.[instance.name] === "paused"};
+  const health = problem ? problem.body?.details && problem.body : data;
+  const messaging = health?.details?.messaging;
+  const {deadLetters, handlers} = messaging?.details ?? {};
+  if (health?.status) {
+    return {...instance, hasShopRoutes: Boolean(messaging), health: inWords(health), parked: deadLetters, isPaused: handlers?.[instance.name] === "paused"};
+  }
+  // The problems of the gateway and of the shop's services have a code.
+  if (!problem || (problem.status >= 400 && problem.status < 500 && !problem.body.code)) {
+    withoutHealth.add(instance.id);
+    return byHeartbeat;
+  }
   return {...instance, health: !problem.status || NO_RESPONSE.includes(problem.body.code) ? "not responding" : problem.message};
 }
 

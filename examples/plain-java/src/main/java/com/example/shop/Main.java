@@ -5,10 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.Warren;
 import dev.warren.messaging.database.Sql;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.sql.SQLException;
+import java.util.List;
 import javax.sql.DataSource;
 
 /** A minimal HTTP server for the shop. Replace it with the server of your choice. */
@@ -25,6 +27,17 @@ public final class Main {
         var server = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0);
         server.createContext("/", http -> route(service, http));
         server.start();
+        service.warren.registry().announce("127.0.0.1", port, "1.0", List.of());
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(service.warren)));
+    }
+
+    /** Closing also deregisters the instance. */
+    private static void stop(Warren warren) {
+        try {
+            warren.close();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     static DataSource database(String url, String user, String password) throws IOException, SQLException {

@@ -6,6 +6,7 @@ import dev.warren.Warren;
 import dev.warren.console.WarrenConsole;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 
 /** Starts the service, places three orders, and serves the console and a readiness probe. */
 public final class Main {
@@ -30,5 +31,16 @@ public final class Main {
             }
         });
         server.start();
+        warren.registry().announce("127.0.0.1", port, "1.0", List.of());
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(warren)));
+    }
+
+    /** Closing also deregisters the instance. */
+    private static void stop(Warren warren) {
+        try {
+            warren.close();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

@@ -8,9 +8,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.MessageProperties;
+import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.Warren;
 import dev.warren.local.Await;
 import dev.warren.local.Ports;
 import dev.warren.local.TestBroker;
+import dev.warren.local.TestDatabase;
 import dev.warren.local.TestTool;
 import dev.warren.local.TestVhost;
 import dev.warren.system.load.Edge;
@@ -25,6 +28,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The examples that are not written in Java, started as their {@code service.yml} says. */
 @NeedsNoSystem
@@ -55,8 +59,44 @@ class OtherLanguagesIT {
     @ParameterizedTest
     @EnumSource
     void python_counts_what_is_ordered_and_exits_after_a_loss(Loss loss) throws Exception {
-        Path pika = TestTool.PIKA.orLeaveOut();
-        run("python", Map.of("PYTHONPATH", pika.resolveSibling("").toString()), "", loss);
+        run("python", pythonLibraries(), "", loss);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"node", "python"})
+    void its_heartbeats_list_it_in_the_registry_until_it_is_stopped(String example) throws Exception {
+        var libraries = example.equals("node") ? nodeLibraries() : pythonLibraries();
+        Path folder = Path.of("../../examples", example);
+        JsonNode service = YAML.readTree(folder.resolve("service.yml").toFile());
+        try (var vhost = TestBroker.freshVhost();
+                var database = (HikariDataSource) TestDatabase.fresh().pool();
+                var observer = Warren.service("observer")
+                        .database(database)
+                        .broker(vhost.amqpUri().toString())
+                        .start()) {
+            observer.awaitBroker(Await.LIMIT);
+            order(vhost, service);
+            int port = Ports.anyFree();
+            Process running = start(folder, service, libraries, vhost, port);
+            try {
+                var listed = await().until(observer.registry()::instances, it -> !it.isEmpty());
+                assertThat(listed.getFirst().port()).isEqualTo(port);
+                assertThat(listed.getFirst().profile().consumes()).containsExactly("order.placed.v2");
+
+                running.destroy();
+
+                await().until(observer.registry()::instances, List::isEmpty);
+                assertThat(observer.registry().missing()).isEmpty();
+                assertThat(running.waitFor()).isZero();
+            } finally {
+                running.destroyForcibly().waitFor();
+            }
+        }
+    }
+
+    private static Map<String, String> pythonLibraries() {
+        return Map.of(
+                "PYTHONPATH", TestTool.PIKA.orLeaveOut().resolveSibling("").toString());
     }
 
     private static Map<String, String> nodeLibraries() throws IOException {
@@ -70,23 +110,7 @@ class OtherLanguagesIT {
         try (var vhost = TestBroker.freshVhost()) {
             order(vhost, service);
             int port = Ports.anyFree();
-            var program = new ProcessBuilder(
-                            List.of("sh", "-c", "exec " + service.path("run").asText()))
-                    .directory(folder.toFile())
-                    .inheritIO();
-            program.environment().putAll(libraries);
-            program.environment()
-                    .putAll(Map.of(
-                            "RABBITMQ_ADDRESSES", vhost.host() + ":" + vhost.port(),
-                            "RABBITMQ_VIRTUAL_HOST", vhost.name(),
-                            "RABBITMQ_USERNAME", vhost.user(),
-                            "RABBITMQ_PASSWORD", vhost.password(),
-                            "BROKER_URI", vhost.amqpUri().toString(),
-                            // The example answers its own registration, so that it reaches no running system.
-                            "EDGE", "http://127.0.0.1:" + port,
-                            "MICRONAUT_SERVER_HOST", "127.0.0.1",
-                            "MICRONAUT_SERVER_PORT", Integer.toString(port)));
-            Process running = program.start();
+            Process running = start(folder, service, libraries, vhost, port);
             try {
                 var edge = new Edge(URI.create("http://127.0.0.1:" + port));
                 await().atMost(Duration.ofSeconds(60))
@@ -104,6 +128,29 @@ class OtherLanguagesIT {
                 running.destroyForcibly().waitFor();
             }
         }
+    }
+
+    private static Process start(
+            Path folder, JsonNode service, Map<String, String> libraries, TestVhost vhost, int port)
+            throws IOException {
+        var program = new ProcessBuilder(
+                        List.of("sh", "-c", "exec " + service.path("run").asText()))
+                .directory(folder.toFile())
+                .inheritIO();
+        program.environment().putAll(libraries);
+        program.environment()
+                .putAll(Map.of(
+                        "RABBITMQ_ADDRESSES", vhost.host() + ":" + vhost.port(),
+                        "RABBITMQ_VIRTUAL_HOST", vhost.name(),
+                        "RABBITMQ_USERNAME", vhost.user(),
+                        "RABBITMQ_PASSWORD", vhost.password(),
+                        "BROKER_URI", vhost.amqpUri().toString(),
+                        // The example answers its own registration, so that it reaches no running system.
+                        "EDGE", "http://127.0.0.1:" + port,
+                        "MICRONAUT_SERVER_HOST", "127.0.0.1",
+                        "MICRONAUT_SERVER_PORT", Integer.toString(port),
+                        "PYTHONDONTWRITEBYTECODE", "1"));
+        return program.start();
     }
 
     private static void cause(Loss loss, TestVhost vhost, JsonNode service, Process running) {
@@ -129,6 +176,7 @@ class OtherLanguagesIT {
             String queue = service.path("name").asText() + ".events";
             channel.queueDeclare(queue, true, false, false, Map.of("x-queue-type", "quorum"));
             channel.queueDeclare(service.path("name").asText() + ".requests", true, false, false, Map.of());
+            channel.exchangeDeclare("registry", "fanout", true);
             channel.basicPublish("", queue, MessageProperties.PERSISTENT_BASIC, TWO_OF_ONE_THING);
         }
     }

@@ -7,6 +7,7 @@ import dev.warren.edge.traces.Trace.Missing;
 import dev.warren.messaging.registry.Instance;
 import io.micronaut.http.HttpHeaders;
 import io.micronaut.http.HttpRequest;
+import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MutableHttpRequest;
 import io.micronaut.http.client.HttpClient;
 import io.micronaut.http.client.annotation.Client;
@@ -64,6 +65,9 @@ final class Neighbours {
         }
         return Mono.from(client.retrieve(request, Trace.class))
                 .timeout(settings.timeout())
+                // A service without this route keeps no spans.
+                .onErrorComplete(thrown -> thrown instanceof HttpClientResponseException refused
+                        && refused.code() == HttpStatus.NOT_FOUND.getCode())
                 .onErrorResume(thrown -> Mono.just(
                         Trace.without(trace, new Missing(instance.service(), instance.id(), reason(thrown)))));
     }

@@ -47,6 +47,10 @@ class TracesTest {
     @AutoClose
     private final Owner silent = new Owner("weigher").saysNothing();
 
+    @AutoClose
+    private final Owner withoutTraces =
+            new Owner("packer").does((exchange, asked) -> Owner.say(exchange, 404, new byte[1]));
+
     private final Owner gone = new Owner("carrier");
 
     @Inject
@@ -56,10 +60,12 @@ class TracesTest {
     TestClient caller;
 
     @BeforeEach
-    void threeOthers() {
+    void others() {
         gone.close();
         announced.all().clear();
-        announced.all().addAll(List.of(sorter.instance(), silent.instance(), gone.instance()));
+        announced
+                .all()
+                .addAll(List.of(sorter.instance(), silent.instance(), gone.instance(), withoutTraces.instance()));
     }
 
     @Test

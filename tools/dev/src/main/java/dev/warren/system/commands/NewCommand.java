@@ -2,6 +2,7 @@ package dev.warren.system.commands;
 
 import dev.warren.local.LocalException;
 import dev.warren.system.launcher.Home;
+import dev.warren.system.topology.DescribedService;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,9 +27,6 @@ public final class NewCommand extends WritingCommand {
 
     /** The one example that is not a service. */
     private static final String FRONT_END = "checkout";
-
-    /** The examples call themselves so, some with what they are written in before it. */
-    private static final String EXAMPLE = "(?:(?:spring|micronaut|saga)-)?\\b(?:shop|stock)\\b";
 
     @Parameters(
             paramLabel = "FOLDER",
@@ -69,10 +67,12 @@ public final class NewCommand extends WritingCommand {
                             + " consist of at most 40 lowercase letters, digits and hyphens, but was "
                             + name);
         }
+        String example =
+                DescribedService.in(examples.resolve(from)).participant().name();
         for (var file : files(examples.resolve(from)).entrySet()) {
-            Path written = target.resolve(renamed(file.getKey(), name));
+            Path written = target.resolve(renamed(file.getKey(), example, name));
             Files.createDirectories(written.resolveSibling(""));
-            Files.writeString(written, renamed(file.getValue(), name));
+            Files.writeString(written, renamed(file.getValue(), example, name));
         }
     }
 
@@ -99,12 +99,13 @@ public final class NewCommand extends WritingCommand {
         }
     }
 
-    /** Packages of Java have no hyphens. */
-    private static String renamed(String text, String name) {
+    /** Java packages have no hyphens. Some artifacts have their framework before the example's name. */
+    private static String renamed(String text, String example, String name) {
+        Pattern mention = Pattern.compile(
+                "(com[./]example[./])%1$s\\b|(?:(?:spring|micronaut|saga)-)?\\b%1$s\\b".formatted(example));
         return text.lines()
-                        .map(line -> line.replaceAll(
-                                        "com([./])example([./])shop\\b", "com$1example$2" + name.replace("-", ""))
-                                .replaceAll(EXAMPLE, name))
+                        .map(line -> mention.matcher(line)
+                                .replaceAll(it -> it.group(1) == null ? name : it.group(1) + name.replace("-", "")))
                         .collect(Collectors.joining("\n"))
                 + (text.endsWith("\n") ? "\n" : "");
     }

@@ -3,6 +3,8 @@ package dev.warren.system.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.local.fixtures.Flow;
+import dev.warren.local.fixtures.FlowEvent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +36,20 @@ class NewCommandTest {
     }
 
     @Test
+    void a_service_of_the_shop_keeps_the_shops_name_and_renames_its_recorded_event() throws IOException {
+        Path target = folder.resolve("my-loyalty");
+        NewCommand.write(EXAMPLES, "loyalty", target);
+
+        assertThat(target.resolve("README.md")).content().startsWith("# A service of the shop: my-loyalty");
+        assertThat(target.resolve("src/main/java/com/example/myloyalty/PointsEarned.java"))
+                .content()
+                .contains("package com.example.myloyalty;", "\"my-loyalty.points-earned.v1\"");
+        assertThat(Flow.read(target.resolve("src/test/resources/order.jsonl")).publishedBy("my-loyalty"))
+                .extracting(FlowEvent::type)
+                .containsExactly("my-loyalty.points-earned.v1");
+    }
+
+    @Test
     void a_start_in_another_language_names_its_own_queue() throws IOException {
         NewCommand.write(EXAMPLES, "python", folder.resolve("parcels"));
 
@@ -49,7 +65,7 @@ class NewCommandTest {
         assertThatThrownBy(() -> NewCommand.write(EXAMPLES, "node", taken)).hasMessageContaining("is not empty");
         assertThatThrownBy(() -> NewCommand.write(EXAMPLES, "cobol", folder.resolve("new")))
                 .hasMessageContaining(
-                        "micronaut, node, node-requests, plain-java, python, saga, spring-boot but was cobol");
+                        "loyalty, micronaut, node, node-requests, plain-java, python, saga, spring-boot but was cobol");
         assertThatThrownBy(() -> NewCommand.write(EXAMPLES, "node", folder.resolve("My Service")))
                 .hasMessageContaining("but was My Service");
         assertThat(folder).isDirectoryContaining(path -> path.endsWith("taken"));

@@ -1,0 +1,56 @@
+package com.example.loyalty;
+
+import dev.warren.WarrenBuilder;
+import dev.warren.messaging.database.Sql;
+import dev.warren.micronaut.WarrenCustomizer;
+import dev.warren.micronaut.WarrenListener;
+import dev.warren.micronaut.WarrenTemplate;
+import io.micronaut.http.annotation.Controller;
+import io.micronaut.http.annotation.Get;
+import io.micronaut.scheduling.TaskExecutors;
+import io.micronaut.scheduling.annotation.ExecuteOn;
+import io.micronaut.transaction.annotation.Transactional;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.UUID;
+
+/** Awards one point for each whole unit of a confirmed order's total. */
+@Controller
+@ExecuteOn(TaskExecutors.BLOCKING)
+public class Points implements WarrenCustomizer {
+
+    private final Connection transaction;
+    private final WarrenTemplate warren;
+
+    /** @param transaction a proxy for the connection of the current transaction */
+    public Points(Connection transaction, WarrenTemplate warren) {
+        this.transaction = transaction;
+        this.warren = warren;
+    }
+
+    @Override
+    public void customize(WarrenBuilder service) {
+        service.publishes(PointsEarned.class);
+    }
+
+    /** The row and the event are committed together, or neither is. */
+    @WarrenListener(retries = 2)
+    void award(OrderConfirmed order) throws SQLException {
+        long points = order.total().amount().longValue();
+        // After a restore of its database, the shop can confirm an order again in a new event.
+        String sql = "insert into points values (?, ?, ?) on conflict (order_id) do nothing";
+        if (Sql.update(transaction, sql, order.orderId(), order.userId(), points) == 1) {
+            warren.publish(new PointsEarned(order.orderId(), order.userId(), points));
+        }
+    }
+
+    public record Balance(UUID userId, long points) {}
+
+    @Get("/points")
+    @Transactional
+    public List<Balance> balances() throws SQLException {
+        String sql = "select user_id, sum(points) as points from points group by user_id order by points desc limit 100";
+        return Sql.select(transaction, sql, row -> new Balance(row.id("user_id"), row.number("points")));
+    }
+}
