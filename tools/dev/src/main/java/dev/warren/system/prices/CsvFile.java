@@ -1,5 +1,6 @@
 package dev.warren.system.prices;
 
+import dev.warren.orders.prices.Price;
 import dev.warren.system.prices.Table.Cell;
 import dev.warren.system.prices.Table.Row;
 import dev.warren.system.text.TextFile;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.StringJoiner;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
@@ -22,8 +24,11 @@ final class CsvFile {
     private CsvFile() {}
 
     static Table read(byte[] bytes, NamedColumns named) throws IOException {
-        List<String> lines =
-                decode(bytes).lines().map(it -> it.replaceFirst("^\uFEFF+", "")).toList();
+        List<String> lines = asUnicode(bytes)
+                .orElseGet(() -> new String(bytes, Charset.forName("windows-1252")))
+                .lines()
+                .map(it -> it.replaceFirst("^\uFEFF+", ""))
+                .toList();
         var seen = new ArrayList<String>();
         for (int above = 0; above < Math.min(lines.size(), Table.HEADER_LINES); above++) {
             String line = lines.get(above);
@@ -46,14 +51,29 @@ final class CsvFile {
         return !line.matches("[\\s,;|\"]*|sep=.");
     }
 
-    private static String decode(byte[] bytes) throws IOException {
+    private static Optional<String> asUnicode(byte[] bytes) throws IOException {
         try {
-            return TextFile.charset(new ByteArrayInputStream(bytes))
+            return Optional.of(TextFile.charset(new ByteArrayInputStream(bytes))
                     .newDecoder()
                     .decode(ByteBuffer.wrap(bytes))
-                    .toString();
+                    .toString());
         } catch (CharacterCodingException notUnicode) {
-            return new String(bytes, Charset.forName("windows-1252"));
+            return Optional.empty();
+        }
+    }
+
+    /** Only the SKUs are imported as text, so descriptions in another code page do no harm. */
+    static void requireReadableSkus(byte[] bytes, List<Price> prices) throws IOException {
+        if (asUnicode(bytes).isPresent()) {
+            return;
+        }
+        for (Price price : prices) {
+            if (!WesternText.isPlausible(price.sku())) {
+                throw new IOException(
+                        ("the file is not UTF-8, and as Windows-1252 it has the implausible SKU \"%s\". It may be in an"
+                                        + " encoding such as GBK, Shift JIS or Windows-1251. Save it as \"CSV UTF-8\" or as .xlsx.")
+                                .formatted(price.sku()));
+            }
         }
     }
 

@@ -54,7 +54,13 @@ public record PriceFile(
     /** Like {@link #read}. */
     public Contents contents(Path file) {
         try {
-            return new PriceRows(table(file), this, chosenCurrency()).read();
+            byte[] bytes = bytes(file);
+            Table table = table(file, bytes);
+            Contents contents = new PriceRows(table, this, chosenCurrency()).read();
+            if (!table.isWorksheet()) {
+                CsvFile.requireReadableSkus(bytes, contents.prices());
+            }
+            return contents;
         } catch (IOException | UncheckedIOException e) {
             throw new LocalException(
                     "PRICES_UNREADABLE", "nothing was imported from %s:%n  %s".formatted(file, e.getMessage()), e);
@@ -69,12 +75,15 @@ public record PriceFile(
                                 "--currency must be a code such as USD but was \"%s\"".formatted(currency)));
     }
 
-    private Table table(Path file) throws IOException {
+    private static byte[] bytes(Path file) throws IOException {
         if (!Files.isRegularFile(file) || Files.size(file) > MAX_BYTES) {
             throw new IOException(
                     "the path must be an existing file of at most 5 MB. Split a longer list into several files.");
         }
-        byte[] bytes = Files.readAllBytes(file);
+        return Files.readAllBytes(file);
+    }
+
+    private Table table(Path file, byte[] bytes) throws IOException {
         byte[] signature = Arrays.copyOf(bytes, 8);
         if (ReadableWorkbook.isOLE2Header(signature)) {
             throw new IOException("the file is an .xls workbook or has a password. Save it as .xlsx without one.");
