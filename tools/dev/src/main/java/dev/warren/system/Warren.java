@@ -14,6 +14,7 @@ import dev.warren.system.commands.OrdersCommand;
 import dev.warren.system.commands.PricesCommand;
 import dev.warren.system.commands.RecordCommand;
 import dev.warren.system.commands.ReplayCommand;
+import dev.warren.system.commands.Restart;
 import dev.warren.system.commands.SettingsCommand;
 import dev.warren.system.commands.Status;
 import dev.warren.system.commands.TokenCommand;
@@ -50,6 +51,7 @@ import picocli.CommandLine.Spec;
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             Up.class,
+            Restart.class,
             Down.class,
             Status.class,
             DemoCommand.class,

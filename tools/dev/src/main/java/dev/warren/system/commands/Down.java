@@ -5,8 +5,10 @@ import dev.warren.local.LocalException;
 import dev.warren.local.Together;
 import dev.warren.system.launcher.CacheWriter;
 import dev.warren.system.launcher.ContainerBroker;
+import dev.warren.system.launcher.ForeignBroker;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.Instance;
+import dev.warren.system.launcher.LaunchSettings;
 import dev.warren.system.launcher.OneAtATime;
 import dev.warren.system.launcher.Parts;
 import dev.warren.system.launcher.Service;
@@ -23,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import picocli.CommandLine.Command;
@@ -54,17 +57,28 @@ public final class Down implements Callable<Integer> {
         try {
             State state = file.read();
             stopAll(state);
+            LaunchSettings.delete(home);
             if (forget) {
+                Optional<String> keptQueues = keptQueues(state);
                 deleteData(home);
-                if (state.startedBroker() == null || !state.broker().isOurs()) {
-                    System.out.println("Warren's queues were not deleted, because the broker is external. To"
-                            + " empty them, run ./warren up --fresh");
-                }
+                keptQueues.ifPresent(it -> System.out.println(it + " To empty them, run ./warren up --fresh"));
             }
             return 0;
         } finally {
             turn.close();
         }
+    }
+
+    /** After an earlier {@code down}, only a local node's data shows which broker was used. */
+    private Optional<String> keptQueues(State state) {
+        if (state.startedBroker() == null
+                ? new ForeignBroker(home, System.getenv()).isNamed()
+                : !state.broker().isOurs()) {
+            return Optional.of("Warren's queues were not deleted, because the broker is external.");
+        }
+        return state.startedBroker() == null && Files.exists(home.secrets()) && !Files.exists(home.broker())
+                ? Optional.of("If Warren used a broker that ./warren up did not start, its queues are still there.")
+                : Optional.empty();
     }
 
     private void confirm() throws IOException {

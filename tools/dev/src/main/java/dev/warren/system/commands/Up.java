@@ -5,37 +5,32 @@ import dev.warren.local.LocalException;
 import dev.warren.local.PrivateFile;
 import dev.warren.system.launcher.Guests;
 import dev.warren.system.launcher.Home;
-import dev.warren.system.launcher.Instance;
 import dev.warren.system.launcher.OneAtATime;
 import dev.warren.system.launcher.Parts;
 import dev.warren.system.launcher.Scale;
 import dev.warren.system.launcher.Service;
-import dev.warren.system.launcher.Startup;
 import dev.warren.system.launcher.State;
 import dev.warren.system.launcher.StateFile;
 import dev.warren.system.launcher.Steps;
-import dev.warren.system.launcher.StripePart;
-import dev.warren.system.launcher.Undo;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
  * Starts what does not run yet. When it fails or is interrupted, everything that it has started is stopped again; what ran
- * before is left alone.
+ * before is left alone, unless it was stopped to apply a setting.
  */
-@Command(name = "up", description = "Start all components that are not running yet, and print their addresses.")
+@Command(
+        name = "up",
+        description = "Start all components that are not running yet, and print their addresses. A running service is"
+                + " restarted if the environment changes one of its settings.")
 public final class Up implements Callable<Integer> {
-    /** As a shell has it after Ctrl-C: 128 and the signal's number. */
-    private static final int INTERRUPTED = 130;
 
     @Option(
             names = "--fresh",
@@ -120,64 +115,9 @@ public final class Up implements Callable<Integer> {
             new Certification(home, steps).prepare(before.tls(), parts.anythingRuns(before));
             before.trustHere(home);
             Scale wanted = Scale.of(before.with(guests)).with(scale);
-            State asked = shrunk(before.with(guests), wanted);
-            before = asked.with(before.guests());
-            List<String> missing = parts.missing(asked, wanted);
-            if (missing.isEmpty()) {
-                file.write(asked);
-                // A broker that was upgraded meanwhile may ask for rights that an older one did not know.
-                parts.broker().importDefinitions(asked);
-                System.out.println("Warren is already running.\n" + new UrlTable(home, asked));
-                return 0;
-            }
-            if (before.startedBroker() != null) {
-                System.out.println("Starting the missing components: " + String.join(", ", missing));
-            }
-            return start(before, asked, wanted);
+            return new Launch(home, before, guests, steps).up(wanted, fresh);
         } finally {
             turn.close();
-        }
-    }
-
-    /** Stops the instances that are not wanted any more, gracefully. */
-    private State shrunk(State before, Scale wanted) {
-        State state = before;
-        for (Instance instance : before.instances()) {
-            if (instance.number() > wanted.of(instance.service())) {
-                if (state.runs(instance)) {
-                    State.ServiceRun run = state.run(instance);
-                    steps.step(
-                            instance.label(),
-                            () -> parts.services().stop(run) ? "stopped" : "killed after the shutdown timeout");
-                }
-                state = state.without(instance);
-                file.write(state);
-            }
-        }
-        return state;
-    }
-
-    /** @param before what is written down again if that fails */
-    private int start(State before, State asked, Scale wanted) {
-        Undo undo = Undo.armed(() -> restore(before));
-        try {
-            State now = new Startup(parts, file, steps, undo, wanted, asked).run(fresh);
-            undo.keepAll();
-            System.out.println("Warren is up.\n" + new UrlTable(home, now));
-            return 0;
-        } catch (RuntimeException e) {
-            if (undo.run()) {
-                throw e;
-            }
-            return INTERRUPTED;
-        }
-    }
-
-    private void restore(State before) {
-        if (before.startedBroker() == null) {
-            file.delete();
-        } else {
-            file.write(before);
         }
     }
 
@@ -221,57 +161,6 @@ public final class Up implements Callable<Integer> {
                 });
             }
             return certificates;
-        }
-    }
-
-    /** Where to go: the last thing that {@code up} says. */
-    private record UrlTable(Home home, State state) {
-
-        @Override
-        public String toString() {
-            Map<String, String> rows = new LinkedHashMap<>();
-
-            state.instances()
-                    .forEach(instance -> rows.put(
-                            instance.label(), state.url(state.run(instance).port()) + whence(instance.service())));
-            rows.put(
-                    "broker management",
-                    state.broker().managementUrl() + "  "
-                            + home.brokerSignIn(state.broker().managementUser()));
-            state.broker()
-                    .peers()
-                    .forEach(peer -> rows.put(peer.label(), peer.managementUrl() + "  AMQP on port " + peer.port()));
-            rows.put(
-                    "mail sink",
-                    state.mail().url() + "  SMTP on port " + state.mail().smtpPort());
-            if (new StripePart(home).isWanted()) {
-                rows.put(StripePart.NAME, StripePart.URL + "  act as the customer or the bank");
-            }
-            if (state.tls()) {
-                rows.put(
-                        "CA certificate",
-                        home.certificates().authority()
-                                + "  use it with curl --cacert FILE, or import it into your browser");
-            }
-            if (state.secured()) {
-                rows.put("tokens", "./warren token --operator, --support NAME, --listener NAME or --user ID");
-            }
-            return rows.entrySet().stream()
-                    .map(row -> "  %-22s %s".formatted(row.getKey(), row.getValue()))
-                    .collect(Collectors.joining("\n", "", next()));
-        }
-
-        private String next() {
-            String first = new StripePart(home).isWanted()
-                    ? "place sample orders on the live page"
-                    : "./warren demo places eight sample orders";
-            return ("%n%nThe live page: %s/%nNext: %s; ./warren help lists the commands; ./warren down"
-                            + " stops everything.")
-                    .formatted(state.url(Service.ORDER.port()), first);
-        }
-
-        private static String whence(Service service) {
-            return service.isGuest() ? "  from " + service.described().folder() + ", until ./warren down" : "";
         }
     }
 }

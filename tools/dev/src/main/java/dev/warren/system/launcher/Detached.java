@@ -38,11 +38,11 @@ final class Detached {
                 .redirectInput(new File("/dev/null"))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+        builder.environment().putAll(environment);
         // A service knows its own user and database; the administrator's and the others' credentials are not for it.
         builder.environment()
                 .keySet()
                 .removeIf(name -> name.startsWith("WARREN_AMQP_") || name.startsWith("WARREN_JDBC_"));
-        builder.environment().putAll(environment);
         try {
             long pid = builder.start().pid();
             return RunningProcess.of(pid)

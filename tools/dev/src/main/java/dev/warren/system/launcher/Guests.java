@@ -51,6 +51,13 @@ public final class Guests {
         Optional<Service> before = guests.stream()
                 .filter(guest -> guest.described().folder().equals(described.folder()))
                 .findFirst();
+        String name = described.participant().name();
+        if (before.isPresent() && !before.get().label().equals(name)) {
+            throw new LocalException(
+                    "STILL_RUNNING",
+                    "the service in %s was started as %s, but is now named %s. Run ./warren down first."
+                            .formatted(described.folder(), before.get().label(), name));
+        }
         before.ifPresent(guests::remove);
         var guest = new Service(described, before.map(Service::place).orElseGet(this::freePlace));
         requireFreeName(guest);

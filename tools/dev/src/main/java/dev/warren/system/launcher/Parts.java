@@ -10,7 +10,11 @@ public record Parts(Home home, BrokerPart broker, DatabasePart database, MailPar
     public static Parts of(Home home, Map<String, String> environment) {
         DatabasePart database = new DatabasePart(home, environment);
         return new Parts(
-                home, new BrokerPart(home, environment), database, new MailPart(home), new ServicePart(home, database));
+                home,
+                new BrokerPart(home, environment),
+                database,
+                new MailPart(home),
+                new ServicePart(home, database, environment));
     }
 
     public StripePart stripe() {

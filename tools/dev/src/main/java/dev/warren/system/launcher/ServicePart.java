@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -55,24 +56,45 @@ public final class ServicePart {
 
     private final Home home;
     private final DatabasePart databases;
+    private final Map<String, String> variables;
 
-    ServicePart(Home home, DatabasePart databases) {
+    ServicePart(Home home, DatabasePart databases, Map<String, String> variables) {
         this.home = home;
         this.databases = databases;
+        this.variables = variables;
     }
 
     /** Starts the process and returns at once; on the port that the instance had before, if it is not the first and that is free. */
     ServiceRun start(Instance instance, State state) {
         Service service = instance.service();
         int port = instance.isFirst() ? service.port() : freePort(state.started(instance));
+        long now = System.currentTimeMillis();
+        var environment = new HashMap<>(variables);
+        environment.putAll(environment(service, port, state));
         RunningProcess process = Detached.start(
                 program(instance, state),
                 service.described().isOfEngine()
                         ? Path.of(".")
                         : service.described().folder(),
-                environment(service, port, state),
+                environment,
                 home.log(instance.label()));
-        return new ServiceRun(port, process);
+        return new ServiceRun(port, process, now);
+    }
+
+    /** Returns those of the variables that have no effect on the instance, because the launcher sets them itself. */
+    public List<String> overridden(Instance instance, State state, Map<String, String> given) {
+        Map<String, String> own =
+                environment(instance.service(), state.run(instance).port(), state);
+        return given.keySet().stream()
+                .filter(name -> own.containsKey(name) && !own.get(name).equals(given.get(name)))
+                .sorted()
+                .toList();
+    }
+
+    /** Returns whether a running instance was started before the last change of its code. */
+    public boolean isOutdated(Instance instance, State state) {
+        long startedAt = state.run(instance).startedAt();
+        return startedAt > 0 && CodeChanges.since(Instant.ofEpochMilli(startedAt), instance.service());
     }
 
     private List<String> program(Instance instance, State state) {

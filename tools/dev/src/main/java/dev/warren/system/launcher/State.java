@@ -119,7 +119,9 @@ public record State(
 
     public record Mail(int smtpPort, String url, RunningProcess process) {}
 
-    public record ServiceRun(int port, RunningProcess process) {}
+    /** @param startedAt in epoch milliseconds; 0 if an earlier release started the process */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record ServiceRun(int port, RunningProcess process, long startedAt) {}
 
     State with(Broker newBroker) {
         return new State(newBroker, startedDatabase, startedMail, services, guests, secured, tls);

@@ -39,7 +39,7 @@ class StateTest {
         var guest = new Service(described, 4);
         State state = State.NOTHING
                 .with(List.of(guest))
-                .with(Instance.first(guest), new State.ServiceRun(8084, US))
+                .with(Instance.first(guest), new State.ServiceRun(8084, US, 0))
                 .with(new State.Broker(
                         State.BrokerKind.NODE,
                         "127.0.0.1",
@@ -51,8 +51,8 @@ class StateTest {
                         List.of()))
                 .with(new State.Database(Map.of("order-service", "jdbc:postgresql://127.0.0.1:54329/orders"), US))
                 .with(new State.Mail(1025, "http://127.0.0.1:8025", US))
-                .with(Instance.first(Service.ORDER), new State.ServiceRun(8080, US))
-                .with(new Instance(Service.ORDER, 2), new State.ServiceRun(40_000, US));
+                .with(Instance.first(Service.ORDER), new State.ServiceRun(8080, US, 0))
+                .with(new Instance(Service.ORDER, 2), new State.ServiceRun(40_000, US, 0));
         file.write(state);
         assertThat(file.read()).isEqualTo(state);
         assertThat(file.read().instances()).hasSize(3).last().isEqualTo(Instance.first(guest));
@@ -68,8 +68,8 @@ class StateTest {
 
     @Test
     void any_instance_that_runs_is_asked_when_others_do_not() {
-        var gone = new State.ServiceRun(1, new RunningProcess(US.pid(), "before"));
-        var well = new State.ServiceRun(2, US);
+        var gone = new State.ServiceRun(1, new RunningProcess(US.pid(), "before"), 0);
+        var well = new State.ServiceRun(2, US, 0);
         State state = State.NOTHING
                 .with(new Instance(Service.USER, 1), gone)
                 .with(new Instance(Service.USER, 2), well)

@@ -22,6 +22,8 @@ final class StubService {
         }
         int port = Integer.parseInt(System.getenv("MICRONAUT_SERVER_PORT"));
         Path known = Files.createDirectories(Path.of(System.getenv("KNOWN")));
+        Files.writeString(
+                known.resolveSibling(name + ".setting"), String.valueOf(System.getenv("USERS_CREDIT_LIMITS")));
         Path entry = Files.writeString(
                 known.resolve(name + "@" + port),
                 "{\"name\": \"%s\", \"port\": %s, \"state\": \"UP\"}".formatted(name, port));

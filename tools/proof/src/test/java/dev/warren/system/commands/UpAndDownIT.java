@@ -141,6 +141,7 @@ class UpAndDownIT {
 
         scales(healed);
         takesSomebodyElseAlong(broker);
+        appliesSettingsAndNewCode();
         assertThat(warren(Map.of(), "up", "--fresh"))
                 .satisfies(says("STILL_RUNNING"))
                 .extracting(Run::exitCode)
@@ -153,7 +154,9 @@ class UpAndDownIT {
         assertThat(project.resolve(".warren/postgres")).exists();
         assertThat(warren(Map.of(), "down", "--forget", "--yes"))
                 .satisfies(UpAndDownIT::succeeded)
-                .satisfies(says("Warren is not running."));
+                .satisfies(says("Warren is not running."))
+                .satisfies(run -> assertThat(run.output()).doesNotContain("external", "up --fresh"));
+        assertThat(warren(Map.of(), "restart")).satisfies(says("NOT_RUNNING"));
         assertThat(project.resolve(".warren/postgres")).doesNotExist();
     }
 
@@ -172,6 +175,40 @@ class UpAndDownIT {
                 .anyMatch(binding -> binding.destination().equals("stock.events")
                         && binding.routingKey().equals("order.placed.v2"));
         assertThat(broker.get("permissions/warren/stock").path("read").asText()).contains("stock\\.events");
+    }
+
+    private void appliesSettingsAndNewCode() throws Exception {
+        JsonNode before = status();
+        Path seen = project.resolve("user-service.setting");
+        assertThat(warren(Map.of("USERS_CREDIT_LIMITS", "false", "NOTIFICATIONS_SMTP_PORT", "25"), "up"))
+                .satisfies(UpAndDownIT::succeeded)
+                .satisfies(says("Restarting user-service to apply USERS_CREDIT_LIMITS."))
+                .satisfies(says("NOTIFICATIONS_SMTP_PORT has no effect"));
+        assertThat(seen).hasContent("false");
+        assertThat(warren(Map.of("WARREN_JDBC_URL_USERS", "jdbc:postgresql://127.0.0.1:1/users"), "up"))
+                .satisfies(
+                        says("STILL_RUNNING: Warren is already running without this value of WARREN_JDBC_URL_USERS"));
+
+        Files.delete(seen);
+        writeStub(project.resolve("user-service/target/user-service.jar"));
+        Files.writeString(own.resolve("stock.log"), "not code");
+        assertThat(warren(Map.of(), "up"))
+                .satisfies(says("Warren is already running."))
+                .satisfies(says("The code of user-service has changed"))
+                .satisfies(run -> assertThat(run.output()).containsOnlyOnce("has changed"));
+        assertThat(seen).doesNotExist();
+
+        Files.writeString(own.resolve("stock.py"), "");
+        assertThat(warren(Map.of(), "restart", "user-service"))
+                .satisfies(UpAndDownIT::succeeded)
+                .satisfies(says("The code of stock has changed"))
+                .satisfies(run -> assertThat(run.output()).containsOnlyOnce("has changed"));
+        assertThat(seen).as("the setting of the earlier up").hasContent("false");
+        JsonNode after = status();
+        for (String other : List.of("order-service", "notification-service", "stock")) {
+            assertThat(pid(after, other)).isEqualTo(pid(before, other));
+        }
+        assertThat(warren(Map.of(), "restart", "users")).satisfies(says("NO_SUCH_SERVICE"));
     }
 
     /** More instances and fewer again, while the first ones go on. */

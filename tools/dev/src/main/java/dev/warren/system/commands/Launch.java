@@ -1,0 +1,186 @@
+package dev.warren.system.commands;
+
+import dev.warren.local.LocalException;
+import dev.warren.local.Together;
+import dev.warren.system.launcher.Home;
+import dev.warren.system.launcher.Instance;
+import dev.warren.system.launcher.LaunchSettings;
+import dev.warren.system.launcher.Parts;
+import dev.warren.system.launcher.Scale;
+import dev.warren.system.launcher.Service;
+import dev.warren.system.launcher.Startup;
+import dev.warren.system.launcher.State;
+import dev.warren.system.launcher.StateFile;
+import dev.warren.system.launcher.Steps;
+import dev.warren.system.launcher.Undo;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.Collectors;
+
+/** Brings the running system to the state that {@code up} or {@code restart} asks for. */
+final class Launch {
+    /** As a shell has it after Ctrl-C: 128 and the signal's number. */
+    private static final int INTERRUPTED = 130;
+
+    private final Home home;
+    private final StateFile file;
+    private final Steps steps;
+    private final List<Service> earlierGuests;
+    private final Optional<LaunchSettings> stored;
+    private final LaunchSettings given;
+    private final Parts parts;
+    private State state;
+
+    /** @param guests the custom services from now on */
+    Launch(Home home, State before, List<Service> guests, Steps steps) {
+        this.home = home;
+        this.file = StateFile.of(home);
+        this.steps = steps;
+        this.earlierGuests = before.guests();
+        this.state = before.with(guests);
+        this.stored =
+                Parts.of(home, System.getenv()).anythingRuns(before) ? LaunchSettings.read(home) : Optional.empty();
+        this.given = LaunchSettings.in(System.getenv(), state.all());
+        this.parts = Parts.of(home, earlier().overriddenBy(System.getenv()));
+    }
+
+    private LaunchSettings earlier() {
+        return stored.orElse(LaunchSettings.NONE);
+    }
+
+    /** Returns the exit code. */
+    int up(Scale wanted, boolean fresh) {
+        requireSameServers();
+        shrink(wanted);
+        stop(reconfigured());
+        List<String> missing = parts.missing(state, wanted);
+        if (missing.isEmpty()) {
+            file.write(state);
+            // A broker that was upgraded meanwhile may ask for rights that an older one did not know.
+            parts.broker().importDefinitions(state);
+            return finish("Warren is already running.");
+        }
+        if (state.startedBroker() != null) {
+            System.out.println("Starting the missing components: " + String.join(", ", missing));
+        }
+        return start(wanted, fresh);
+    }
+
+    /** Returns the exit code. */
+    int restart(List<Instance> instances) {
+        requireSameServers();
+        Set<Instance> all = reconfigured();
+        all.addAll(instances.stream().filter(state::runs).toList());
+        stop(all);
+        return start(Scale.of(state), false);
+    }
+
+    private List<Instance> running() {
+        return state.instances().stream().filter(state::runs).toList();
+    }
+
+    /** The data of a running service would stay behind on its earlier server. */
+    private void requireSameServers() {
+        var changed = new TreeSet<String>();
+        stored.ifPresent(earlier ->
+                running().forEach(it -> changed.addAll(given.changedServersOf(it.service(), earlier))));
+        if (!changed.isEmpty()) {
+            throw new LocalException(
+                    "STILL_RUNNING",
+                    "Warren is already running without this value of %s. Run ./warren down first."
+                            .formatted(String.join(", ", changed)));
+        }
+    }
+
+    /** Stops the instances that are not wanted any more, gracefully. */
+    private void shrink(Scale wanted) {
+        for (Instance instance : state.instances()) {
+            if (instance.number() > wanted.of(instance.service())) {
+                if (state.runs(instance)) {
+                    State.ServiceRun run = state.run(instance);
+                    steps.step(
+                            instance.label(),
+                            () -> parts.services().stop(run) ? "stopped" : "killed after the shutdown timeout");
+                }
+                state = state.without(instance);
+                file.write(state);
+            }
+        }
+    }
+
+    /** Returns the running instances that lack a given setting. */
+    private Set<Instance> reconfigured() {
+        var instances = new LinkedHashSet<Instance>();
+        for (Instance instance : running()) {
+            var changed = new TreeSet<>(given.changedFor(instance.service(), earlier()));
+            parts.services().overridden(instance, state, given.values()).forEach(changed::remove);
+            if (!changed.isEmpty()) {
+                System.out.printf("Restarting %s to apply %s.%n", instance.label(), String.join(", ", changed));
+                instances.add(instance);
+            }
+        }
+        return instances;
+    }
+
+    private void stop(Set<Instance> instances) {
+        if (instances.isEmpty()) {
+            return;
+        }
+        steps.step("stopping", () -> {
+            var killed = new ConcurrentSkipListSet<String>();
+            Together.run(instances.stream().map(instance -> () -> {
+                if (!parts.services().stop(state.run(instance))) {
+                    killed.add(instance.label());
+                }
+            }));
+            return instances.stream().map(Instance::label).collect(Collectors.joining(", "))
+                    + (killed.isEmpty() ? "" : "; killed after the shutdown timeout: " + String.join(", ", killed));
+        });
+    }
+
+    private int start(Scale wanted, boolean fresh) {
+        State before = state.with(earlierGuests);
+        Undo undo = Undo.armed(() -> restore(before));
+        try {
+            state = new Startup(parts, file, steps, undo, wanted, state).run(fresh);
+            undo.keepAll();
+            return finish("Warren is up.");
+        } catch (RuntimeException e) {
+            if (undo.run()) {
+                throw e;
+            }
+            return INTERRUPTED;
+        }
+    }
+
+    private void restore(State before) {
+        if (before.startedBroker() == null) {
+            file.delete();
+        } else {
+            file.write(before);
+        }
+    }
+
+    /** The settings are stored only now, so that a plain {@code up} undoes one that a service has refused. */
+    private int finish(String outcome) {
+        new LaunchSettings(earlier().overriddenBy(given.values())).write(home);
+        System.out.println(outcome + "\n" + new UrlTable(home, state));
+        var overridden = new TreeSet<String>();
+        var outdated = new LinkedHashSet<Service>();
+        for (Instance instance : running()) {
+            overridden.addAll(parts.services().overridden(instance, state, given.values()));
+            if (parts.services().isOutdated(instance, state)) {
+                outdated.add(instance.service());
+            }
+        }
+        overridden.forEach(name -> System.out.printf("%s has no effect, because ./warren up sets it itself.%n", name));
+        outdated.forEach(service -> System.out.printf(
+                "The code of %s has changed since it was started. To use it, %srun ./warren restart %s%n",
+                service.label(), service.isGuest() ? "build it if necessary, and " : "", service.label()));
+        return 0;
+    }
+}
