@@ -1069,6 +1069,11 @@ paths:
           description: "a search text, for the support and operator roles only: an email address, a name, an amount, a date, a payment reference, the id of an order, user, payment or notification, or the start or end of an order id. Every search is recorded in the audit log"
           schema:
             type: string
+        - name: zone
+          in: query
+          description: "the time zone of a date in `q`, such as `Europe/Berlin`; UTC if omitted"
+          schema:
+            type: string
         - name: waiting
           in: query
           description: only orders that have been waiting longer than usual for this cause

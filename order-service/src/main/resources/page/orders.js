@@ -13,10 +13,13 @@ import {money, sentence, shortId} from "./words.js";
 
 const LIMIT = 25;
 
+/** The page shows times in this zone. A browser that does not know its zone shows them in UTC. */
+const ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone?.replace("Etc/Unknown", "UTC");
+
 export function ordersView({session, parameters}) {
   const {q, waiting, stage = "PLACED", cursor} = parameters;
   const isSearch = Boolean(q || waiting);
-  const path = isSearch ? `/orders?${query({q, waiting, cursor, limit: LIMIT})}` : `/page/api/orders?${query({stage, cursor, limit: LIMIT})}`;
+  const path = isSearch ? `/orders?${query({q, zone: q && ZONE, waiting, cursor, limit: LIMIT})}` : `/page/api/orders?${query({stage, cursor, limit: LIMIT})}`;
   // Each search is written to the audit log, and no index finds fulfilled orders, so neither is repeated.
   const isLive = !q && stage !== "FULFILLED";
   const customers = new Map();

@@ -4,6 +4,7 @@ import dev.warren.edge.paging.Page;
 import dev.warren.edge.paging.PageRequest;
 import dev.warren.edge.problem.Ids;
 import dev.warren.edge.problem.ProblemException;
+import dev.warren.edge.problem.Shown;
 import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
 import dev.warren.events.OrderId;
@@ -31,6 +32,9 @@ import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
 import io.micronaut.security.annotation.Secured;
 import java.sql.SQLException;
+import java.time.DateTimeException;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -69,6 +73,7 @@ class OrderListsController {
      * @param q a search text, for the support and operator roles only: an email address, a name, an amount, a date, a
      *     payment reference, the id of an order, user, payment or notification, or the start or end of an order id.
      *     Every search is recorded in the audit log
+     * @param zone the time zone of a date in {@code q}, such as {@code Europe/Berlin}; UTC if omitted
      * @param waiting only orders that have been waiting longer than usual for this cause
      */
     @Get
@@ -77,10 +82,12 @@ class OrderListsController {
             @Nullable @QueryValue String userId,
             @Nullable @QueryValue OrderStatus status,
             @Nullable @QueryValue String q,
+            @Nullable @QueryValue String zone,
             @Nullable @QueryValue Wait waiting,
             PageRequest page,
             Caller caller)
             throws SQLException {
+        ZoneId timeZone = timeZone(zone);
         var user = Optional.ofNullable(userId).map(it -> new UserId(Ids.parse("userId", it)));
         var which = new Orders.Which(caller.only(), user, Optional.ofNullable(status)).condition();
         if (waiting != null) {
@@ -99,7 +106,16 @@ class OrderListsController {
                     "FORBIDDEN",
                     "the q parameter requires the support or operator role; omit it to list your own orders");
         }
-        return finding.find(q, which, page, caller).map(OrderView::of);
+        return finding.find(q, timeZone, which, page, caller).map(OrderView::of);
+    }
+
+    private static ZoneId timeZone(@Nullable String name) {
+        try {
+            return name == null ? ZoneOffset.UTC : ZoneId.of(name);
+        } catch (DateTimeException e) {
+            throw ProblemException.invalid(
+                    "zone", name, "must be a time zone such as Europe/Berlin" + Shown.butWas("zone", name));
+        }
     }
 
     /** Lists the audit log of searches: who searched, and which orders were returned. */

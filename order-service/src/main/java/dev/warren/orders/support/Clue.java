@@ -27,7 +27,6 @@ sealed interface Clue {
     /** The beginning or the end of an order's id, without dashes. */
     record PartOfId(String digits) implements Clue {}
 
-    /** In UTC. */
     record Day(LocalDate day) implements Clue {}
 
     /** The total of an order is any of these. */

@@ -21,6 +21,9 @@ import io.micronaut.http.HttpStatus;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -54,8 +57,13 @@ public final class Finding {
         this.searches = searches;
     }
 
-    /** Nothing is shown that is not in the audit log. */
-    public Page<Order> find(String text, Condition filter, PageRequest page, Caller caller) throws SQLException {
+    /**
+     * Nothing is shown that is not in the audit log.
+     *
+     * @param zone the time zone of a date in the text
+     */
+    public Page<Order> find(String text, ZoneId zone, Condition filter, PageRequest page, Caller caller)
+            throws SQLException {
         List<Clue> clues = Clue.of(text);
         Clue likeliest = clues.getFirst();
         Clue matched = likeliest;
@@ -69,7 +77,7 @@ public final class Finding {
             }
             try {
                 boolean isFirstMatch = ids.isEmpty();
-                if (ids.addAll(matching(clue, filter, page)) && isFirstMatch) {
+                if (ids.addAll(matching(clue, zone, filter, page)) && isFirstMatch) {
                     matched = clue;
                 }
             } catch (ProblemException e) {
@@ -92,12 +100,11 @@ public final class Finding {
         return shown;
     }
 
-    private List<UUID> matching(Clue clue, Condition filter, PageRequest page) throws SQLException {
+    private List<UUID> matching(Clue clue, ZoneId zone, Condition filter, PageRequest page) throws SQLException {
         Condition found = switch (clue) {
             case Clue.Id it -> withId(it.id(), filter, page);
             case Clue.PartOfId it -> withPart(it.digits(), filter, page);
-            case Clue.Day it ->
-                placed(it.day().toEpochDay() * Duration.ofDays(1).toMillis(), Duration.ofDays(1));
+            case Clue.Day it -> placedOn(it.day(), zone);
             case Clue.Amount it -> costing(it.totals(), filter, page);
             case Clue.Reference it -> among(ask("payment-service", Catalogue.PAYMENT_SEARCH, it.text()));
             case Clue.Person it -> ofPerson(it.text(), filter, page);
@@ -137,6 +144,14 @@ public final class Finding {
         var all = new ArrayList<>(ending);
         all.addAll(newest(filter.and(beginning), page));
         return among(all);
+    }
+
+    /** A day on which the clocks change does not have 24 hours. */
+    private static Condition placedOn(LocalDate day, ZoneId zone) {
+        ZonedDateTime start = day.atStartOfDay(zone);
+        return placed(
+                start.toInstant().toEpochMilli(),
+                Duration.between(start, day.plusDays(1).atStartOfDay(zone)));
     }
 
     /** An id begins with the milliseconds at which it was made. */

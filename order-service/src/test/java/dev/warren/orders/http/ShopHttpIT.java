@@ -11,6 +11,7 @@ import dev.warren.orders.RunningOrderService;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
@@ -99,6 +100,26 @@ class ShopHttpIT {
     }
 
     @Test
+    void a_card_number_is_refused_in_any_form_and_never_repeated() {
+        String order = Bodies.order(Bodies.item("TEA", "1", "12.50", "EUR"));
+        for (String method : List.of(
+                "\"4242424242424242\"",
+                "\"card_4242_4242_4242_4242\"",
+                "\"4242 4242 4242 4242\"",
+                "\"4242-4242-4242-4241 12/30\"",
+                "4242424242424242",
+                "{\"number\":\"4242424242424242\"}")) {
+            var answer = service.post("/orders", order.replace("\"pm_card_visa\"", method));
+
+            assertThat(answer.status()).as(method).isEqualTo(400);
+            assertThat(answer.text()).contains("paymentMethod").doesNotContain("4242");
+        }
+        for (String token : List.of("pm_a4242424242424242b", "4242424242424241")) {
+            service.post("/orders", order.replace("pm_card_visa", token)).json(202);
+        }
+    }
+
+    @Test
     void a_list_with_a_mistake_changes_nothing() {
         assertThat(list(tea("9.00", ""), tea("12.50", ",\"from\":\"2020-01-01T00:00:00Z\"")))
                 .isEqualTo(409);
@@ -128,6 +149,14 @@ class ShopHttpIT {
 
         assertThat(listed("q=" + day)).contains(id);
         assertThat(listed("q=" + day.minusDays(2))).isEmpty();
+        // These zones are 25 hours apart, so they never have the same date.
+        var east = ZoneId.of("Pacific/Kiritimati");
+        var dayInEast = Instant.ofEpochMilli(UUID.fromString(id).getMostSignificantBits() >>> 16)
+                .atZone(east)
+                .toLocalDate();
+        assertThat(listed("q=" + dayInEast + "&zone=" + east)).contains(id);
+        assertThat(listed("q=" + dayInEast + "&zone=Pacific/Pago_Pago")).doesNotContain(id);
+        service.get("/orders?q=" + day + "&zone=Mars").problem(400, "INVALID_VALUE");
         assertThat(listed("q=1234.50&status=CONFIRMED")).isEmpty();
         for (String typed : List.of(
                 id.toUpperCase(Locale.ROOT),

@@ -39,6 +39,24 @@ class AccessIT {
     private final RunningService service = surroundings.startService(RunningService.SECURED);
 
     @Test
+    void a_card_number_is_refused_as_another_method() {
+        var ada = new UserId(UUID.randomUUID());
+        String payment = paymentOf(Surroundings.newOrder(), ada);
+
+        var answer = new TestClient(service.uri())
+                .send(
+                        "PUT",
+                        "/payments/%s/method".formatted(payment),
+                        "{\"paymentMethod\":\"4242424242424242\"}",
+                        "Authorization",
+                        "Bearer " + TestTokens.operator());
+
+        assertThat(answer.problem(400, "INVALID_VALUE").toString())
+                .contains("is a card number")
+                .doesNotContain("42424242");
+    }
+
+    @Test
     void everybody_may_do_what_the_matrix_says_and_nothing_else() throws Exception {
         var ada = new UserId(UUID.randomUUID());
         var bob = new UserId(UUID.randomUUID());

@@ -4,6 +4,7 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,9 @@ public final class Shown {
     private static final Set<String> PERSONAL =
             Set.of("name", "email", "address", "phone", "password", "token", "secret");
 
+    /** Also matches the unknown fields that a caller may try, such as {@code cardNumber}. */
+    private static final Pattern PAYMENT = Pattern.compile("(?i)payment_?method|card");
+
     private Shown() {}
 
     /** Whether the field holds personal data, or a secret: its value appears in no problem and in no log line. */
@@ -25,9 +29,13 @@ public final class Shown {
         return PERSONAL.contains(last.toLowerCase(Locale.ROOT));
     }
 
+    private static boolean isHidden(String field, @Nullable Object value) {
+        return personal(field) || (PAYMENT.matcher(field).find() && CardNumbers.mayBeIn(String.valueOf(value)));
+    }
+
     /** As it stands in {@code value}: numbers and booleans as they are, everything else as text, null for personal data. */
     static @Nullable Object value(String field, @Nullable Object value) {
-        if (value == null || personal(field)) {
+        if (value == null || isHidden(field, value)) {
             return null;
         }
         String text = value.toString();
@@ -37,7 +45,7 @@ public final class Shown {
 
     /** The end of a sentence, {@code " but was …"}; nothing for personal data. */
     public static String butWas(String field, @Nullable Object value) {
-        if (personal(field)) {
+        if (isHidden(field, value)) {
             return "";
         }
         boolean plain = value == null || value instanceof Number || value instanceof Boolean;
