@@ -5,10 +5,13 @@ import {h} from "./console/dom.js";
 import {plural} from "./console/format.js";
 import {refresh} from "./console/live.js";
 import {notice} from "./console/parts.js";
+import {creditFor, listedItem} from "./sample-item.js";
 
 const CONCURRENCY = 8;
 const MAX_ATTEMPTS = 10;
-const MAX_EUROS_PER_ORDER = 100;
+const MAX_QUANTITY = 3;
+const MAX_PRICE = {amount: "25.00", currency: "EUR"};
+const CREDIT_FOR_UNITS = 40_000;
 const USER = "warren.sample-user";
 
 /** How many of 20 mixed orders use each payment method. */
@@ -37,8 +40,9 @@ export function sampleOrders() {
     outcome = `Placing ${plural(count, "order")}…`;
     refresh();
     try {
-      const user = await sampleUser(count);
-      await inParallel(methods, (method) => place(user, method).then(() => accepted++));
+      const listed = await listedItem(api);
+      const user = await sampleUser(count, listed?.unitPrice ?? MAX_PRICE);
+      await inParallel(methods, (method) => place(user, method, listed ?? randomItem()).then(() => accepted++));
     } catch (problem) {
       inform("Not all orders were placed", notice("bad", problem.message));
     }
@@ -55,19 +59,22 @@ export function sampleOrders() {
 }
 
 /** Returns the id of a user who has enough credit, and registers one if necessary. */
-async function sampleUser(orders) {
+async function sampleUser(orders, price) {
   const known = sessionStorage.getItem(USER);
   const user = known && await api.get(`/users/${known}`).catch((problem) => ([404, 410].includes(problem.status) ? null : Promise.reject(problem)));
-  if (user && Number(user.credit.available.amount) >= orders * MAX_EUROS_PER_ORDER) return known;
+  const available = user?.credit?.available;
+  if (available?.currency === price.currency && Number(available.amount) >= orders * MAX_QUANTITY * Number(price.amount)) return known;
   const suffix = hex(3);
-  const {id} = await api.post("/users", {name: `Sample ${suffix}`, email: `sample-${suffix}@example.org`, creditLimit: {amount: "1000000.00", currency: "EUR"}});
+  const {id} = await api.post("/users", {name: `Sample ${suffix}`, email: `sample-${suffix}@example.org`, creditLimit: creditFor(CREDIT_FOR_UNITS, price)});
   sessionStorage.setItem(USER, id);
   return id;
 }
 
+const randomItem = () => ({sku: "sample", unitPrice: {amount: (5 + random(2000) / 100).toFixed(2), currency: "EUR"}});
+
 /** Retries with the same idempotency key, so a lost response does not cause a second order. */
-async function place(userId, paymentMethod) {
-  const items = [{sku: "sample", quantity: 1 + random(3), unitPrice: {amount: (5 + random(2000) / 100).toFixed(2), currency: "EUR"}}];
+async function place(userId, paymentMethod, item) {
+  const items = [{...item, quantity: 1 + random(MAX_QUANTITY)}];
   const headers = {"Idempotency-Key": hex(16)};
   for (let attempt = 1; ; attempt++) {
     try {

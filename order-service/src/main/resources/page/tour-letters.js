@@ -65,8 +65,8 @@ async function answered(api, id) {
 
 /** The sender's mistake: an amount is a number, and must be text. */
 function mended(body) {
-  const data = JSON.parse(body);
-  return typeof data.amount?.amount === "number" ? JSON.stringify({ ...data, amount: { ...data.amount, amount: data.amount.amount.toFixed(2) } }) : body;
+  // Parsing the number would lose the decimals of its currency.
+  return body.replace(/("amount"\s*:\s*)(\d[\d.]*)/, '$1"$2"');
 }
 
 const whole = (api, letters) => Promise.all(letters.map(({ id }) => api.get(`${LETTERS}/${id}`)));

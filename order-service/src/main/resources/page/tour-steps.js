@@ -4,18 +4,25 @@
 // must remember. `seen` returns [{text, holds}], and the step is done when all of them hold.
 
 import {plural} from "./console/format.js";
+import {creditFor, listedItem} from "./sample-item.js";
 import * as letters from "./tour-letters.js";
 import {clock} from "./words.js";
 
 const ORDERS = 3;
 const PROVIDER = "/simulated-provider";
-const euros = (amount) => ({ amount, currency: "EUR" });
-const cents = ({ amount }) => Math.round(Number(amount) * 100);
+const BOOK = { sku: "book", unitPrice: { amount: "12.50", currency: "EUR" } };
+const CREDIT_FOR_UNITS = 80;
+const minor = ({ amount }) => Number(amount.replace(".", ""));
 const sum = (amounts) => amounts.reduce((total, it) => total + it, 0);
-const inEuros = (amount) => `${(amount / 100).toFixed(2)} EUR`;
 
-async function place(api, userId) {
-  const order = { userId, items: [{ sku: "book", quantity: 1, unitPrice: euros("12.50") }], paymentMethod: "pm_card_visa" };
+/** Returns a function that writes minor units in the currency of the example. */
+function writerLike({ amount, currency }) {
+  const decimals = amount.split(".")[1]?.length ?? 0;
+  return (units) => `${(units / 10 ** decimals).toFixed(decimals)} ${currency}`;
+}
+
+async function place(api, userId, item = BOOK) {
+  const order = { userId, items: [{ ...item, quantity: 1 }], paymentMethod: "pm_card_visa" };
   const placed = await Promise.all(Array.from({ length: ORDERS }, () => api.post("/orders", order)));
   return placed.map((it) => it.id);
 }
@@ -41,14 +48,15 @@ async function books(api, { user, waiting }) {
   const { items } = await api.get(`/orders?userId=${user}&limit=100`);
   const confirmed = items.filter((it) => it.status === "CONFIRMED");
   const payments = (await Promise.all(items.map((it) => api.get(`/payments?orderId=${it.id}`)))).flatMap((it) => it.items);
-  const [limit, reserved, available] = [credit.limit, credit.reserved, credit.available].map(cents);
-  const sold = sum(confirmed.map((it) => cents(it.total)));
+  const written = writerLike(credit.limit);
+  const [limit, reserved, available] = [credit.limit, credit.reserved, credit.available].map(minor);
+  const sold = sum(confirmed.map((it) => minor(it.total)));
   const left = letters.parked(await letters.own(api, waiting)).length;
-  const kept = sum(payments.filter((it) => it.status === "CAPTURED").map((it) => cents(it.amount)));
+  const kept = sum(payments.filter((it) => it.status === "CAPTURED").map((it) => minor(it.amount)));
   return [
-    { text: `Credit: ${inEuros(reserved)} reserved + ${inEuros(available)} available = ${inEuros(limit)}, the limit`, holds: reserved + available === limit },
-    { text: `Credit: ${inEuros(reserved)} reserved = ${inEuros(sold)} of ${plural(confirmed.length, "confirmed order")}`, holds: reserved === sold },
-    { text: `Money: ${inEuros(kept)} captured and not refunded = ${inEuros(sold)} of confirmed orders`, holds: kept === sold },
+    { text: `Credit: ${written(reserved)} reserved + ${written(available)} available = ${written(limit)}, the limit`, holds: reserved + available === limit },
+    { text: `Credit: ${written(reserved)} reserved = ${written(sold)} of ${plural(confirmed.length, "confirmed order")}`, holds: reserved === sold },
+    { text: `Money: ${written(kept)} captured and not refunded = ${written(sold)} of confirmed orders`, holds: kept === sold },
     { text: `${plural(items.filter((it) => !it.settled).length, "order")} not settled`, holds: items.every((it) => it.settled) },
     { text: `${plural(left, "dead letter")} from this tour still parked`, holds: left === 0 },
   ];
@@ -68,12 +76,14 @@ export async function tidyUp(api, { step }) {
 export const STEPS = [
   {
     title: "Place successful orders",
-    text: "A customer with 1000.00 EUR of credit places three orders. For each order, the services reserve credit, capture the payment, confirm the order and send an email.",
+    text: "A customer with enough credit places three orders. For each order, the services reserve credit, capture the payment, confirm the order and send an email.",
     act: {
       label: "Place three orders",
       run: async (api) => {
-        const { id: user } = await api.post("/users", { name: "Ada on Tour", email: "ada.on.tour@example.com", creditLimit: euros("1000.00") });
-        return { user, good: await place(api, user) };
+        const item = (await listedItem(api)) ?? BOOK;
+        const creditLimit = creditFor(CREDIT_FOR_UNITS, item.unitPrice);
+        const { id: user } = await api.post("/users", { name: "Ada on Tour", email: "ada.on.tour@example.com", creditLimit });
+        return { user, item, good: await place(api, user, item) };
       },
     },
     seen: async (api, { good }) => [await orders(api, good, "are confirmed", (it) => it.status === "CONFIRMED")],
@@ -84,9 +94,9 @@ export const STEPS = [
     look: { path: "services", label: "Services" },
     act: {
       label: "Stop the provider and order",
-      run: async (api, { user }) => {
+      run: async (api, { user, item }) => {
         await api.put(PROVIDER, { outage: true });
-        return { waiting: await place(api, user) };
+        return { waiting: await place(api, user, item) };
       },
     },
     seen: async (api, { waiting }) => [
@@ -104,14 +114,14 @@ export const STEPS = [
         return {};
       },
     },
-    seen: async (api, { user, waiting }) => {
+    seen: async (api, { user, waiting, item = BOOK }) => {
       const cancelled = await orders(api, waiting, "are cancelled and have their credit released",
         (it) => it.status === "CANCELLED" && !it.waitingFor?.includes("credit release"));
       const deadline = cancelled.all.find((it) => it.deadline)?.deadline;
       const { credit } = await api.get(`/users/${user}`);
       return [
         { ...cancelled, text: cancelled.text + (deadline ? `; automatic cancellation at ${clock(deadline)}` : "") },
-        { text: `${inEuros(cents(credit.reserved))} of credit reserved (only the confirmed orders should hold credit)`, holds: cents(credit.reserved) === ORDERS * 1250 },
+        { text: `${writerLike(credit.reserved)(minor(credit.reserved))} of credit reserved (only the confirmed orders should hold credit)`, holds: minor(credit.reserved) === ORDERS * minor(item.unitPrice) },
       ];
     },
   },

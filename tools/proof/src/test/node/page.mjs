@@ -17,6 +17,7 @@ const { missingInWords, ticks } = await import("./page-under-test/trace.js");
 const { inWords } = await import("./page-under-test/health.js");
 const { tidyUp } = await import("./page-under-test/tour-steps.js");
 const letters = await import("./page-under-test/tour-letters.js");
+const { creditFor, listedItem } = await import("./page-under-test/sample-item.js");
 const { allConsoles } = await import("./page-under-test/consoles.js");
 const { eventLog } = await import("./page-under-test/event-log.js");
 const { balance } = await import("./page-under-test/balance.js");
@@ -316,4 +317,15 @@ test("leaving the tour ends the outage of its steps, and no other", async () => 
     await tidyUp({ get: async () => switches, put: async (path, next) => (switches = next) }, { step });
     assert.deepEqual(switches, { latency: "5ms", outage });
   }
+});
+
+test("a sample order takes the first current price above zero, from any page of the list", async () => {
+  const price = (sku, amount, period) => ({ sku, price: { amount, currency: "JPY" }, ...period });
+  const unsold = [price("FREE", "0"), price("OLD", "5", { until: "2020-01-01T00:00:00Z" }), price("NEW", "5", { from: "2999-01-01T00:00:00Z" })];
+  const list = (...pages) => ({ get: async () => ({ items: pages.shift(), nextCursor: pages.length > 0 ? "next" : null }) });
+
+  assert.deepEqual(await listedItem(list(unsold, [price("TEA", "1200")])), { sku: "TEA", unitPrice: { amount: "1200", currency: "JPY" } });
+  assert.equal(await listedItem(list([])), null);
+  await assert.rejects(listedItem(list(unsold)), /no current price/);
+  assert.deepEqual(creditFor(3, { amount: "12.50", currency: "EUR" }), { amount: "38", currency: "EUR" });
 });

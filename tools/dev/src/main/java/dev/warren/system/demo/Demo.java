@@ -13,14 +13,17 @@ import dev.warren.system.demo.Demo.Story.Cancel;
 import dev.warren.system.demo.Demo.Story.Customer;
 import dev.warren.system.demo.EventTap.Overheard;
 import dev.warren.system.load.Looking;
-import dev.warren.system.load.Orders;
+import dev.warren.system.load.SampleItem;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeoutException;
@@ -60,15 +63,22 @@ public final class Demo {
 
     /** Runs every story at once and returns when all orders are settled and everybody was told. Blocks up to about a minute. */
     public List<Ending> run() throws IOException, TimeoutException {
+        Optional<SampleItem> listed = SampleItem.fromPriceList(system.edge("order-service"));
+        SampleItem usual = listed.orElse(SampleItem.book("12.50"));
+        BigDecimal tooLittle =
+                listed.isEmpty() ? new BigDecimal("10.00") : usual.price().divide(BigDecimal.TWO, RoundingMode.DOWN);
         var customers = Map.of(
-                Customer.RICH, register("Ada Rich", "ada.rich@example.com", "1000.00"),
-                Customer.POOR, register("Paul Poor", "paul@example.com", "10.00"));
+                Customer.RICH, register("Ada Rich", "ada.rich@example.com", usual, usual.ampleCredit()),
+                Customer.POOR, register("Paul Poor", "paul@example.com", usual, tooLittle));
         String stranger = UUID.randomUUID().toString();
         try (var tap = new EventTap(system.administrator(), this::overhear)) {
             Story[] stories = Story.all();
             var ids = new ArrayList<String>();
             for (Story story : stories) {
-                ids.add(place(story, customers.getOrDefault(story.customer(), stranger)));
+                ids.add(place(
+                        story,
+                        listed.orElse(SampleItem.book(story.unitPrice())),
+                        customers.getOrDefault(story.customer(), stranger)));
             }
             for (int i = 0; i < stories.length; i++) {
                 cancel(i + 1, stories[i], ids.get(i));
@@ -81,16 +91,16 @@ public final class Demo {
         }
     }
 
-    private String register(String name, String email, String limit) throws IOException {
+    private String register(String name, String email, SampleItem item, BigDecimal limit) throws IOException {
         var user = system.edge("user-service")
-                .post("/users", Orders.user(name, email, limit))
+                .post("/users", item.user(name, email, limit))
                 .expect(201);
-        telling.say("Registered user %s with %s EUR of credit".formatted(name, limit));
+        telling.say("Registered user %s with %s %s of credit".formatted(name, limit, item.currency()));
         return user.get("id").asText();
     }
 
-    private synchronized String place(Story story, String userId) throws IOException {
-        var body = Orders.order(userId, "book", 1, story.unitPrice(), story.paymentMethod());
+    private synchronized String place(Story story, SampleItem item, String userId) throws IOException {
+        var body = item.order(userId, story.paymentMethod());
         String id = system.edge("order-service")
                 .post("/orders", body)
                 .expect(202)

@@ -49,15 +49,14 @@ public record Damage(ConnectionFactory broker) {
         for (JsonNode order : door.get("/orders?status=CANCELLED&limit=" + NEWEST + whose)
                 .expect(200)
                 .get("items")) {
-            // With two decimals whoever mends it knows what it was.
-            if (order.at("/total/currency").asText().equals("EUR") && cancelled.size() < COPIES) {
+            if (cancelled.size() < COPIES) {
                 cancelled.add(order);
             }
         }
         if (cancelled.isEmpty()) {
             throw new LocalException(
                     "NOTHING_CANCELLED",
-                    "--damage needs a cancelled order in EUR, but none was found. Complete the"
+                    "--damage needs a cancelled order, but none was found. Complete the"
                             + " first three steps of the tour on the live page, or cancel an order.");
         }
         return of(cancelled).size();

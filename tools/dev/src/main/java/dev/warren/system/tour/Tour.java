@@ -5,7 +5,7 @@ import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.local.LocalException;
 import dev.warren.system.load.Edge;
 import dev.warren.system.load.Looking;
-import dev.warren.system.load.Orders;
+import dev.warren.system.load.SampleItem;
 import dev.warren.system.tour.TourLetters.Redriven;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -48,9 +48,10 @@ public final class Tour {
      */
     public void run() throws IOException, TimeoutException {
         try {
-            String user = register();
-            goWell(user);
-            List<String> waiting = breakProvider(user);
+            SampleItem item = SampleItem.fromPriceList(door).orElse(SampleItem.book("12.50"));
+            String user = register(item);
+            goWell(user, item);
+            List<String> waiting = breakProvider(user, item);
             List<JsonNode> cancelled = compensate(waiting);
             TourLetters letters = damage(cancelled);
             sendBackDamaged(letters);
@@ -67,26 +68,29 @@ public final class Tour {
         door.put(PROVIDER, Map.of()).expect(200);
     }
 
-    private String register() throws IOException {
-        return door.post("/users", Orders.user("Ada on Tour", "ada.on.tour@example.com", "1000.00"))
+    private String register(SampleItem item) throws IOException {
+        return door.post("/users", item.user("Ada on Tour", "ada.on.tour@example.com", item.ampleCredit()))
                 .expect(201)
                 .get("id")
                 .asText();
     }
 
-    private void goWell(String user) throws IOException {
-        guide.begins(1, "Place successful orders", "A customer with 1000.00 EUR of credit places three orders.");
-        awaitAll(place(user), "are confirmed", is("CONFIRMED"));
+    private void goWell(String user, SampleItem item) throws IOException {
+        guide.begins(
+                1,
+                "Place successful orders",
+                "A customer with %s %s of credit places three orders.".formatted(item.ampleCredit(), item.currency()));
+        awaitAll(place(user, item), "are confirmed", is("CONFIRMED"));
     }
 
-    private List<String> breakProvider(String user) throws IOException {
+    private List<String> breakProvider(String user, SampleItem item) throws IOException {
         guide.begins(
                 2,
                 "Simulate a payment provider outage",
                 "The provider becomes unavailable, and the customer places three more orders. The"
                         + " orders are still accepted.");
         door.put(PROVIDER, Map.of("outage", true)).expect(200);
-        List<String> waiting = place(user);
+        List<String> waiting = place(user, item);
         awaitAll(waiting, "are waiting for payment", Tour::waitsForPayment);
         return waiting;
     }
@@ -181,10 +185,10 @@ public final class Tour {
         TourBooks.of(door, user).requireBalance().lines().forEach(guide::sees);
     }
 
-    private List<String> place(String user) throws IOException {
+    private List<String> place(String user, SampleItem item) throws IOException {
         var ids = new ArrayList<String>();
         for (int n = 0; n < COPIES; n++) {
-            var body = Orders.order(user, "book", 1, "12.50", "pm_card_visa");
+            var body = item.order(user, "pm_card_visa");
             ids.add(door.post("/orders", body).expect(202).get("id").asText());
         }
         return ids;
@@ -228,7 +232,7 @@ public final class Tour {
     }
 
     /**
-     * What the tour's customer has, owes and paid, in euros; read from three services.
+     * What the tour's customer has, owes and paid; read from three services.
      *
      * @param sold the totals of the confirmed orders
      * @param kept what was captured and not refunded

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.StreamSupport;
+import org.joda.money.CurrencyUnit;
 
 /**
  * The dead letters that the tour itself brings about, as an operator handles them. Whatever else lies there is neither counted nor
@@ -99,8 +100,10 @@ record TourLetters(Edge door, Set<String> messages) {
         if (!amount.isNumber()) {
             return Optional.empty();
         }
-        String text =
-                amount.decimalValue().setScale(2, RoundingMode.UNNECESSARY).toPlainString();
+        int decimals = CurrencyUnit.of(data.at("/total/currency").asText()).getDecimalPlaces();
+        String text = amount.decimalValue()
+                .setScale(decimals, RoundingMode.UNNECESSARY)
+                .toPlainString();
         ((ObjectNode) data.get("total")).put("amount", text);
         return Optional.of(data.toString());
     }

@@ -39,6 +39,8 @@ class TourLettersTest {
         assertThat(TourLetters.mended("{\"total\":{\"amount\":12.5,\"currency\":\"EUR\"}}"))
                 .contains("{\"total\":{\"amount\":\"12.50\",\"currency\":\"EUR\"}}");
         assertThat(TourLetters.mended("{\"total\":{\"amount\":\"12.50\"}}")).isEmpty();
+        assertThat(TourLetters.mended("{\"total\":{\"amount\":1.25,\"currency\":\"KWD\"}}"))
+                .contains("{\"total\":{\"amount\":\"1.250\",\"currency\":\"KWD\"}}");
         assertThat(TourLetters.mended("{\"total\":7}")).isEmpty();
     }
 

@@ -16,8 +16,8 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 
-/** One more instance of a service, of which there is only the heartbeat and the answer that its database is away. */
-final class UnwellInstance implements AutoCloseable {
+/** An instance of a service that only sends heartbeats, and gives one response to every request. */
+final class AnnouncedInstance implements AutoCloseable {
 
     private static final String HEALTH = """
             {"status": "DOWN", "details": {"messaging": {"details": {"database": "gone", "broker": "up", "consuming": "yes"}}}}""";
@@ -26,12 +26,17 @@ final class UnwellInstance implements AutoCloseable {
     private final Registry registry;
     private final HttpServer server;
 
-    UnwellInstance(Rig system, String service) throws IOException {
+    /** Returns an instance that reports that its database is unavailable. */
+    static AnnouncedInstance unhealthy(Rig system, String service) throws IOException {
+        return new AnnouncedInstance(system, service, 503, HEALTH);
+    }
+
+    AnnouncedInstance(Rig system, String service, int status, String body) throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", call -> {
-            call.getResponseHeaders().set("Content-Type", "application/json");
-            call.sendResponseHeaders(503, HEALTH.length());
-            call.getResponseBody().write(HEALTH.getBytes(UTF_8));
+            call.getResponseHeaders().set("Content-Type", body.startsWith("{") ? "application/json" : "text/plain");
+            call.sendResponseHeaders(status, body.length());
+            call.getResponseBody().write(body.getBytes(UTF_8));
             call.close();
         });
         server.start();

@@ -12,12 +12,16 @@ import dev.warren.edge.security.TokenSigner;
 import dev.warren.local.Ports;
 import dev.warren.local.Secrets;
 import dev.warren.messaging.database.Sql;
+import dev.warren.system.demo.Demo;
+import dev.warren.system.demo.Telling;
 import dev.warren.system.load.Edge;
 import dev.warren.system.load.Orders;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.ServiceProcess;
 import dev.warren.system.rig.Site.Extras;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,6 +35,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import picocli.CommandLine.Help.Ansi;
 
 /** Uses the live page's actions in each role. The tests share one browser tab. */
 @OnThePage
@@ -74,6 +79,30 @@ class PageIT {
 
         visit.sees("order-state", "Cancelled: the payment was declined");
         visit.sees("Credit released");
+    }
+
+    @Test
+    void sample_orders_and_the_demo_use_the_price_list() throws Exception {
+        try (var prices = new YenPriceList(door)) {
+            visit.open("#/live");
+            visit.button("Place 10").first().click();
+            visit.sees("10 orders placed");
+
+            var endings = new Demo(system.live(), new Telling(new PrintWriter(new StringWriter()), Ansi.OFF)).run();
+            assertThat(endings).hasSize(8).allMatch(Demo.Ending::asAnnounced);
+        }
+    }
+
+    @Test
+    void a_service_with_heartbeats_but_without_the_shops_routes_is_healthy_and_not_asked_for_dead_letters()
+            throws Exception {
+        try (var parcels = new AnnouncedInstance(system, "parcels", 200, "no health here")) {
+            visit.open("#/services");
+
+            assertThat(visit.page().locator("[data-key=parcels]")).containsText("Port " + parcels.port());
+            assertThat(visit.page().locator("[data-key=parcels] .badge")).hasText("Up");
+            assertThat(visit.page().locator("[data-key=parcels]")).not().containsText("Dead letters");
+        }
     }
 
     @Test
@@ -280,8 +309,8 @@ class PageIT {
         for (String service : system.names()) {
             assertThat(visit.row(service + ".events.retry")).containsText(Pattern.compile("in the outbox\\d+"));
         }
-        try (var second = new UnwellInstance(system, "notification-service");
-                var only = new UnwellInstance(system, "stock-service")) {
+        try (var second = AnnouncedInstance.unhealthy(system, "notification-service");
+                var only = AnnouncedInstance.unhealthy(system, "stock-service")) {
             visit.sees("alerts", "2 services are unhealthy");
             assertThat(instance(second.port())).containsText("The database is unavailable");
             assertThat(instance(only.port())).containsText("The database is unavailable");

@@ -38,7 +38,8 @@ class TourIT {
         setPaymentDeadline(system, "80s");
         var told = new ArrayList<String>();
         Set<String> before = violations(system);
-        try (var foreign = new ForeignLetters(system)) {
+        try (var prices = new YenPriceList(orders.edge());
+                var foreign = new ForeignLetters(system)) {
             new Tour(orders.edge(), system.broker().administrator(), new Listener(told, system)).run();
             foreign.areUntouched();
         } finally {
@@ -51,7 +52,7 @@ class TourIT {
                 .contains("3 messages fixed")
                 .anyMatch(it -> it.matches("1 of 3 sent, 0 handled: dead letter .* failed again: .*"))
                 .anyMatch(it -> it.startsWith("3 of 3 sent, 3 handled"))
-                .contains("Money: 37.50 captured and not refunded = 37.50 of confirmed orders");
+                .contains("Money: 3600 captured and not refunded = 3600 of confirmed orders");
     }
 
     @Test
