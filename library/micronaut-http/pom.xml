@@ -20,11 +20,6 @@
 
     <dependencies>
         <dependency>
-            <groupId>org.jetbrains</groupId>
-            <artifactId>annotations</artifactId>
-            <scope>provided</scope>
-        </dependency>
-        <dependency>
             <groupId>dev.warren</groupId>
             <artifactId>messaging</artifactId>
         </dependency>

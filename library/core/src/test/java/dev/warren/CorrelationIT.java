@@ -102,7 +102,7 @@ class CorrelationIT {
     void each_way_to_publish_in_a_handler_keeps_it_in_whichever_mode_it_arrives() throws Exception {
         start(workshop.service().on(Job.class, (job, transaction) -> {
             transaction.publish(new Note("now"));
-            transaction.publishAt(Instant.EPOCH, new Note("scheduled"));
+            transaction.publishAt(Instant.now().minusSeconds(1), new Note("scheduled"));
             warren.publish(transaction.connection(), new Step("ordered", 1));
         }));
         String structured = """

@@ -7,7 +7,6 @@ import dev.warren.edge.idempotency.IdempotencyKeys;
 import dev.warren.edge.idempotency.KeyedOnce;
 import dev.warren.edge.paging.Page;
 import dev.warren.edge.paging.PageRequest;
-import dev.warren.edge.problem.CardNumbers;
 import dev.warren.edge.problem.Ids;
 import dev.warren.edge.problem.Mistakes;
 import dev.warren.edge.problem.Problem;
@@ -108,7 +107,7 @@ class OrderController {
     CompletionStage<HttpResponse<OrderView>> placeOrder(
             HttpRequest<?> http, Caller caller, @Body @Valid OrderRequest request) {
         caller.requireSelf("userId", request.userId().value());
-        CardNumbers.refuseIn("paymentMethod", request.paymentMethod());
+        ProblemException.requireNoCardNumber("paymentMethod", request.paymentMethod());
         rules.requireAllowed(request.returnUrl());
         openOrders.requireRoom();
         String key = IdempotencyKeys.of(http);

@@ -6,7 +6,6 @@ import dev.warren.edge.idempotency.IdempotencyKeys;
 import dev.warren.edge.idempotency.KeyedOnce;
 import dev.warren.edge.paging.Page;
 import dev.warren.edge.paging.PageRequest;
-import dev.warren.edge.problem.CardNumbers;
 import dev.warren.edge.problem.Ids;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Caller;
@@ -194,7 +193,7 @@ class PaymentController {
     @ApiResponse(responseCode = "409", description = "The payment is not waiting for another method.")
     CompletionStage<HttpResponse<PaymentSummary>> chooseMethod(String id, @Body @Valid OtherMethod body, Caller caller)
             throws SQLException {
-        CardNumbers.refuseIn("paymentMethod", body.paymentMethod());
+        ProblemException.requireNoCardNumber("paymentMethod", body.paymentMethod());
         return accepted(
                 commands.submit(new MethodChosen(new OrderId(payment(id, caller).orderId()), body.paymentMethod())));
     }

@@ -39,7 +39,7 @@ class AccessIT {
     private final RunningService service = surroundings.startService(RunningService.SECURED);
 
     @Test
-    void a_card_number_is_refused_as_another_method() {
+    void a_card_number_is_refused_as_another_method() throws Exception {
         var ada = new UserId(UUID.randomUUID());
         String payment = paymentOf(Surroundings.newOrder(), ada);
 

@@ -1,12 +1,9 @@
 package dev.warren.edge.problem;
 
 import java.util.regex.Pattern;
-import org.jetbrains.annotations.ApiStatus;
-import org.jspecify.annotations.Nullable;
 
 /** Keeps payment card numbers out of stored data and out of error responses. */
-@ApiStatus.Internal
-public final class CardNumbers {
+final class CardNumbers {
 
     private static final int MIN_DIGITS = 12;
 
@@ -16,19 +13,12 @@ public final class CardNumbers {
 
     private CardNumbers() {}
 
-    /** @throws ProblemException 400, without the value, if the token contains a number that passes the Luhn check */
-    public static void refuseIn(String field, @Nullable String token) {
-        if (token != null
-                && CANDIDATE
-                        .matcher(token)
-                        .results()
-                        .anyMatch(it -> passesLuhn(it.group().replace("_", "")))) {
-            throw ProblemException.invalid(
-                    field,
-                    null,
-                    "must be the payment provider's token, such as pm_card_visa, but is a card number. Send card"
-                            + " details only to the provider");
-        }
+    /** Returns whether the token contains a number that passes the Luhn check. */
+    static boolean isIn(String token) {
+        return CANDIDATE
+                .matcher(token)
+                .results()
+                .anyMatch(it -> passesLuhn(it.group().replace("_", "")));
     }
 
     /** A mistyped or formatted number is as sensitive as a valid one. */

@@ -39,6 +39,17 @@ public final class ProblemException extends RuntimeException {
         return new ProblemException(HttpStatus.BAD_REQUEST, Codes.INVALID_VALUE, field + " " + reason).at(field, value);
     }
 
+    /** @throws ProblemException 400 {@code INVALID_VALUE}, without the value, if a payment token is a card number */
+    public static void requireNoCardNumber(String field, @Nullable String token) {
+        if (token != null && CardNumbers.isIn(token)) {
+            throw invalid(
+                    field,
+                    null,
+                    "must be the payment provider's token, such as pm_card_visa, but is a card number. Send card"
+                            + " details only to the provider");
+        }
+    }
+
     /**
      * 404 {@code NOT_FOUND}.
      *

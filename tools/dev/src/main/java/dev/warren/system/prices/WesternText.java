@@ -18,8 +18,8 @@ final class WesternText {
     /** Undefined bytes, and the lead byte of katakana in Shift JIS. */
     private static final Pattern IMPLAUSIBLE_TEXT = Pattern.compile("\uFFFD|ƒ.{1,3}ƒ");
 
-    private static final Pattern IMPLAUSIBLE_RUN = Pattern.compile(
-            String.join("|", "[ƒˆ˜¨¯¸¤¦¬¶†‡]", "[²³¹¼½¾ºª±µ¢£¥§©®÷™](?![Øø])" + LETTER, "[à-öø-ÿšœž][À-ÖÙ-ÞŠŒŽŸ]"));
+    private static final Pattern IMPLAUSIBLE_RUN = Pattern.compile(String.join(
+            "|", "[ƒˆ˜¨¯¸¤¦¬¶†‡\u00AD]", "[²³¹¼½¾ºª±µ¢£¥§©®÷™°](?![Øø])" + LETTER, "[à-öø-ÿšœž][À-ÖÙ-ÞŠŒŽŸ]"));
 
     private static final String PUNCTUATION = "[\u00A0«»„“”‘’–—¿¡®™…]";
 
