@@ -12,6 +12,7 @@ import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Heard;
 import dev.warren.messaging.events.PlainMessages;
 import dev.warren.messaging.events.Replays;
+import dev.warren.messaging.events.UnreadableMessageException;
 import dev.warren.messaging.inbox.Recipient;
 import dev.warren.messaging.instances.Declared;
 import dev.warren.messaging.retry.FailedMessages.Failure;
@@ -98,7 +99,10 @@ final class Router {
             if (peers.mayRead(delivery)) {
                 leaveToPeer(queue, delivery, Optional.empty());
             } else if (!isUnknown || !isPostponed(queue, delivery)) {
-                settlement.fail(source(queue, delivery), Outcome.Failed.thrown(e, Retries.DEFAULT));
+                Throwable failure = isUnknown && e instanceof UnreadableMessageException
+                        ? new UnreadableMessageException(withRemedy(String.valueOf(e.getMessage()), queue, delivery))
+                        : e;
+                settlement.fail(source(queue, delivery), Outcome.Failed.thrown(failure, Retries.DEFAULT));
             }
             return;
         }
@@ -117,7 +121,8 @@ final class Router {
                 // The handlers of the type have reserved queues, or the message names another one.
                 declineReplay(queue, delivery);
             } else if (!isPostponed(queue, delivery)) {
-                String reason = noHandler(recipient(queue, delivery).label(), event.type());
+                String reason =
+                        withRemedy(noHandler(recipient(queue, delivery).label(), event.type()), queue, delivery);
                 settlement.fail(source(queue, delivery), new Outcome.Failed(reason, null, Retries.NONE, false));
             }
             return;
@@ -293,6 +298,12 @@ final class Router {
         Route route = named(Recipient.of(service, letter.handler()).name(), event.type())
                 .orElseThrow(() -> new NonRetryableException(noHandler(letter.handler(), event.type())));
         return incoming(route, delivery, event, Tracing.none());
+    }
+
+    private static String withRemedy(String reason, String queue, Delivery delivery) {
+        return UnknownTypes.howToUnbind(delivery, queue)
+                .map(it -> reason + ". " + it)
+                .orElse(reason);
     }
 
     private static String noHandler(String recipient, String type) {

@@ -1,8 +1,10 @@
 package dev.warren.messaging.migrations;
 
+import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.messaging.MessagingConfiguration.MigrationsConfiguration;
 import dev.warren.messaging.database.Forwarding;
+import java.lang.reflect.Method;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.util.Optional;
@@ -50,12 +52,31 @@ final class PatientConnections {
         if (settings.username() != null) {
             pool.setUsername(settings.username());
             pool.setPassword(settings.password());
+        } else if (application != null) {
+            copyCredentialsProvider(application, pool);
         }
         pool.setPoolName("migrations");
         pool.setMaximumPoolSize(MOST);
         pool.setMinimumIdle(0);
         pool.setInitializationFailTimeout(-1);
         return Optional.of(pool);
+    }
+
+    /** By reflection, because the provider exists only from HikariCP 7 on. */
+    private static void copyCredentialsProvider(HikariDataSource from, HikariDataSource to) {
+        for (Method getter : HikariConfig.class.getMethods()) {
+            if (getter.getName().equals("getCredentialsProvider")) {
+                try {
+                    HikariConfig.class
+                            .getMethod("setCredentialsProvider", getter.getReturnType())
+                            .invoke(to, getter.invoke(from));
+                } catch (ReflectiveOperationException e) {
+                    throw new IllegalStateException(
+                            "The migrations cannot use the pool's credentials provider. Set messaging.migrations.username",
+                            e);
+                }
+            }
+        }
     }
 
     /** Returns the application's own data source, which logs in as the owner if one is set. */

@@ -33,6 +33,8 @@ import org.apiguardian.api.API;
 @API(status = STABLE)
 public final class Formats {
 
+    static final String IS_NULL = "is null";
+
     private static final StreamReadConstraints LIMITS =
             StreamReadConstraints.builder().maxNestingDepth(32).build();
 
@@ -99,7 +101,7 @@ public final class Formats {
         try {
             T value = ZoneIds.read(mapper(format), body, type);
             if (value == null) {
-                throw new UnreadableBodyException("is null");
+                throw new UnreadableBodyException(IS_NULL);
             }
             return value;
         } catch (IOException e) {

@@ -16,7 +16,7 @@ import org.apiguardian.api.API;
 public interface Handler<Q, A> {
 
     /**
-     * Returns the reply to a request. It may block.
+     * Returns the reply to a request. It may block, and must not return null.
      *
      * @throws RequestException to send an error reply; the caller receives its reason and detail unchanged if the
      *     reason is {@code NOT_FOUND}, {@code BAD_REQUEST}, {@code UNSUPPORTED_CONTENT_TYPE} or {@code FAILED}

@@ -215,8 +215,12 @@ public final class Requests implements AutoCloseable {
                             "has the unsupported content type %s".formatted(properties.getContentType())));
             return formats.read(format, request.name() + ".answer", reply.body(), request.answer());
         } catch (UnreadableBodyException e) {
+            String cause = Formats.IS_NULL.equals(e.getMessage())
+                    ? ", because its handler returned null. To answer that nothing was found, the handler must throw a"
+                            + " RequestException with the reason NOT_FOUND"
+                    : "";
             throw new RequestException(
-                    Reason.UNREADABLE_ANSWER, "the reply to %s %s".formatted(request.name(), e.getMessage()));
+                    Reason.UNREADABLE_ANSWER, "the reply to %s %s%s".formatted(request.name(), e.getMessage(), cause));
         }
     }
 

@@ -9,6 +9,7 @@ import dev.warren.messaging.retry.FailedMessages.Failure;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,17 @@ public record UnknownTypes(Participant participant, Predicate<String> consumedBy
                 ? Optional.of(Failure.postponed("this instance has no handler for the message type;"
                         + " the message is postponed so that a newer release can handle it"))
                 : Optional.empty();
+    }
+
+    /** Returns how to stop further messages of this type, or empty if no binding has brought this one. */
+    @ApiStatus.Internal
+    public static Optional<String> howToUnbind(Delivery delivery, String queue) {
+        return Optional.ofNullable(typeOf(delivery))
+                .filter(type -> wasRoutedByBinding(delivery, type))
+                .map(type ->
+                        ("If its handler was removed, unbind the queue %s from the exchange %s with the routing key"
+                                        + " %s, on the queue's page in RabbitMQ's management UI")
+                                .formatted(queue, Participant.exchangeOf(type), type));
     }
 
     private static boolean wasRoutedByBinding(Delivery delivery, String type) {

@@ -168,7 +168,8 @@ class PoisonIT {
                 .containsExactly("15");
         assertThat(service.metered("warren.messages.retried")).isEqualTo(retried);
         assertThat(header(parked, "warren-attempts")).isEqualTo("1");
-        assertThat(header(parked, "warren-reason")).contains("does not consume " + type);
+        assertThat(header(parked, "warren-reason"))
+                .contains("does not consume " + type, "unbind the queue " + queue, "with the routing key " + type);
     }
 
     @Test
