@@ -54,6 +54,10 @@ final class Description {
     final List<Answer<?, ?>> answers = new ArrayList<>();
     boolean catchesUp;
     boolean managesTransactions;
+
+    /** Whether a framework holds back the application's code until the start has returned. */
+    boolean waitsForStart;
+
     final Map<Class<?>, EventDefinition> named = new HashMap<>();
     final Map<Class<?>, Events.Upcast> upcasts = new LinkedHashMap<>();
     final Map<Class<?>, Type> genericTypes = new HashMap<>();
@@ -141,6 +145,10 @@ final class Description {
 
     boolean isEvent(Class<?> type) {
         return named.containsKey(type) || type.isAnnotationPresent(Event.class);
+    }
+
+    boolean worksInBackground() {
+        return !consumed.isEmpty() || !sagas.isEmpty() || !answers.isEmpty() || !repeats.isEmpty();
     }
 
     DescriptionCheck check() {
@@ -231,7 +239,7 @@ final class Description {
         throw new IllegalStateException("Internal error: the event of a saga was passed to a handler");
     }
 
-    private static Warren.Transaction notStarted(Invocation invocation) {
+    private static HandlerTransaction notStarted(Invocation invocation) {
         throw new IllegalStateException("The service is not started");
     }
 
@@ -240,7 +248,7 @@ final class Description {
      *
      * @throws IllegalArgumentException if two handlers have the same name but differ in how they run
      */
-    List<HandlerDefinition> handlers(Schema schema, Function<Invocation, Warren.Transaction> transactions) {
+    List<HandlerDefinition> handlers(Schema schema, Function<Invocation, HandlerTransaction> transactions) {
         var ofApplication = handlers.stream()
                 .flatMap(handler -> consumed.stream()
                         .filter(event -> upcast(event).equals(handler.event()))
@@ -299,16 +307,13 @@ final class Description {
 
             @Override
             public void skip(Invocation call) throws Exception {
-                UUID subject = events.definition(call.event().getClass()).subjectId(call.event());
                 Instant now = Instant.now();
+                Instant publishedAt = Objects.requireNonNullElse(call.message().time(), now);
+                var subjects = new HashMap<UUID, Instant>();
+                subjects.put(events.definition(call.event().getClass()).subjectId(call.event()), publishedAt);
+                privacy.scope().aliases(call.event()).forEach(it -> subjects.put(it, publishedAt));
                 new Erasures(privacy)
-                        .erasePublished(
-                                schema.on(Objects.requireNonNull(call.transaction())),
-                                Map.of(
-                                        subject,
-                                        Objects.requireNonNullElse(
-                                                call.message().time(), now)),
-                                now);
+                        .erasePublished(schema.on(Objects.requireNonNull(call.transaction())), subjects, now);
             }
         };
         return new HandlerDefinition(

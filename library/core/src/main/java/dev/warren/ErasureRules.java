@@ -43,7 +43,18 @@ record ErasureRules(Description service, EventDefinition erasing, List<Class<?>>
         sagas.removeIf(it -> !listed.contains(service.sagas.types.get(it)));
         var namingPerson = new HashMap<String, SagaModel<?>>(service.sagas.models);
         namingPerson.values().removeIf(it -> it.person().equals(it.key()));
-        return new ErasureScope(types, sagas, namingPerson, !listed.isEmpty() || isNumber(), service.codec);
+        Events events = service.events();
+        boolean isText = erasing.subjectProperty()
+                .filter(it -> !it.type().isAssignableFrom(UUID.class))
+                .isPresent();
+        return new ErasureScope(
+                types,
+                sagas,
+                namingPerson,
+                !listed.isEmpty() || isNumber(),
+                service.codec,
+                new ErasureScope.Subject(
+                        event -> events.definition(event.getClass()).subject().apply(event), isText));
     }
 
     private Stream<EventDefinition> events() {

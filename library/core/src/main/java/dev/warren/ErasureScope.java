@@ -12,9 +12,11 @@ import dev.warren.saga.SagaModel;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,8 +35,15 @@ record ErasureScope(
         Set<String> sagas,
         Map<String, SagaModel<?>> namingPerson,
         boolean isComplete,
-        EventCodec codec)
+        EventCodec codec,
+        Subject subject)
         implements Privacy.Scope {
+
+    /**
+     * @param of reads the subject of an erasing event
+     * @param isText whether its type is not {@code UUID}, so that the lists also limit a UUID that it holds
+     */
+    record Subject(Function<Object, @Nullable Object> of, boolean isText) {}
 
     private static final Logger log = LoggerFactory.getLogger(ErasureScope.class);
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]+");
@@ -45,12 +54,25 @@ record ErasureScope(
         return VERSION.matcher(type).replaceFirst("");
     }
 
+    /** A publisher sends a UUID as it is, and any other value as the hash of its text. */
+    @Override
+    public Set<UUID> aliases(Object erasingEvent) {
+        Object given = subject.of().apply(erasingEvent);
+        Object value = Subjects.unwrapped(given);
+        var ids = new HashSet<>(Set.of(Subjects.id(value)));
+        if (ID.matcher(String.valueOf(value)).matches()) {
+            ids.add(UUID.fromString(String.valueOf(value)));
+        }
+        ids.remove(Subjects.id(given));
+        return ids;
+    }
+
     @Override
     public boolean includesMessage(UUID person, @Nullable String type, byte[] properties, byte[] body) {
-        if (!Subjects.isDerived(person) || (type != null && types.contains(unversioned(type)))) {
+        if ((!Subjects.isDerived(person) && !subject.isText()) || (type != null && types.contains(unversioned(type)))) {
             return true;
         }
-        return !isComplete && !hasForm(NUMBER, person, properties, body);
+        return !isComplete && (!Subjects.isDerived(person) || !hasForm(NUMBER, person, properties, body));
     }
 
     /** Unlike a login or an address, a number or a UUID is not given out twice. */

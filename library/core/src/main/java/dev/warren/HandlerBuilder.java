@@ -53,10 +53,22 @@ public final class HandlerBuilder<E> {
         void handle(E event, MessageMetadata message) throws Exception;
     }
 
+    /**
+     * Like {@link NonTransactional}, with the running service.
+     *
+     * @since 0.1.0
+     */
+    @FunctionalInterface
+    public interface NonTransactionalWithWarren<E> {
+
+        /** Handles one event. Any exception counts as a failed attempt. */
+        void handle(E event, MessageMetadata message, Warren warren) throws Exception;
+    }
+
     private final @Nullable String name;
     private final Class<E> event;
     private @Nullable Transactional<? super E> transactional;
-    private @Nullable NonTransactional<? super E> nonTransactional;
+    private @Nullable NonTransactionalWithWarren<? super E> nonTransactional;
     private int concurrency;
     private int batchSize = 1;
     private Duration batchTime = Duration.ZERO;
@@ -91,6 +103,17 @@ public final class HandlerBuilder<E> {
      * {@link MessageMetadata#id()} to the other system as an idempotency key.
      */
     public HandlerBuilder<E> nonTransactional(NonTransactional<? super E> handler) {
+        Objects.requireNonNull(handler, "handler");
+        return nonTransactionalWithWarren((received, message, warren) -> handler.handle(received, message));
+    }
+
+    /**
+     * Like {@link #nonTransactional}, for a handler that publishes with {@link Warren#transact} or sends requests. It
+     * gets the object that {@link WarrenBuilder#start()} returns, so it needs no field that may not be assigned yet.
+     *
+     * @since 0.1.0
+     */
+    public HandlerBuilder<E> nonTransactionalWithWarren(NonTransactionalWithWarren<? super E> handler) {
         nonTransactional = Objects.requireNonNull(handler, "handler");
         return this;
     }
@@ -208,10 +231,10 @@ public final class HandlerBuilder<E> {
 
     /**
      * @param received the handler's event, or an older version that is upcast to it
-     * @param transactions gives a transactional handler its view of an invocation
+     * @param transactions gives a handler its view of an invocation
      */
     HandlerDefinition build(
-            EventDefinition received, Retries usual, Function<Invocation, Warren.Transaction> transactions) {
+            EventDefinition received, Retries usual, Function<Invocation, HandlerTransaction> transactions) {
         String type = received.name();
         boolean ordered = received.ordered();
         var inTransaction = transactional;
@@ -220,7 +243,10 @@ public final class HandlerBuilder<E> {
         if (inTransaction != null && outside == null) {
             body = call -> inTransaction.handle(event.cast(call.event()), transactions.apply(call));
         } else if (outside != null && inTransaction == null) {
-            body = call -> outside.handle(event.cast(call.event()), call.message());
+            body = call -> outside.handle(
+                    event.cast(call.event()),
+                    call.message(),
+                    transactions.apply(call).warren());
         } else {
             throw invalid(type, "needs exactly one of transactional(…) and nonTransactional(…)");
         }

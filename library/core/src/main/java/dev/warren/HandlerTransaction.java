@@ -12,7 +12,8 @@ import java.util.Objects;
 import java.util.UUID;
 
 /** A transactional handler's view of its invocation. */
-record HandlerTransaction(Invocation invocation, Publisher publisher, Sagas sagas) implements Warren.Transaction {
+record HandlerTransaction(Invocation invocation, Publisher publisher, Sagas sagas, Warren warren)
+        implements Warren.Transaction {
 
     @Override
     public Connection connection() {

@@ -40,6 +40,7 @@ final class ServiceParts {
 
     private final CommitWatcher commits;
     final Publisher publisher;
+    final Warren warren;
     final SagaRuntime sagas;
     private final List<HandlerDefinition> definitions;
     private final Repeats repeats;
@@ -77,12 +78,14 @@ final class ServiceParts {
                 configuration.outbox().claimAge(),
                 relay);
         sagas = new SagaRuntime(service, engine, publisher);
+        warren = new Warren(this);
         definitions = service.handlers(
-                Schema.of(infrastructure.database()), it -> new HandlerTransaction(it, publisher, sagas.operations));
+                Schema.of(infrastructure.database()),
+                it -> new HandlerTransaction(it, publisher, sagas.operations, warren));
         repeats = new Repeats(
                 service.name,
                 service.repeats,
-                publisher::typeOf,
+                publisher::requirePublishable,
                 publisher::storeOccurrence,
                 infrastructure.database(),
                 infrastructure.clock());
@@ -112,12 +115,15 @@ final class ServiceParts {
         start(sagas.decider(), handlers, timeout);
     }
 
-    /** Blocks until the tables are there; nothing is left running if it fails. */
+    /** Blocks until the tables are there; nothing is left running if it fails. The caller releases the engine. */
     <K extends Comparable<K>, S, I, F> Commands<I, S> start(
             Optional<Service<Object, K, S, I, F>> decider, Handlers.@Nullable Application handlers, Duration timeout)
             throws InterruptedException {
         try {
             Objects.requireNonNull(check).beforeStart();
+            if (!service.waitsForStart) {
+                engine.holdBack();
+            }
             Commands<I, S> commands = engine.start(new ServiceDefinition<>(
                     service.participant(),
                     service.contract(),
@@ -127,7 +133,8 @@ final class ServiceParts {
                     sagas.recoveryWarnings()::of,
                     !service.repeats.isEmpty()));
             engine.service().unconsumedQueues.add(service.routing.watchedQueues);
-            requests = engine.startApplication(
+            requests();
+            engine.startApplication(
                     new ApplicationParts(
                             check,
                             definitions,
@@ -137,6 +144,9 @@ final class ServiceParts {
                             service.requestFormats,
                             service.answers),
                     timeout);
+            if (service.worksInBackground()) {
+                engine.keepProcessAlive();
+            }
             return commands;
         } catch (InterruptedException | RuntimeException e) {
             close();
@@ -153,6 +163,7 @@ final class ServiceParts {
         engine.service().handlers.ifPresent(it -> guards.addAll(it.guards()));
         Guard.describe(guards, health);
         sagas.release.describe(health);
+        repeats.describe(health);
         if (check != null) {
             check.describe(health);
         }

@@ -154,7 +154,7 @@ public final class Warren implements AutoCloseable {
                 .started()
                 .orElseThrow(() -> new IllegalStateException("The service has not started yet"));
         var description = new Description(service.participant, service.contract);
-        return new Warren(new ServiceParts(description, messaging.engine(), null));
+        return new ServiceParts(description, messaging.engine(), null).warren;
     }
 
     /**
@@ -429,11 +429,31 @@ public final class Warren implements AutoCloseable {
     /**
      * Stops the service and blocks until it has stopped. No new handler calls start. Running calls have
      * {@code messaging.handlers.shutdown-timeout} (default 10 seconds) to commit, and are then interrupted and rolled
-     * back. Unhandled messages return to their queues. Committed events are sent if the broker is available; otherwise
-     * they stay in the outbox for another instance or the next start.
+     * back. Unhandled messages return to their queues.
+     *
+     * <p>While the broker is available, it then sends the committed events that are due, for up to 10 seconds. If some
+     * remain, it logs their number; they stay in the outbox for another instance or the next start.
      */
     @Override
     public void close() throws InterruptedException {
         parts.close();
+    }
+
+    /**
+     * Like {@link #close}, but without a checked exception: an interrupt does not end the wait, and is restored afterwards.
+     *
+     * {@snippet :
+     * Runtime.getRuntime().addShutdownHook(new Thread(warren::stop));
+     * }
+     *
+     * @since 0.1.0
+     */
+    public void stop() {
+        try {
+            close();
+        } catch (InterruptedException e) {
+            stop();
+            Thread.currentThread().interrupt();
+        }
     }
 }

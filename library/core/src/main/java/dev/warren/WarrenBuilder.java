@@ -438,6 +438,7 @@ public final class WarrenBuilder {
      */
     @API(status = API.Status.INTERNAL)
     public void listeners(List<Listener> listeners) {
+        service.waitsForStart = true;
         new ListenerHandlers(this, service).addAll(listeners);
     }
 
@@ -561,6 +562,11 @@ public final class WarrenBuilder {
      * first start with a handler for a new {@linkplain Event#ordered() ordered} event type. Use
      * {@link Warren#awaitBroker} to wait until the service consumes.
      *
+     * <p>Consuming begins as this method returns, or just before in that first start. A handler that needs the result
+     * should therefore {@linkplain HandlerBuilder#nonTransactionalWithWarren take it as a parameter}. A service that
+     * consumes, answers requests or has recurring events keeps the JVM running until it is closed, unless the thread
+     * factory of its {@code ConnectionFactory} creates daemon threads.
+     *
      * @throws IllegalArgumentException if the configuration is incomplete or inconsistent
      * @throws IllegalStateException if the database cannot be used within the {@link #startupTimeout}; the message
      *     contains the reason; if {@link #checkSagas} finds a problem; or if the broker denies access to the
@@ -572,7 +578,9 @@ public final class WarrenBuilder {
         service.check().requireReadableEvents();
         var parts = engine.newParts();
         parts.startHandlers(startupTimeout, jsonDefaults::record);
-        return new Warren(parts);
+        // Last, so that the caller can store the result before a handler needs it.
+        parts.engine.release();
+        return parts.warren;
     }
 
     /**
@@ -604,7 +612,9 @@ public final class WarrenBuilder {
         var parts = engine.newParts();
         Commands<I, S> commands = parts.start(
                 Optional.of(new Service<>(participant(), contract(), decider, states, effects)), null, startupTimeout);
-        return new Saga<>(new Warren(parts), commands);
+        var started = new Saga<>(parts.warren, commands);
+        parts.engine.release();
+        return started;
     }
 
     /**

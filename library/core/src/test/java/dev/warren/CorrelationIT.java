@@ -41,7 +41,7 @@ class CorrelationIT {
     @AutoClose
     private final Workshop workshop = new Workshop();
 
-    @AutoClose
+    @AutoClose("abort")
     private final Connection connection;
 
     private final Channel channel;

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.zaxxer.hikari.HikariDataSource;
-import dev.warren.Warren;
 import dev.warren.messaging.database.Sql;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -28,16 +27,7 @@ public final class Main {
         server.createContext("/", http -> route(service, http));
         server.start();
         service.warren.registry().announce("127.0.0.1", port, "1.0", List.of());
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(service.warren)));
-    }
-
-    /** Closing also deregisters the instance. */
-    private static void stop(Warren warren) {
-        try {
-            warren.close();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Runtime.getRuntime().addShutdownHook(new Thread(service.warren::stop));
     }
 
     static DataSource database(String url, String user, String password) throws IOException, SQLException {

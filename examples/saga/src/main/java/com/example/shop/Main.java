@@ -32,15 +32,6 @@ public final class Main {
         });
         server.start();
         warren.registry().announce("127.0.0.1", port, "1.0", List.of());
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(warren)));
-    }
-
-    /** Closing also deregisters the instance. */
-    private static void stop(Warren warren) {
-        try {
-            warren.close();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Runtime.getRuntime().addShutdownHook(new Thread(warren::stop));
     }
 }

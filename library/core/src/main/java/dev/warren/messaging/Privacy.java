@@ -34,6 +34,11 @@ public record Privacy(Optional<String> erasedBy, Set<String> impersonal, Scope s
         /** For ids that nothing else has. */
         Scope EVERYTHING = new Scope() {};
 
+        /** Returns the ids that the subject of an erasing event has in services that read it as another type. */
+        default Set<UUID> aliases(Object erasingEvent) {
+            return Set.of();
+        }
+
         /** @param properties in AMQP's encoding */
         default boolean includesMessage(UUID person, @Nullable String type, byte[] properties, byte[] body) {
             return true;

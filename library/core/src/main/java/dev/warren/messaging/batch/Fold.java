@@ -180,7 +180,7 @@ final class Fold<K extends Comparable<K>, S, I, F> {
             String type = message.properties().getType();
             occurrences.add(new Occurrence<>(
                     key, Direction.SAID, message.id(), type, said.sequence(), said.at(), now, trace.getTraceId()));
-            messages.erased(type, said.event()).ifPresent(it -> erased.put(it, now));
+            messages.erasedIds(type, said.event()).forEach(it -> erased.put(it, now));
         }
         states.put(key, decided.state());
         steps.put(key, trace);
@@ -211,8 +211,8 @@ final class Fold<K extends Comparable<K>, S, I, F> {
             String trace = event.trace().getTraceId();
             occurrences.add(new Occurrence<>(
                     key, Direction.RECEIVED, heard.id(), heard.type(), heard.sequence(), heard.at(), now, trace));
-            messages.erased(heard.type(), heard.event())
-                    .ifPresent(it -> erased.merge(
+            messages.erasedIds(heard.type(), heard.event())
+                    .forEach(it -> erased.merge(
                             it, Objects.requireNonNullElse(heard.at(), now), BinaryOperator.maxBy(Instant::compareTo)));
         }
     }

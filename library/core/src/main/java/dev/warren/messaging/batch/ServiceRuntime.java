@@ -239,7 +239,7 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
      * @param prepared called once the tables are there
      */
     public void start(Waits.Task prepared) {
-        Engine.startMessagePath(lifecycle, consumers, prepared);
+        Engine.startMessagePath(lifecycle, consumers, prepared, () -> {});
     }
 
     public TableOwner owner() {

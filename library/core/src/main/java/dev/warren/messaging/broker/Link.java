@@ -22,6 +22,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +44,7 @@ public final class Link implements AutoCloseable {
     /** A connection that lived for less counts as a failed attempt. */
     private static final Duration STEADY = Duration.ofSeconds(1);
 
+    private static final String NOT_YET = "not connected yet";
     private static final int CLOSE_MILLIS = 2000;
     private static final Duration MEMORY_CHECK_INTERVAL = Duration.ofSeconds(5);
 
@@ -65,7 +67,7 @@ public final class Link implements AutoCloseable {
     /** The last connection until it is closed for certain. Only on the link's thread. */
     private @Nullable Connection unclosed;
 
-    private String trouble = "not connected yet";
+    private String trouble = NOT_YET;
     private volatile boolean blocked;
     private volatile @Nullable Long unblockedAt;
     private final CompletableFuture<String> closed = new CompletableFuture<>();
@@ -116,6 +118,12 @@ public final class Link implements AutoCloseable {
     /** Why there is no connection now, or null if there is one. */
     public synchronized @Nullable String trouble() {
         return isOpen() ? null : trouble;
+    }
+
+    /** Returns whether there is no connection, unless the first attempt is still under way. */
+    @ApiStatus.Internal
+    public synchronized boolean hasFailed() {
+        return !isOpen() && (closed.isDone() || !trouble.equals(NOT_YET));
     }
 
     /** Blocks until the function reports no problem or the timeout expires, and returns the last problem or null. */

@@ -7,18 +7,21 @@ import dev.warren.messaging.Privacy;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.encoding.Encodings;
+import dev.warren.messaging.events.Subjects;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +66,12 @@ public record Erasures(Privacy privacy) {
             Sql.update(transaction, REMEMBER, subject.getKey(), publishedAt);
             new ErasedLetters(privacy).begin(transaction, subject.getKey(), publishedAt, now);
         }
-        ErasedSagas.expire(transaction, privacy.scope(), Sql.ids(subjects.keySet()), now);
+        // A saga's data may hold the person's UUID as a text, and then its instance is stored under the hash.
+        List<UUID> persons = subjects.keySet().stream()
+                .flatMap(it -> Subjects.isDerived(it) ? Stream.of(it) : Stream.of(it, Subjects.id(it.toString())))
+                .distinct()
+                .toList();
+        ErasedSagas.expire(transaction, privacy.scope(), Sql.ids(persons), now);
     }
 
     /** Returns when each of these subjects was last erased, if it was. */

@@ -24,11 +24,14 @@ import io.opentelemetry.api.trace.SpanContext;
 import java.time.ZoneOffset;
 import java.util.Date;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -355,6 +358,15 @@ public final class EventMessages<E> {
         return contract.privacy().endsWith(type)
                 ? Optional.of(contract.subject().apply(ofContract(event)))
                 : Optional.empty();
+    }
+
+    /** Like {@link #erased}, with the ids that the subject has as another type. */
+    @ApiStatus.Internal
+    public List<UUID> erasedIds(String type, Object event) {
+        return erased(type, event)
+                .map(id -> Stream.concat(Stream.of(id), contract.privacy().scope().aliases(event).stream())
+                        .toList())
+                .orElse(List.of());
     }
 
     /**

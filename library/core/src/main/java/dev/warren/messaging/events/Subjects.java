@@ -79,6 +79,14 @@ public final class Subjects {
         return UUID.nameUUIDFromBytes(String.valueOf(subject).getBytes(StandardCharsets.UTF_8));
     }
 
+    /** Returns the value of a record with one component, such as {@code CustomerId(UUID value)}, or else the subject. */
+    @ApiStatus.Internal
+    public static @Nullable Object unwrapped(@Nullable Object subject) {
+        return subject instanceof Record && subject.getClass().getRecordComponents().length == 1
+                ? unwrapped(first(subject.getClass()).apply(subject))
+                : subject;
+    }
+
     /** Returns whether {@link #id} may have derived the UUID from a text, which is not unique to one entity. */
     public static boolean isDerived(UUID subject) {
         return subject.version() == 3;

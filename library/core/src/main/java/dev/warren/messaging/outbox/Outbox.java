@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -283,6 +284,21 @@ public class Outbox {
 
     /** Keeps other instances from claiming messages that this one is still publishing. */
     protected void renewClaims(Connection transaction, Collection<UUID> ids, Instant now) throws SQLException {}
+
+    /**
+     * Returns whether a message that was due at {@code due} has a claim from {@code claimed} or earlier. If so, the next
+     * {@link #claim} reaches back to it.
+     */
+    @ApiStatus.Internal
+    protected boolean hasUnsent(Connection transaction, Instant due, Instant claimed) throws SQLException {
+        return false;
+    }
+
+    /** Counts the messages that were due at the given time, including those that the broker has refused. */
+    @ApiStatus.Internal
+    protected long countDue(Connection transaction, Instant due) throws SQLException {
+        return 0;
+    }
 
     /** Rows with an earlier claim are neither counted nor claimed. */
     protected Instant lowestClaim() {

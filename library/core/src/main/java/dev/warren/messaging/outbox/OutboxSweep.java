@@ -52,6 +52,9 @@ public final class OutboxSweep {
     private static final Duration TICK_WHILE_DRAINING = Duration.ofMillis(50);
     private static final Duration UNTIL_NEXT_POLL = Duration.ofSeconds(1);
 
+    /** A message that is published but not deleted before the deadline of a stop is sent twice. */
+    private static final Duration FOR_LAST_CONFIRMS = Duration.ofSeconds(2);
+
     /** Slightly longer than the pause between two polls of an idle service. */
     private static final Duration CHECK_LASTS = Duration.ofMillis(4500);
 
@@ -92,6 +95,7 @@ public final class OutboxSweep {
 
     private boolean publishing;
     private boolean moreWaits;
+    private boolean hasUnsent;
     private boolean failed;
     private int claimLimit = MOST_CLAIMED;
     private volatile Backlog backlog = new Backlog(0, null);
@@ -201,21 +205,69 @@ public final class OutboxSweep {
                 .register(meters);
     }
 
-    /** Runs until {@link #stop}, and then until the outbox is empty, because a row that stays is published again. */
+    /** Runs until {@link #stop}, and then sends what is left. */
     public void run(Machine machine) throws InterruptedException {
         do {
             runOnce(machine.now());
             awaitWork(pause(machine.now()));
         } while (!stopBy.isDone());
+        Instant began = machine.now();
+        drain(machine, began, stopBy.join());
+        if (!failed) {
+            attempt(() -> reportUnsent(transact(transaction -> outbox.countDue(transaction, began))));
+        }
+        if (failed) {
+            log.warn("The outbox could not be checked at shutdown. Any events in it wait for another instance or the"
+                    + " next start");
+        }
+    }
+
+    /**
+     * Sends the messages that were due at the stop, and deletes their rows. The table does not show which of them this
+     * instance has stored, so a row that is not in memory waits for its claim to expire, or for its instance to send it.
+     */
+    private void drain(Machine machine, Instant began, Instant deadline) throws InterruptedException {
+        Instant sendUntil = deadline.minus(FOR_LAST_CONFIRMS);
+        Instant expiresInTime = sendUntil.minus(settings.claimAge());
+        Instant lastClaim = expiresInTime.isBefore(began) ? expiresInTime : began;
         var pause = new CountDownLatch(1);
         do {
+            Instant now = machine.now();
             confirmed.addAll(outgoing.takeConfirmed());
-            storeRefusals(machine.now());
-            attempt(this::deleteConfirmed);
+            storeRefusals(now);
+            publishing = outgoing.isPublishing();
+            hasUnsent = false;
+            if (now.isBefore(sendUntil)) {
+                attempt(() -> claimUnsent(began, lastClaim, now));
+            } else {
+                outgoing.releaseWaiting(Duration.ZERO);
+                attempt(this::deleteConfirmed);
+            }
         } while (!failed
-                && !outgoing.isIdle()
-                && machine.now().isBefore(stopBy.join())
+                && (hasUnsent || outgoing.holdsMessages())
+                && outgoing.isBrokerAvailable()
+                && machine.now().isBefore(deadline.minus(FOR_LAST_CONFIRMS.dividedBy(4)))
                 && !machine.happens(pause, TICK_WHILE_DRAINING));
+    }
+
+    private void claimUnsent(Instant due, Instant lastClaim, Instant now) throws SQLException {
+        hasUnsent = transact(transaction -> {
+            renewClaims(transaction, now);
+            return outbox.hasUnsent(transaction, due, lastClaim);
+        });
+        if (hasUnsent) {
+            moreWaits = true;
+            poll(now, /* measures= */ false);
+        }
+    }
+
+    private static void reportUnsent(long messages) {
+        if (messages > 0) {
+            log.warn(
+                    "{} committed events are still in the outbox at shutdown, because the broker is unavailable, has"
+                            + " refused them or was too slow. Another instance or the next start sends them",
+                    messages);
+        }
     }
 
     /** Returns how long the next round can wait, unless {@link #awaitWork} ends earlier. */

@@ -32,8 +32,12 @@ public abstract class Outgoing {
     private final int capacity;
     private final long room = MessageSize.room();
 
-    /** With the bytes that each has. */
-    private final Map<UUID, Integer> held = new ConcurrentHashMap<>();
+    /** @param takenAt by {@link System#nanoTime} */
+    private record Held(int bytes, long takenAt) {
+        static final Held ONLY_ID = new Held(0, 0);
+    }
+
+    private final Map<UUID, Held> held = new ConcurrentHashMap<>();
 
     private final AtomicLong large = new AtomicLong();
     private final AtomicLong small = new AtomicLong();
@@ -51,7 +55,21 @@ public abstract class Outgoing {
     /** Whether messages go out at this moment. */
     public abstract boolean isPublishing();
 
-    /** Whether waiting longer would empty the outbox no further: nothing is held, or nothing goes out. */
+    /** Like {@link #isPublishing}, but also true while the first connection or a channel is being opened. */
+    boolean isBrokerAvailable() {
+        return isPublishing();
+    }
+
+    boolean holdsMessages() {
+        return !held.isEmpty();
+    }
+
+    /**
+     * Returns whether nothing is held, or nothing goes out.
+     *
+     * @deprecated Warren does not use it.
+     */
+    @Deprecated
     public boolean isIdle() {
         return !isPublishing() || held.isEmpty();
     }
@@ -82,12 +100,13 @@ public abstract class Outgoing {
 
     /** Takes over messages that are committed, as far as there is room in messages and in bytes. Those already held are skipped. */
     public void offer(List<Message> messages) {
+        long now = System.nanoTime();
         for (Message message : messages) {
             if (held.size() >= capacity) {
                 break;
             }
             int size = MessageSize.of(message.properties(), message.body());
-            if (bytes(size).get() + size <= room && held.putIfAbsent(message.id(), size) == null) {
+            if (bytes(size).get() + size <= room && held.putIfAbsent(message.id(), new Held(size, now)) == null) {
                 bytes(size).addAndGet(size);
                 waiting.addLast(message);
             }
@@ -127,7 +146,7 @@ public abstract class Outgoing {
         if (sent) {
             FailPoint.AFTER_CONFIRM.reached();
             // Its id is all that is left of it.
-            release(held.replace(message.id(), 0));
+            release(held.replace(message.id(), Held.ONLY_ID));
             confirmed.add(message.id());
         } else {
             release(held.remove(message.id()));
@@ -136,7 +155,7 @@ public abstract class Outgoing {
 
     /** Leaves a message to the outbox, where no instance claims it until the delay and the claim age have passed. */
     void postpone(Message message, Duration delay) {
-        release(held.replace(message.id(), 0));
+        release(held.replace(message.id(), Held.ONLY_ID));
         postponed.put(message.id(), delay);
     }
 
@@ -162,10 +181,25 @@ public abstract class Outgoing {
         return taken;
     }
 
-    private void release(@Nullable Integer size) {
-        if (size != null) {
-            bytes(size).addAndGet(-size);
+    private void release(@Nullable Held message) {
+        if (message != null) {
+            bytes(message.bytes()).addAndGet(-message.bytes());
         }
+    }
+
+    /** Leaves the messages that have waited in memory for at least this long to the outbox, and returns them. */
+    List<Message> releaseWaiting(Duration age) {
+        long takenBy = System.nanoTime() - age.toNanos();
+        var released = new ArrayList<Message>();
+        for (Message message : waiting) {
+            Held entry = held.get(message.id());
+            // The relay may take the message meanwhile, and then keeps it.
+            if (entry != null && entry.takenAt() - takenBy <= 0 && waiting.removeFirstOccurrence(message)) {
+                release(held.remove(message.id()));
+                released.add(message);
+            }
+        }
+        return released;
     }
 
     /** Messages that are with the broker for good since the last call; the caller deletes their rows. */

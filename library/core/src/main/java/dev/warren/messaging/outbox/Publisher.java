@@ -187,12 +187,11 @@ public final class Publisher {
     @SuppressWarnings("ReferenceEquality") // a pool's proxies need not implement equals
     private void store(Connection transaction, Message message, PublishedEvent event, @Nullable Cause cause)
             throws SQLException {
-        var erased = messages.erased(message.properties().getType(), event.event());
-        if (erased.isPresent()) {
+        var erased = messages.erasedIds(message.properties().getType(), event.event());
+        if (!erased.isEmpty()) {
             TransactionLease.begin(transaction);
         }
-        new Erasures(contract.privacy())
-                .erase(schema.on(transaction), erased.stream().toList(), event.at());
+        new Erasures(contract.privacy()).erase(schema.on(transaction), erased, event.at());
         TransactionEvents report = reported.get(Schema.unwrap(transaction));
         if (report != null) {
             report.insert(checks, message, event.at());
@@ -277,8 +276,15 @@ public final class Publisher {
         return id;
     }
 
-    /** @throws IllegalArgumentException if the service does not publish the event */
-    public String typeOf(Object event) {
+    /**
+     * Returns the event's type.
+     *
+     * @throws RuntimeException if the service does not publish the event, or it cannot be written
+     */
+    public String requirePublishable(Object event) {
+        var trial = messages.write(
+                ids.generate(), new PublishedEvent(event, 1, clock.instant()), null, SpanContext.getInvalid());
+        MessageSize.check(trial.properties(), trial.body());
         return contract.type().apply(event);
     }
 

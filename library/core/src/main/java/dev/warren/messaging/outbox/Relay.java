@@ -25,6 +25,7 @@ import io.opentelemetry.api.trace.Span;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -74,6 +75,12 @@ public final class Relay extends Outgoing implements AutoCloseable {
     private final Refusals refusals;
     private final ProblemLog problems = new ProblemLog(log);
 
+    /** A message can be a third of the claim age old when it arrives, and needs another third to be sent or renewed. */
+    private final Duration claimIsSafe;
+
+    /** By {@link System#nanoTime}. Only on the relay's thread. */
+    private long lastPublishing = System.nanoTime();
+
     /** Whether a message has closed the last channel. Only on the relay's thread. */
     private boolean wasRefused;
 
@@ -90,6 +97,9 @@ public final class Relay extends Outgoing implements AutoCloseable {
         this.journalled = journalled;
         this.settings = settings;
         this.tracing = tracing;
+        // An idle relay must not look paused.
+        this.claimIsSafe =
+                Collections.max(List.of(settings.claimAge().dividedBy(3), IDLE_TICK.plus(TICK.multipliedBy(5))));
         this.refusals = new Refusals(this, settings.claimAge(), System::nanoTime);
         this.publisher = Waits.thread("relay", this::run);
     }
@@ -112,6 +122,11 @@ public final class Relay extends Outgoing implements AutoCloseable {
     @Override
     public boolean isPublishing() {
         return !lanes.isEmpty() && !link.isBlocked();
+    }
+
+    @Override
+    boolean isBrokerAvailable() {
+        return !link.isBlocked() && !link.hasFailed();
     }
 
     /** Whether the broker has stopped taking messages by an alarm of its own. */
@@ -190,6 +205,7 @@ public final class Relay extends Outgoing implements AutoCloseable {
         try {
             opened.add(open(connection, careful ? 1 : settings.window()));
             opened.add(open(connection, careful ? 1 : settings.window()));
+            releaseExpired();
             lanes = List.copyOf(opened);
             long openedAt = System.nanoTime();
             while (careful ? doubtful > 0 : !closing.isDone() || hasWaiting()) {
@@ -243,11 +259,13 @@ public final class Relay extends Outgoing implements AutoCloseable {
     }
 
     private void publishNext() throws IOException, InterruptedException, TimeoutException {
+        releaseExpired();
         if (link.isBlocked()) {
             // Written on, messages would fill the socket until the write blocks, and with it every attempt to close.
             awaitUnblocked();
             return;
         }
+        lastPublishing = System.nanoTime();
         check();
         refusals.expire();
         Message message = next(IDLE_TICK.toMillis());
@@ -268,6 +286,27 @@ public final class Relay extends Outgoing implements AutoCloseable {
                 takeBack(List.of(message));
             }
         }
+    }
+
+    /**
+     * The sweep renews claims only while messages go out. After a pause, another instance may therefore have claimed
+     * those that waited in memory, so they are published only if the sweep claims them again.
+     */
+    private void releaseExpired() {
+        if (System.nanoTime() - lastPublishing > claimIsSafe.toNanos()) {
+            releaseWaiting(claimIsSafe);
+        }
+    }
+
+    @Override
+    List<Message> releaseWaiting(Duration age) {
+        var all = new ArrayList<Message>();
+        // One that leaves can admit others that waited for the same destination.
+        for (var next = super.releaseWaiting(age); !next.isEmpty(); next = super.releaseWaiting(age)) {
+            next.forEach(refusals::leave);
+            all.addAll(next);
+        }
+        return all;
     }
 
     private boolean admit(Message message) {

@@ -46,6 +46,13 @@ public final class SweptOutbox extends Outbox {
             update /*warren.*/outbox set claimed_at = ? where id = any (array(
                 select id from /*warren.*/outbox where id = any(?) and claimed_at < ? for update skip locked))""";
 
+    private static final String FIRST_UNSENT =
+            "select claimed_at from /*warren.*/outbox where claimed_at <= ? and said_at <= ? order by claimed_at limit 1";
+
+    private static final String COUNT_DUE = """
+            select count(*) as messages from /*warren.*/outbox
+            where claimed_at <= ?::timestamptz + interval '70 seconds' and said_at <= ?""";
+
     private final InstantSource clock;
     private final Duration claimAge;
     private final WaitingRetries retries;
@@ -85,6 +92,19 @@ public final class SweptOutbox extends Outbox {
     protected void renewClaims(Connection transaction, Collection<UUID> ids, Instant now) throws SQLException {
         TransactionLease.begin(transaction);
         Sql.defer(transaction, RENEW, now, Sql.ids(ids), now.minus(claimAge.dividedBy(3)));
+    }
+
+    @Override
+    protected boolean hasUnsent(Connection transaction, Instant due, Instant claimed) throws SQLException {
+        List<Instant> first = Sql.select(transaction, FIRST_UNSENT, row -> row.time("claimed_at"), claimed, due);
+        first.forEach(this::measured);
+        return !first.isEmpty();
+    }
+
+    @Override
+    protected long countDue(Connection transaction, Instant due) throws SQLException {
+        return Sql.select(transaction, COUNT_DUE, row -> row.number("messages"), due, due)
+                .getFirst();
     }
 
     @Override

@@ -16,10 +16,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which outbox rows one instance stores and withdraws, so that each recurring event has one pending row.
@@ -32,6 +35,8 @@ final class RepeatPlanner {
     /** How long before an occurrence the outbox is checked for duplicates, and a withdrawn row is stored again. */
     private static final Duration LAST_CHECK = Duration.ofSeconds(2);
 
+    private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
+
     /** The next occurrence of the recurring event that is declared at a position. */
     record Next(int position, String name, Instant due, String type, Object event) {}
 
@@ -41,13 +46,21 @@ final class RepeatPlanner {
      * The changes for one transaction. Rows are deleted first, because an insert may reuse an id.
      *
      * @param kept the rows that are left for now, because another running instance declares them
+     * @param failures what the application's functions threw, by the name of their recurring event
      */
-    record Plan(List<Pending> deletes, List<Insert> inserts, List<Next> upcoming, List<Pending> kept) {
+    record Plan(
+            List<Pending> deletes,
+            List<Insert> inserts,
+            List<Next> upcoming,
+            List<Pending> kept,
+            Map<String, Throwable> failures) {
 
         /** Returns when the outbox must be checked again, or {@link Instant#MAX} if nothing recurs. */
         Instant nextCheck(Instant now) {
-            return Stream.concat(upcoming.stream().map(Next::due), kept.stream().map(Pending::due))
-                    .flatMap(due -> Stream.of(due.minus(LAST_CHECK), due))
+            Stream<Instant> checks = Stream.concat(
+                            upcoming.stream().map(Next::due), kept.stream().map(Pending::due))
+                    .flatMap(due -> Stream.of(due.minus(LAST_CHECK), due));
+            return Stream.concat(checks, failures.isEmpty() ? Stream.empty() : Stream.of(now.plus(AFTER_FAILURE)))
                     .filter(now::isBefore)
                     .min(Instant::compareTo)
                     .orElse(Instant.MAX);
@@ -62,12 +75,25 @@ final class RepeatPlanner {
     private List<Pending> kept = List.of();
     private boolean starting = true;
 
-    /** @param start when this instance started, by the database's clock */
+    /** The occurrences before the clock was set back, from which the names and types are known. */
+    private List<Next> beforeRestart = List.of();
+
+    /**
+     * @param types returns an event's type, and throws if the event cannot be published
+     * @param start when this instance started, by the database's clock
+     */
     RepeatPlanner(String service, List<Repeat> repeats, Function<Object, String> types, Instant start) {
         this.types = types;
         this.service = service;
         this.repeats = List.copyOf(repeats);
         this.start = start;
+    }
+
+    /** Returns a planner that takes the pending occurrences over as at a start, but isolates failures. */
+    RepeatPlanner restartedAt(Instant now) {
+        var restarted = new RepeatPlanner(service, repeats, types, now);
+        restarted.beforeRestart = upcoming;
+        return restarted;
     }
 
     Instant start() {
@@ -78,10 +104,11 @@ final class RepeatPlanner {
     Plan plan(List<Pending> rows, Peers peers, Instant now) {
         var unmatched = new ArrayList<>(rows);
         unmatched.removeIf(row -> !row.due().isAfter(now));
-        List<Next> expected = expected(now);
+        var plan =
+                new Plan(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new TreeMap<>());
+        List<Next> expected = isFirstPlan() ? first(now) : following(plan, now);
         Map<Integer, Pending> matches = match(expected, unmatched, now);
 
-        var plan = new Plan(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         for (Pending row : unmatched) {
             var declared = new Declared(Declared.Kind.RECURRING, String.valueOf(row.name()));
             boolean isOfPeer = peers.isRunning(declared)
@@ -99,23 +126,53 @@ final class RepeatPlanner {
 
         for (Next next : expected) {
             Pending row = matches.get(next.position());
-            if (row == null) {
-                // If a newer instance has withdrawn the row, it is stored again only if this one still runs by then.
-                if (!upcoming.contains(next) || isImminent(next.due(), now)) {
-                    plan.inserts().add(new Insert(newId(next, taken), next));
-                }
-                plan.upcoming().add(next);
-            } else if (isFromOlderInstance(row, now)) {
-                Schedule schedule = repeats.get(next.position()).schedule();
-                Next moved = at(next, starting ? schedule.takeOver(row.due(), now) : schedule.correct(row.due(), now));
-                plan.deletes().add(row);
-                plan.inserts().add(new Insert(isDueAt(row, moved) ? row.id() : newId(moved, taken), moved));
-                plan.upcoming().add(moved);
-            } else {
-                plan.upcoming().add(isDueAt(row, next) ? next : at(next, row.due()));
-            }
+            plan.upcoming()
+                    .add(
+                            plan.failures().containsKey(next.name())
+                                    ? next
+                                    : isolated(next, plan, () -> place(next, row, plan, taken, now)));
         }
         return plan;
+    }
+
+    /** Adds the changes for one recurring event, after all calls of its functions, and returns its next occurrence. */
+    private Next place(Next next, @Nullable Pending row, Plan plan, Set<UUID> taken, Instant now) {
+        if (row == null) {
+            // If a newer instance has withdrawn the row, it is stored again only if this one still runs by then.
+            if (!upcoming.contains(next) || isImminent(next.due(), now)) {
+                plan.inserts().add(new Insert(newId(next, taken), next));
+            }
+            return next;
+        }
+        if (!isFromOlderInstance(row, now)) {
+            return isDueAt(row, next) ? next : at(next, row.due());
+        }
+        Schedule schedule = repeats.get(next.position()).schedule();
+        Next moved = at(next, starting ? schedule.takeOver(row.due(), now) : schedule.correct(row.due(), now));
+        plan.deletes().add(row);
+        plan.inserts().add(new Insert(isDueAt(row, moved) ? row.id() : newId(moved, taken), moved));
+        return moved;
+    }
+
+    /** A failure in the first plan fails the start. Later, it leaves an overdue occurrence, which is computed again. */
+    private Next isolated(Next next, Plan plan, Supplier<Next> work) {
+        try {
+            return work.get();
+        } catch (Exception | StackOverflowError | LinkageError | AssertionError e) {
+            if (isFirstPlan()) {
+                throw e;
+            }
+            plan.failures().put(next.name(), e);
+            return overdue(next);
+        }
+    }
+
+    private static Next overdue(Next next) {
+        return new Next(next.position(), next.name(), Instant.EPOCH, next.type(), next.event());
+    }
+
+    private boolean isFirstPlan() {
+        return starting && beforeRestart.isEmpty();
     }
 
     /** To be called when the changes of a plan are committed. */
@@ -125,14 +182,20 @@ final class RepeatPlanner {
         starting = false;
     }
 
-    private List<Next> expected(Instant now) {
-        if (!starting) {
-            return upcoming.stream()
-                    .map(it -> it.due().isAfter(now)
-                            ? it
-                            : at(it, repeats.get(it.position()).schedule().after(now)))
-                    .toList();
-        }
+    private List<Next> following(Plan plan, Instant now) {
+        return (starting ? beforeRestart.stream().map(RepeatPlanner::overdue) : upcoming.stream())
+                .map(it -> it.due().isAfter(now)
+                        ? it
+                        : isolated(
+                                it,
+                                plan,
+                                () -> at(
+                                        it,
+                                        repeats.get(it.position()).schedule().after(now))))
+                .toList();
+    }
+
+    private List<Next> first(Instant now) {
         var first = new ArrayList<Next>();
         var unnamed = new HashMap<String, Integer>();
         for (Repeat repeat : repeats) {
@@ -147,14 +210,13 @@ final class RepeatPlanner {
     }
 
     private Next at(Next next, Instant due) {
-        return due.equals(next.due())
-                ? next
-                : new Next(
-                        next.position(),
-                        next.name(),
-                        due,
-                        next.type(),
-                        repeats.get(next.position()).event().apply(due));
+        if (due.equals(next.due())) {
+            return next;
+        }
+        Object event = repeats.get(next.position()).event().apply(due);
+        // An event that cannot be written must fail here, and not in the transaction that stores the others.
+        types.apply(event);
+        return new Next(next.position(), next.name(), due, next.type(), event);
     }
 
     /**

@@ -14,6 +14,7 @@ import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -52,6 +53,7 @@ public final class Repeats implements AutoCloseable {
     private record Checked(RepeatPlanner planner, Plan plan, Instant at, long nanos) {}
 
     private final ProblemLog problems = new ProblemLog(log);
+    private final RepeatFailures failures = new RepeatFailures();
     private final String service;
     private final List<Repeat> repeats;
     private final Function<Object, String> types;
@@ -112,9 +114,11 @@ public final class Repeats implements AutoCloseable {
 
     /** After the clock was set back, the pending occurrences are too far ahead, and are taken over as at a start. */
     private RepeatPlanner plannerAfter(@Nullable Checked last, Instant now, long nanos) {
-        return last == null
-                        || now.plus(DatabaseClock.TOLERATED).isBefore(last.at().plusNanos(nanos - last.nanos()))
-                ? new RepeatPlanner(service, repeats, types, now)
+        if (last == null) {
+            return new RepeatPlanner(service, repeats, types, now);
+        }
+        return now.plus(DatabaseClock.TOLERATED).isBefore(last.at().plusNanos(nanos - last.nanos()))
+                ? last.planner().restartedAt(now)
                 : last.planner();
     }
 
@@ -124,6 +128,7 @@ public final class Repeats implements AutoCloseable {
         while (!Waits.happens(closing, wait)) {
             try {
                 last = check(last);
+                failures.update(last.plan().failures());
                 wait = untilNextCheck(last);
                 problems.ended("check", "Recurring events are stored again");
             } catch (SQLException | RuntimeException e) {
@@ -146,9 +151,16 @@ public final class Repeats implements AutoCloseable {
 
     public List<Unfinished> overdue() {
         var late = Duration.ofNanos(System.nanoTime() - checkDueAt);
-        return thread == null
-                ? List.of()
-                : List.of(new Unfinished(Unfinished.Kind.DUE, late, "recurring events have not been scheduled"));
+        var overdue = new ArrayList<>(failures.overdue());
+        if (thread != null) {
+            overdue.add(new Unfinished(Unfinished.Kind.DUE, late, "recurring events have not been scheduled"));
+        }
+        return overdue;
+    }
+
+    /** Adds the recurring events whose functions fail to the service's health details. */
+    public void describe(Map<String, Object> health) {
+        failures.describe(health);
     }
 
     private Checked check(@Nullable Checked last) throws SQLException {

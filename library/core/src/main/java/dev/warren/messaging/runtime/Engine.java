@@ -19,12 +19,14 @@ import dev.warren.messaging.requests.Formats;
 import dev.warren.messaging.requests.Requests;
 import dev.warren.messaging.supervision.Lifecycle;
 import dev.warren.messaging.supervision.Lifecycle.Phase;
+import dev.warren.messaging.supervision.Supervisor;
 import dev.warren.messaging.time.DatabaseClock;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +47,9 @@ public final class Engine {
     private final ProgressMonitor progress;
     private final Lifecycle lifecycle = new Lifecycle();
     private volatile @Nullable RunningService service;
+
+    /** Completes when application code may be called. */
+    private volatile CompletableFuture<Void> released = CompletableFuture.completedFuture(null);
 
     /**
      * Reads the settings. Does not connect to the broker or the database.
@@ -84,15 +89,22 @@ public final class Engine {
         lifecycle.start(Phase.MAINTENANCE, () -> parts.cleaner.start(parts::mayClean), parts.cleaner::close);
         lifecycle.start(Phase.MONITORING, parts.registry::start, parts.registry::close);
         parts.journalAge.ifPresent(it -> lifecycle.start(Phase.MONITORING, it::start, it::close));
-        startMessagePath(lifecycle, parts.consumers, () -> startMaintenance(parts));
+        lifecycle.add(Phase.STARTUP, this::release);
+        startMessagePath(lifecycle, parts.consumers, () -> startMaintenance(parts), () -> {
+            parts.announceTables();
+            Waits.until(released);
+        });
         return (Commands<I, S>) parts.path.commands();
     }
 
     /**
      * Step 2: starts the relay, and the thread that migrates and checks the tables and then runs steps 3 and 4. It is
      * static because the released {@code ServiceRuntime} runs a message path without the other parts.
+     *
+     * @param beforeConsuming runs when the outbox is swept, so that a stop from then on sends what is committed
      */
-    public static void startMessagePath(Lifecycle lifecycle, Consumers consumers, Waits.Task maintenance) {
+    public static void startMessagePath(
+            Lifecycle lifecycle, Consumers consumers, Waits.Task maintenance, Waits.Task beforeConsuming) {
         MessagePath path = consumers.path;
         lifecycle.start(Phase.RUNTIME, path.relay::start, path.relay::close);
         lifecycle.start(Phase.RUNTIME, consumers.depths::start, consumers.depths::close);
@@ -100,7 +112,7 @@ public final class Engine {
                 "startup",
                 () -> path.startAfterMigrations(consumers::checkTables, () -> {
                     maintenance.run();
-                    startProcessing(lifecycle, path, consumers);
+                    startProcessing(lifecycle, consumers, beforeConsuming);
                 }));
         lifecycle.start(Phase.STARTUP, startup::start, path::cancelStart);
     }
@@ -118,15 +130,16 @@ public final class Engine {
         lifecycle.start(Phase.MAINTENANCE, () -> parts.deadLetters.start(link, isIdle), parts.deadLetters::close);
         lifecycle.start(Phase.MONITORING, progress::start, progress::close);
         lifecycle.start(Phase.MONITORING, parts.unconsumedQueues::start, parts.unconsumedQueues::close);
-        parts.announceTables();
     }
 
     /** Step 4: commands, the outbox sweep, the decider, the catch-up from the journal, and then the consumers. */
-    private static void startProcessing(Lifecycle lifecycle, MessagePath path, Consumers consumers)
+    private static void startProcessing(Lifecycle lifecycle, Consumers consumers, Waits.Task beforeConsuming)
             throws InterruptedException {
+        MessagePath path = consumers.path;
         path.open();
         lifecycle.start(Phase.RUNTIME, path.sweeping::start, path::stopSweep);
         lifecycle.add(Phase.RUNTIME, path.deliveries::close);
+        beforeConsuming.run();
         path.deciding.ifPresent(it -> lifecycle.start(Phase.RUNTIME, it::start, path::stopDecider));
         Waits.Task consume = () -> lifecycle.start(Phase.RUNTIME, consumers::start, consumers::close);
         if (consumers.catchUp.isEmpty()) {
@@ -142,27 +155,43 @@ public final class Engine {
         lifecycle.start(Phase.STARTUP, reader::start, catchUp::stop);
     }
 
+    /** Holds back the decider, the consumers and the request handlers until {@link #release}. Call it before step 1. */
+    public void holdBack() {
+        released = new CompletableFuture<>();
+    }
+
+    public void release() {
+        released.complete(null);
+    }
+
+    /** Keeps the JVM running until the stop, like the threads of a broker connection but also during an outage. */
+    public void keepProcessAlive() {
+        var stopped = new CompletableFuture<Void>();
+        // The connection factory decides whether it is a daemon thread.
+        Thread thread = dependencies.broker().getThreadFactory().newThread(stopped::join);
+        thread.setName("warren-keep-alive");
+        lifecycle.start(Phase.METERS, thread::start, () -> stopped.complete(null));
+    }
+
     /**
-     * Step 5, only for a {@code WarrenBuilder}, on the caller's thread. Apart from the requests, it waits for step 3,
-     * and runs beside step 4. If it fails, the builder stops everything.
+     * Step 5, only for a {@code WarrenBuilder}, on the caller's thread. It waits for the outbox sweep of step 4. If it
+     * fails, the builder stops everything.
      * The shop's services do not wait, and call {@link #startRequests} and {@link #startAnswering} as they need them.
      */
-    public Requests startApplication(ApplicationParts application, Duration timeout)
+    public void startApplication(ApplicationParts application, Duration timeout)
             throws SQLException, InterruptedException {
         RunningService parts = service();
-        Requests requests = startRequests(application.requestFormats());
         parts.awaitTables(timeout);
         lifecycle.start(Phase.APPLICATION, application.check()::afterMigrations, application.check()::close);
         if (!application.answers().isEmpty()) {
             startAnswering(application.requestFormats(), application.answers());
         }
-        parts.declareToOtherInstances(application, timeout);
+        parts.declareToOtherInstances(application, timeout, this::release);
         Repeats recurring = application.recurringEvents();
         new StartupRetry(timeout, parts.path.stopping)
                 .run(() ->
                         lifecycle.start(Phase.APPLICATION, () -> recurring.start(parts.instances), recurring::close));
         progress.add(Unfinished.Kind.DUE, recurring::overdue);
-        return requests;
     }
 
     /** Starts and returns the client that sends requests. Call it once. */
@@ -186,7 +215,12 @@ public final class Engine {
         var answering = new Answering(
                 path.participant, path.links(), formats, answers, settings.requests(), dependencies.tracing());
         answering.measure(dependencies.meters());
-        lifecycle.start(Phase.ANSWERS, answering::start, answering::close);
+        Runnable start = () -> lifecycle.start(Phase.ANSWERS, answering::start, answering::close);
+        if (released.isDone()) {
+            start.run();
+        } else {
+            released.thenRun(Supervisor.PROCESS.once("startup", start));
+        }
     }
 
     /** Adds the parts that start on first use: the commit watcher, the check of stored sagas and the console's indexes. */

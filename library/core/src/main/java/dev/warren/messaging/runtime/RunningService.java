@@ -258,14 +258,12 @@ public final class RunningService {
     }
 
     void announceTables() {
-        // A caller that has waited for the tables may submit a command at once.
-        path.open();
         tables.countDown();
         registry.describe(this::profile);
     }
 
-    /** Records the ordered types and the sagas of this instance. A new ordered type must be bound first. */
-    void declareToOtherInstances(ApplicationParts application, Duration timeout)
+    /** Records the ordered types and the sagas of this instance. A new ordered type must be bound first, by the consumers. */
+    void declareToOtherInstances(ApplicationParts application, Duration timeout, Runnable startConsumers)
             throws SQLException, InterruptedException {
         var retry = new StartupRetry(timeout, path.stopping);
         var order = new OrderedTypes(participant, application.handlers(), dependencies.clock());
@@ -274,6 +272,7 @@ public final class RunningService {
         instances.observe(application.sagaReleases());
         retry.run(() -> {
             if (Sql.transact(dependencies.database(), order::hasNewType)) {
+                startConsumers.run();
                 awaitBroker(timeout);
             }
         });

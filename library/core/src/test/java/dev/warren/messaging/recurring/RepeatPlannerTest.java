@@ -131,6 +131,40 @@ class RepeatPlannerTest {
         return published.add(animals + " " + stored.row().due().toString().substring(9, 16));
     }
 
+    @Test
+    void a_function_that_throws_loses_only_its_own_occurrences_and_none_that_another_instance_has_stored() {
+        Instant broken = MIDNIGHT.plus(Duration.ofHours(34));
+        start(
+                new Repeat(daily("10:00"), at -> {
+                    if (at.equals(broken)) {
+                        throw new AssertionError("no cows today");
+                    }
+                    return new Milked("cows");
+                }),
+                feed("pigs", "12:00"));
+        until(59);
+        start(
+                new Repeat(
+                        after -> now.isAfter(MIDNIGHT.plus(Duration.ofHours(80)))
+                                ? null
+                                : daily("10:00").apply(after),
+                        at -> new Milked("cows")),
+                feed("pigs", "12:00"));
+        until(109);
+
+        assertThat(published)
+                .containsExactly(
+                        "milk 1T10:00",
+                        "pigs 1T12:00",
+                        "pigs 2T12:00",
+                        "milk 3T10:00",
+                        "pigs 3T12:00",
+                        "milk 4T10:00",
+                        "pigs 4T12:00",
+                        "milk 5T10:00",
+                        "pigs 5T12:00");
+    }
+
     @ParameterizedTest(name = "from {0} to {1} at {2} o'clock")
     @CsvSource({
         "10:00, 12:00, 9, 1T12:00, 2T12:00",

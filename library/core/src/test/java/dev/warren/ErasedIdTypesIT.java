@@ -1,0 +1,99 @@
+package dev.warren;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
+import dev.warren.Workshop.Note;
+import dev.warren.local.Await;
+import dev.warren.messaging.NonRetryableException;
+import dev.warren.messaging.database.Migrated;
+import dev.warren.saga.SagaDefinition;
+import java.util.UUID;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The publisher has a UUID, and each consumer declares its own classes. */
+@Tag("slow")
+class ErasedIdTypesIT {
+
+    private static final UUID ANN = UUID.fromString("0198c5a4-7b1e-7c3d-9a52-6f0e8d2b4c17");
+    private static final UUID BOB = UUID.fromString("0198c5a4-7b1e-7c3d-9a52-6f0e8d2b4c18");
+
+    @Event("crm.registered.v1")
+    record Registered(UUID customer, String email) {}
+
+    @Event("crm.invoiced.v1")
+    record Invoiced(UUID invoice, UUID customer) {}
+
+    @Event("crm.erased.v1")
+    record Erased(UUID customer) {}
+
+    @Event("crm.erased.v1")
+    record ErasedAsText(String customer) {}
+
+    @Event("crm.erased.v1")
+    record ErasedAsValue(CustomerId customer) {}
+
+    record CustomerId(@JsonValue UUID value) {
+        @JsonCreator
+        CustomerId {}
+    }
+
+    record Welcome(int number, String customer) {}
+
+    private static final SagaDefinition<Welcome> WELCOME = SagaDefinition.of("welcome", Welcome.class, Welcome::number)
+            .step("note", s -> s.publish(Note.class, it -> new Note("hello")).noCompensation())
+            .erasedWith(Welcome::customer);
+
+    @ParameterizedTest
+    @ValueSource(classes = {Erased.class, ErasedAsText.class, ErasedAsValue.class})
+    void the_persons_dead_letters_and_sagas_are_erased_within_the_listed_events(Class<?> erasing) throws Exception {
+        try (var workshop = new Workshop();
+                var crmDatabase = Migrated.pool()) {
+            Warren.Handler<Object> refuse = (event, transaction) -> {
+                throw new NonRetryableException("no template");
+            };
+            Warren consumer = workshop.start(workshop.service()
+                    .erasesSubjectOn(erasing, Registered.class)
+                    .saga(WELCOME)
+                    .on(erasing, (event, transaction) -> {})
+                    .on(Registered.class, refuse)
+                    .on(Invoiced.class, refuse));
+            consumer.transact(it -> consumer.startSaga(it, WELCOME, new Welcome(1, ANN.toString()))
+                    && consumer.startSaga(it, WELCOME, new Welcome(2, BOB.toString())));
+            try (var crm = Warren.service("crm")
+                    .database(crmDatabase)
+                    .broker(workshop.vhost.amqpUri().toString())
+                    .publishes(Registered.class, Invoiced.class, Erased.class)
+                    .start()) {
+                send(crm, consumer, new Registered(ANN, "ann@example.org"), new Registered(BOB, "bob@example.org"));
+                send(crm, consumer, new Invoiced(UUID.randomUUID(), ANN));
+                workshop.awaitDeadLetters(3);
+
+                send(crm, consumer, new Erased(ANN));
+                send(crm, consumer, new Registered(ANN, "ann@example.org"));
+            }
+
+            // For the type UUID, the list does not limit the erasure.
+            assertThat(workshop.awaitDeadLetters(erasing == Erased.class ? 1 : 2))
+                    .noneMatch(it -> new String(it.body(), UTF_8).contains("ann@"))
+                    .anyMatch(it -> new String(it.body(), UTF_8).contains("bob@"));
+            assertThat(workshop.texts("select key from warren_sagas where not erased"))
+                    .containsExactly("2");
+        }
+    }
+
+    private static void send(Warren from, Warren to, Object... events) throws Exception {
+        from.transact(transaction -> {
+            for (Object event : events) {
+                from.publish(transaction, event);
+            }
+            return events;
+        });
+        from.awaitIdle(Await.LIMIT);
+        to.awaitIdle(Await.LIMIT);
+    }
+}
