@@ -18,7 +18,18 @@ const source = (status, timeoutMillis) =>
 const searchForm = (text) => () =>
   finder("Order ID, subject or message ID", text, (q) => (location.hash = q ? link("search", {q}) : link("dead-letters")));
 
-export const allDeadLettersView = ({parameters, status}) => deadLettersView(source(status).deadLetters, {
+/** Without the warning, an empty list would seem to cover every running service. */
+function withAddedServices(letters, status) {
+  async function groups(cursor) {
+    const page = await letters.groups(cursor);
+    const added = status.latest().services.filter((it) => it.foreign && it.instances.length > 0).map((it) => it.name);
+    const missing = added.length > 0 ? [`This list does not cover ${added.join(", ")}. Run ./warren dead-letters list.`] : [];
+    return {...page, warnings: [...page.warnings, ...missing]};
+  }
+  return {...letters, groups};
+}
+
+export const allDeadLettersView = ({parameters, status}) => deadLettersView(withAddedServices(source(status).deadLetters, status), {
   parameters,
   link,
   href: (changed) => link("dead-letters", changed),

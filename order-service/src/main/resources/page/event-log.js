@@ -6,7 +6,8 @@ const LISTED = 100;
 /** Events are kept unsampled, so that limiting the list to an order also shows what the sample left out. */
 const KEPT = 5000;
 
-export const orderOf = (event) => (typeof event.data?.orderId === "string" ? event.data.orderId : null);
+/** An added service may give the order's id another name in its data. */
+export const orderOf = (event) => [event.data?.orderId, event.correlationid].find((it) => typeof it === "string") ?? null;
 
 /** @param ordersPerSecond returns the current load, which determines the sample */
 export function eventLog(ordersPerSecond) {
@@ -45,6 +46,9 @@ export function eventLog(ordersPerSecond) {
       listed = [];
       all.forEach(list);
     },
+
+    /** Returns the kept events of an order, each once, the oldest first. */
+    ofOrder: (id) => [...new Map(all.filter(({event}) => orderOf(event) === id).map(({event}) => [event.id, event])).values()],
 
     /** Returns {entries, order, added, oneIn}. An entry is {event, key}, the newest first; `added` only grows. */
     read: () => ({entries: listed, order, added, oneIn: order ? 1 : oneIn(ordersPerSecond())}),

@@ -8,6 +8,7 @@ import {refresh} from "./console/live.js";
 import {button, card, facts, heading, mono, notice, table, timeline} from "./console/parts.js";
 import {link} from "./console/shell.js";
 import {lettersCard, lettersOfOrder} from "./dead-letters.js";
+import {SERVICES} from "./journey.js";
 import {customerCard, emailsCard, notesCard} from "./order-customer.js";
 import {paymentCard} from "./order-payment.js";
 import {eventInWords, orderInWords, stageBadge} from "./order-words.js";
@@ -18,7 +19,7 @@ import {clock, money, shortId} from "./words.js";
 /** Several events of one order arrive within milliseconds. */
 const GATHER_MILLIS = 150;
 
-export function orderView({session, feed, status}, id) {
+export function orderView({session, feed, log, status}, id) {
   let timer;
   const stopListening = feed.on((event) => {
     if (event.correlationid !== id) return;
@@ -56,6 +57,7 @@ export function orderView({session, feed, status}, id) {
     h("div", {class: "columns"},
       h("div", {class: "stack"},
         partCard("Timeline", events, ({items}) => eventTimeline(items, session)),
+        session.isStaff && addedEventsCard(log.ofOrder(order.id)),
         card("Items", [itemTable(order), facts([
           ["Fulfilled", order.fulfilledAt && absolute(order.fulfilledAt)],
           ["Payment method", mono(order.paymentMethod)],
@@ -121,6 +123,13 @@ const eventTimeline = (events, {isStaff}) => timeline(events.map(({type, handled
     aside: h("time", {datetime: handledAt, title: absolute(handledAt)}, index === 0 ? clock(handledAt) : `+${duration(elapsed)}`),
   };
 }));
+
+/** order-service does not consume these events, so they come from the live feed. */
+function addedEventsCard(events) {
+  const added = events.map((it) => ({...it, service: it.source.replace(/^\//, "")})).filter((it) => !SERVICES.includes(it.service));
+  return added.length > 0 && h("div", {id: "added-events"}, card("Recent events of added services",
+    timeline(added.map(({type, service, time}) => ({title: type, text: service, aside: time && h("time", {datetime: time}, clock(time))})))));
+}
 
 const itemTable = ({items}) => h("div", {class: "pairs"}, table([
   {title: "Item", cell: (it) => it.sku},

@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -64,8 +65,9 @@ class FixtureReplayIT {
                                 (it, transaction) -> Workshop.store(transaction, "placed " + it.orderId()))));
         Flow duplicated = Flow.named("duplicated-confirmed");
 
-        replay(duplicated).assertPublishedAsRecorded();
+        ReplayResult result = replay(duplicated);
 
+        assertThatThrownBy(result::assertPublishedAsRecorded).hasMessageContaining("There is nothing to compare");
         assertThat(workshop.done()).containsExactly("placed " + duplicated.order(), "confirmed " + duplicated.order());
     }
 
@@ -89,6 +91,25 @@ class FixtureReplayIT {
         ReplayResult changed = replay(recorded);
         assertThatThrownBy(() -> changed.assertPublishedAsRecorded("at"))
                 .hasMessageContainingAll("-    \"boxes\" : 2,", "+    \"boxes\" : 3,");
+    }
+
+    @Test
+    void an_event_that_names_the_order_counts_although_it_has_no_correlation_id() throws Exception {
+        warren = workshop.start(workshop.service()
+                .publishes(Packed.class)
+                .handler(
+                        Confirmed.class,
+                        h -> h.nonTransactional((it, message) -> {
+                            var packed = new Packed(it.orderId(), UUID.randomUUID(), 1, Instant.now());
+                            var elsewhere = new FutureTask<Void>(() -> {
+                                workshop.publish(packed, new Workshop.Note("about something else"));
+                                return null;
+                            });
+                            Thread.startVirtualThread(elsewhere);
+                            elsewhere.get();
+                        })));
+
+        assertThat(replay(CONFIRMED).published()).extracting(FlowEvent::type).containsExactly("workshop.packed.v1");
     }
 
     @Test

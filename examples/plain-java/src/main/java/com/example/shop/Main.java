@@ -12,7 +12,7 @@ import java.sql.SQLException;
 import java.util.List;
 import javax.sql.DataSource;
 
-/** A minimal HTTP server for the shop. Replace it with the server of your choice. */
+/** A minimal HTTP server. Replace it with the server of your choice. */
 public final class Main {
 
     public static void main(String[] arguments) throws Exception {

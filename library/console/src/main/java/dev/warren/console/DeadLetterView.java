@@ -4,6 +4,7 @@ import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.deadletters.Audit;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.DisplayedBody;
+import dev.warren.messaging.events.Correlation;
 import dev.warren.messaging.retry.FailedMessages;
 import java.time.Instant;
 import java.util.List;
@@ -68,7 +69,7 @@ record DeadLetterView(
                 letter.status(),
                 letter.version(),
                 letter.properties().getContentType(),
-                letter.properties().getCorrelationId(),
+                Correlation.shown(letter.properties()),
                 letter.stackTrace().orElse(null),
                 received.get(FailedMessages.HISTORY) instanceof List<?> history
                         ? history.stream().map(String::valueOf).toList()

@@ -58,7 +58,7 @@ final class Fold<K extends Comparable<K>, S, I, F> {
         @Nullable
         String correlation() {
             return arrival.delivered()
-                    .map(delivery -> delivery.properties().getCorrelationId())
+                    .map(delivery -> Correlation.shown(delivery.properties()))
                     .or(() -> said.stream()
                             .map(message -> message.properties().getCorrelationId())
                             .filter(Objects::nonNull)

@@ -1,7 +1,6 @@
 package dev.warren.messaging.consume;
 
 import dev.warren.messaging.broker.Delivery;
-import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.consume.Outages.AbandonedException;
 import dev.warren.messaging.events.Correlation;
@@ -173,9 +172,7 @@ final class Settlement {
         var properties = source.delivery().properties();
         try {
             MDC.put("trace_id", source.span().getSpanContext().getTraceId());
-            Optional.ofNullable(properties.getCorrelationId())
-                    .or(() -> Optional.ofNullable(Headers.text(properties, Correlation.HEADER)))
-                    .ifPresent(it -> MDC.put("correlation_id", it));
+            Optional.ofNullable(Correlation.shown(properties)).ifPresent(it -> MDC.put("correlation_id", it));
             Optional.ofNullable(properties.getMessageId()).ifPresent(it -> MDC.put("event_id", it));
             Optional.ofNullable(properties.getType()).ifPresent(it -> MDC.put("event_type", it));
             log.warn(

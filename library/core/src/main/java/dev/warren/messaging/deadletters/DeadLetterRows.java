@@ -9,6 +9,7 @@ import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetter.Status;
 import dev.warren.messaging.erasure.ForeignSubjects;
+import dev.warren.messaging.events.Correlation;
 import dev.warren.messaging.inbox.Recipient;
 import dev.warren.messaging.outbox.WireProperties;
 import java.sql.Connection;
@@ -281,7 +282,7 @@ final class DeadLetterRows {
     }
 
     private static DeadLetter listed(Row row) throws SQLException {
-        String correlation = WireProperties.read(row.bytes("properties")).getCorrelationId();
+        String correlation = Correlation.shown(WireProperties.read(row.bytes("properties")));
         return letter(
                 row, new BasicProperties.Builder().correlationId(correlation).build());
     }

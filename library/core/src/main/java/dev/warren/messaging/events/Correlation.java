@@ -1,5 +1,6 @@
 package dev.warren.messaging.events;
 
+import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.encoding.ContentTypes;
@@ -10,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Passes the CloudEvents attribute {@code correlationid} from an event to the events that it causes.
  *
- * <p>The AMQP property {@code correlation_id} is neither read nor set. Clients use it to name the message that they
+ * <p>The AMQP property {@code correlation_id} is never inherited. Clients use it to name the message that they
  * answer: Spring AMQP replies with a command's {@code correlation_id} if it has one, and otherwise with its id.
  */
 @ApiStatus.Internal
 public final class Correlation {
 
     private static final String ATTRIBUTE = "correlationid";
-    public static final String HEADER = ReceivedEvents.PREFIX + ATTRIBUTE;
+    private static final String HEADER = ReceivedEvents.PREFIX + ATTRIBUTE;
 
     /** A longer value could push the headers of the new event over their limit. */
     private static final int MAX_LENGTH = 255;
@@ -33,6 +34,11 @@ public final class Correlation {
         }
         String id = of(cause);
         return id == null || id.length() > MAX_LENGTH ? message : message.withHeaders(Map.of(HEADER, id));
+    }
+
+    /** Returns the id for logs, spans and the console: the AMQP property, or else an inherited attribute. */
+    public static @Nullable String shown(BasicProperties properties) {
+        return properties.getCorrelationId() != null ? properties.getCorrelationId() : Headers.text(properties, HEADER);
     }
 
     private static @Nullable String of(Delivery event) {

@@ -4,6 +4,7 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.broker.Delivery;
+import dev.warren.messaging.events.Correlation;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.events.Traces;
 import dev.warren.messaging.topology.Definitions;
@@ -147,8 +148,9 @@ public final class Tracing {
         if (properties.getMessageId() != null) {
             span.setAttribute("messaging.message.id", properties.getMessageId());
         }
-        if (properties.getCorrelationId() != null) {
-            span.setAttribute(CONVERSATION, properties.getCorrelationId());
+        String correlation = Correlation.shown(properties);
+        if (correlation != null) {
+            span.setAttribute(CONVERSATION, correlation);
         }
     }
 }

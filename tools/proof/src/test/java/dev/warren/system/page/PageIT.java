@@ -2,6 +2,7 @@ package dev.warren.system.page;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static dev.warren.system.page.Visit.MARKUP;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -19,6 +20,7 @@ import dev.warren.system.load.Orders;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.ServiceProcess;
 import dev.warren.system.rig.Site.Extras;
+import dev.warren.system.tour.Damage;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -102,7 +104,30 @@ class PageIT {
             assertThat(visit.page().locator("[data-key=parcels]")).containsText("Port " + parcels.port());
             assertThat(visit.page().locator("[data-key=parcels] .badge")).hasText("Up");
             assertThat(visit.page().locator("[data-key=parcels]")).not().containsText("Dead letters");
+            visit.open("#/dead-letters");
+            visit.sees("This list does not cover parcels");
         }
+    }
+
+    @Test
+    void an_orders_page_shows_the_event_of_an_added_service() throws Exception {
+        String order = place(register(), "pm_card_visa");
+        visit.open("#/live");
+        visit.sees("connection", "Connected");
+        visit.open("#/orders/" + order);
+
+        var properties = Damage.properties(
+                "/parcels", "parcels.packed.v1", UUID.randomUUID().toString(), order);
+        try (var connection = system.broker().administrator().newConnection();
+                var channel = connection.createChannel()) {
+            channel.basicPublish(
+                    "",
+                    "events.journal",
+                    properties.builder().correlationId(null).build(),
+                    "{}".getBytes(UTF_8));
+        }
+
+        visit.sees("added-events", "parcels.packed.v1");
     }
 
     @Test
