@@ -38,8 +38,8 @@ class TourIT {
         setPaymentDeadline(system, "80s");
         var told = new ArrayList<String>();
         Set<String> before = violations(system);
-        try (var prices = new YenPriceList(orders.edge());
-                var foreign = new ForeignLetters(system)) {
+        try (var foreign = new ForeignLetters(system);
+                var prices = new YenPriceList(orders.edge())) {
             new Tour(orders.edge(), system.broker().administrator(), new Listener(told, system)).run();
             foreign.areUntouched();
         } finally {
