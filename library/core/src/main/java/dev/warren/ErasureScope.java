@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.warren.messaging.Privacy;
+import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.encoding.Encodings;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Subjects;
+import dev.warren.messaging.handlers.Invocation;
 import dev.warren.messaging.outbox.WireProperties;
 import dev.warren.saga.SagaModel;
 import java.io.IOException;
@@ -59,12 +61,33 @@ record ErasureScope(
     public Set<UUID> aliases(Object erasingEvent) {
         Object given = subject.of().apply(erasingEvent);
         Object value = Subjects.unwrapped(given);
+        if (value == null) {
+            return Set.of();
+        }
         var ids = new HashSet<>(Set.of(Subjects.id(value)));
         if (ID.matcher(String.valueOf(value)).matches()) {
             ids.add(UUID.fromString(String.valueOf(value)));
         }
         ids.remove(Subjects.id(given));
         return ids;
+    }
+
+    /**
+     * Dead letters are found by the subject that their publisher has sent, or by a UUID in their content. The sent
+     * subject of the erasing event cannot be erased instead, because it may be another property, such as a tenant.
+     */
+    static void warnOfOtherSubject(Invocation erasing, Set<UUID> erased) {
+        String sent = Headers.text(erasing.delivery().properties(), "cloudEvents:subject");
+        if (sent != null
+                && erased.stream().allMatch(Subjects::isDerived)
+                && !erased.contains(ID.matcher(sent).matches() ? UUID.fromString(sent) : Subjects.id(sent))) {
+            log.warn(
+                    "The erasure {} of type {} may miss dead letters, because its publisher has sent another subject than"
+                            + " this service reads. In the publisher, make the person's id the subject, with a toString()"
+                            + " that returns the id alone. Search the dead letters for this person, and discard them",
+                    erasing.messageId(),
+                    erasing.message().type());
+        }
     }
 
     @Override

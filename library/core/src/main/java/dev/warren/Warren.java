@@ -431,8 +431,10 @@ public final class Warren implements AutoCloseable {
      * {@code messaging.handlers.shutdown-timeout} (default 10 seconds) to commit, and are then interrupted and rolled
      * back. Unhandled messages return to their queues.
      *
-     * <p>While the broker is available, it then sends the committed events that are due, for up to 10 seconds. If some
+     * <p>While the broker is available, it then sends the committed events that are due, for up to 12 seconds. If some
      * remain, it logs their number; they stay in the outbox for another instance or the next start.
+     *
+     * <p>A handler should call {@link #stop} instead. Its message cannot be acknowledged after this method.
      */
     @Override
     public void close() throws InterruptedException {
@@ -441,6 +443,7 @@ public final class Warren implements AutoCloseable {
 
     /**
      * Like {@link #close}, but without a checked exception: an interrupt does not end the wait, and is restored afterwards.
+     * In a handler, it begins the shutdown and returns at once, so that the handler's call can complete.
      *
      * {@snippet :
      * Runtime.getRuntime().addShutdownHook(new Thread(warren::stop));
@@ -449,6 +452,10 @@ public final class Warren implements AutoCloseable {
      * @since 0.1.0
      */
     public void stop() {
+        if (parts.sagas.handling() != null) {
+            Thread.ofPlatform().name("warren-stop").daemon(false).start(this::stop);
+            return;
+        }
         try {
             close();
         } catch (InterruptedException e) {

@@ -3,6 +3,9 @@ package dev.warren;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.warren.Workshop.Note;
@@ -10,10 +13,13 @@ import dev.warren.local.Await;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.database.Migrated;
 import dev.warren.saga.SagaDefinition;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** The publisher has a UUID, and each consumer declares its own classes. */
 @Tag("slow")
@@ -84,6 +90,42 @@ class ErasedIdTypesIT {
             assertThat(workshop.texts("select key from warren_sagas where not erased"))
                     .containsExactly("2");
         }
+    }
+
+    @Event("crm.closed.v1")
+    record Closed(long account) {}
+
+    @Event("crm.closed.v1")
+    record ClosedAsValue(AccountNumber account) {}
+
+    record AccountNumber(@JsonValue long value) {}
+
+    @Test
+    void a_publisher_that_sends_another_subject_for_a_number_is_reported() throws Exception {
+        var logged = new ListAppender<ILoggingEvent>();
+        var logger = (Logger) LoggerFactory.getLogger(ErasureScope.class);
+        logged.start();
+        logger.addAppender(logged);
+        try (var workshop = new Workshop();
+                var crmDatabase = Migrated.pool()) {
+            Warren consumer = workshop.start(workshop.service()
+                    .erasesSubjectOn(Closed.class, Note.class)
+                    .on(Closed.class, (event, transaction) -> {}));
+            for (Object closed : List.of(new Closed(41), new ClosedAsValue(new AccountNumber(42)))) {
+                assertThat(logged.list).isEmpty();
+                try (var crm = Warren.service("crm")
+                        .database(crmDatabase)
+                        .broker(workshop.vhost.amqpUri().toString())
+                        .publishes(closed.getClass())
+                        .start()) {
+                    send(crm, consumer, closed);
+                }
+            }
+        } finally {
+            logger.detachAppender(logged);
+        }
+
+        assertThat(logged.list).anyMatch(it -> it.getFormattedMessage().contains("may miss dead letters"));
     }
 
     private static void send(Warren from, Warren to, Object... events) throws Exception {

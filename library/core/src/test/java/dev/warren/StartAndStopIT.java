@@ -239,4 +239,29 @@ class StartAndStopIT {
                         () -> warren.ask(find, new Job("chair"), Await.LIMIT).join())
                 .hasMessageContainingAll("its handler returned null", "NOT_FOUND"));
     }
+
+    @Test
+    void a_handler_that_stops_the_service_completes_and_is_not_called_again() throws Exception {
+        var calls = new CopyOnWriteArrayList<String>();
+        var stopped = new CompletableFuture<Void>();
+        Warren worker = workshop.start(workshop.service()
+                .handler(
+                        "last",
+                        Job.class,
+                        it -> it.nonTransactionalWithWarren((job, message, warren) -> {
+                            calls.add(job.name());
+                            warren.stop();
+                            stopped.complete(null);
+                        })));
+        publish(worker, new Job("chair"));
+        await().until(stopped::isDone);
+        await().until(() -> !Boolean.TRUE.equals(worker.health().get("publishing")));
+        worker.close();
+
+        workshop.start(workshop.service()
+                        .handler("last", Job.class, it -> it.nonTransactional((job, message) -> calls.add("again"))))
+                .awaitIdle(Await.LIMIT);
+
+        assertThat(calls).containsExactly("chair");
+    }
 }

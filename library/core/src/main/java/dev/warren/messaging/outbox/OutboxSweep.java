@@ -264,8 +264,9 @@ public final class OutboxSweep {
     private static void reportUnsent(long messages) {
         if (messages > 0) {
             log.warn(
-                    "{} committed events are still in the outbox at shutdown, because the broker is unavailable, has"
-                            + " refused them or was too slow. Another instance or the next start sends them",
+                    "{} committed events are still in the outbox at shutdown: the broker is unavailable or has refused them,"
+                            + " or the time was too short for them or for messaging.outbox.claim-age. Another instance or"
+                            + " the next start sends them. To wait for them, call awaitIdle before close",
                     messages);
         }
     }
