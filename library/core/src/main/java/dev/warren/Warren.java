@@ -434,7 +434,8 @@ public final class Warren implements AutoCloseable {
      * <p>While the broker is available, it then sends the committed events that are due, for up to 12 seconds. If some
      * remain, it logs their number; they stay in the outbox for another instance or the next start.
      *
-     * <p>A handler should call {@link #stop} instead. Its message cannot be acknowledged after this method.
+     * <p>Do not call it in a handler of an event or a request, whose message would be delivered again. Use
+     * {@code new Thread(warren::stop).start()} there.
      */
     @Override
     public void close() throws InterruptedException {
@@ -443,24 +444,30 @@ public final class Warren implements AutoCloseable {
 
     /**
      * Like {@link #close}, but without a checked exception: an interrupt does not end the wait, and is restored afterwards.
-     * In a handler, it begins the shutdown and returns at once, so that the handler's call can complete.
      *
      * {@snippet :
      * Runtime.getRuntime().addShutdownHook(new Thread(warren::stop));
      * }
      *
+     * @throws IllegalStateException in the handler of an event, which would wait for itself
      * @since 0.1.0
      */
     public void stop() {
         if (parts.sagas.handling() != null) {
-            Thread.ofPlatform().name("warren-stop").daemon(false).start(this::stop);
-            return;
+            throw new IllegalStateException(
+                    "A handler cannot wait for its own service to stop, because its message would"
+                            + " be delivered again. Use new Thread(warren::stop).start()");
         }
-        try {
-            close();
-        } catch (InterruptedException e) {
-            stop();
-            Thread.currentThread().interrupt();
-        }
+        // On another thread, because a close() that was interrupted does not resume its wait for the handlers.
+        CompletableFuture.runAsync(
+                        () -> {
+                            try {
+                                close();
+                            } catch (InterruptedException e) {
+                                throw new IllegalStateException("The thread that stops Warren was interrupted", e);
+                            }
+                        },
+                        Thread.ofPlatform().name("warren-stop")::start)
+                .join();
     }
 }

@@ -241,27 +241,48 @@ class StartAndStopIT {
     }
 
     @Test
-    void a_handler_that_stops_the_service_completes_and_is_not_called_again() throws Exception {
+    void a_handler_can_stop_the_service_only_from_another_thread_and_is_not_called_again() throws Exception {
         var calls = new CopyOnWriteArrayList<String>();
-        var stopped = new CompletableFuture<Void>();
+        var stopped = new CompletableFuture<Thread>();
         Warren worker = workshop.start(workshop.service()
                 .handler(
                         "last",
                         Job.class,
                         it -> it.nonTransactionalWithWarren((job, message, warren) -> {
                             calls.add(job.name());
-                            warren.stop();
-                            stopped.complete(null);
+                            assertThatThrownBy(warren::stop).hasMessageContaining("new Thread(warren::stop)");
+                            var stopping = new Thread(warren::stop);
+                            stopping.start();
+                            stopped.complete(stopping);
                         })));
         publish(worker, new Job("chair"));
         await().until(stopped::isDone);
-        await().until(() -> !Boolean.TRUE.equals(worker.health().get("publishing")));
-        worker.close();
+        stopped.join().join();
 
         workshop.start(workshop.service()
                         .handler("last", Job.class, it -> it.nonTransactional((job, message) -> calls.add("again"))))
                 .awaitIdle(Await.LIMIT);
 
         assertThat(calls).containsExactly("chair");
+    }
+
+    @Test
+    void stop_waits_for_a_running_handler_although_its_thread_is_interrupted() throws Exception {
+        var called = new CountDownLatch(1);
+        var returned = new CountDownLatch(1);
+        var outlivedStop = new CompletableFuture<Boolean>();
+        Warren worker = workshop.start(workshop.service().on(Job.class, (job, transaction) -> {
+            called.countDown();
+            outlivedStop.complete(isReached(returned, Duration.ofSeconds(3)));
+        }));
+        publish(worker, new Job("chair"));
+        await().until(() -> called.getCount() == 0);
+
+        Thread.currentThread().interrupt();
+        worker.stop();
+        returned.countDown();
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(outlivedStop).isCompletedWithValue(false);
     }
 }
