@@ -467,7 +467,7 @@ public final class Warren implements AutoCloseable {
                                 throw new IllegalStateException("The thread that stops Warren was interrupted", e);
                             }
                         },
-                        Thread.ofPlatform().name("warren-stop")::start)
+                        Thread.ofPlatform().name("warren-stop").daemon(false)::start)
                 .join();
     }
 }

@@ -253,6 +253,8 @@ class StartAndStopIT {
                             assertThatThrownBy(warren::stop).hasMessageContaining("new Thread(warren::stop)");
                             var stopping = new Thread(warren::stop);
                             stopping.start();
+                            await().until(() -> Thread.getAllStackTraces().keySet().stream()
+                                    .anyMatch(thread -> thread.getName().equals("warren-stop") && !thread.isDaemon()));
                             stopped.complete(stopping);
                         })));
         publish(worker, new Job("chair"));
