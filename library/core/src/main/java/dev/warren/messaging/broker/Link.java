@@ -52,6 +52,12 @@ public final class Link implements AutoCloseable {
     public interface Opener {
         Connection open(String name) throws IOException, TimeoutException;
 
+        /** Opens a connection that declares nothing, and whose deliveries are not the service's work. */
+        @ApiStatus.Internal
+        default Connection openTemporary(String name) throws IOException, TimeoutException {
+            return open(name);
+        }
+
         /** Called when the link is closed. Its last connection may still be closing. */
         default void release() {}
     }
@@ -93,6 +99,28 @@ public final class Link implements AutoCloseable {
     /** The connection, if one is open now. */
     public synchronized Optional<Connection> current() {
         return Optional.ofNullable(connection).filter(Connection::isOpen);
+    }
+
+    /** A connection for one task. It is not reopened. */
+    @ApiStatus.Internal
+    public record Temporary(Connection connection) implements AutoCloseable {
+        @Override
+        public void close() {
+            connection.abort(CLOSE_MILLIS);
+        }
+    }
+
+    /** Opens another connection, because a stream whose entries find no room in memory blocks its whole connection. */
+    @ApiStatus.Internal
+    public Temporary openForJournal() throws IOException {
+        if (current().isEmpty()) {
+            throw new IOException("there is no connection to the broker");
+        }
+        try {
+            return new Temporary(opener.openTemporary(name.replaceFirst(" .*", "") + " scans the journal"));
+        } catch (TimeoutException e) {
+            throw new IOException("the broker did not accept a connection for the journal in time", e);
+        }
     }
 
     public Channel channel() throws IOException {

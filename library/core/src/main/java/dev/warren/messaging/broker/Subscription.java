@@ -36,10 +36,12 @@ public final class Subscription {
         // A tag of its own for every registration: a reused one can stall a quorum queue before RabbitMQ 3.11.23.
         this.tag = queue + "-" + UUID.randomUUID();
         channel.basicQos(prefetch);
-        channel.basicConsume(queue, prefetch == 0, tag, false, false, arguments, new DefaultConsumer(channel) {
+        var callbacks = new DefaultConsumer(channel) {
             @Override
             public void handleDelivery(String consumer, Envelope envelope, BasicProperties properties, byte[] body) {
-                receiver.accept(new Delivery(channel, envelope, properties, body));
+                if (consumer.equals(tag)) {
+                    receiver.accept(new Delivery(channel, envelope, properties, body));
+                }
             }
 
             @Override
@@ -56,7 +58,12 @@ public final class Subscription {
             public void handleShutdownSignal(String consumer, ShutdownSignalException cause) {
                 gone.complete(BrokerTrouble.inWords(cause));
             }
-        });
+        };
+        if (arguments.containsKey("x-stream-offset")) {
+            // A stream can deliver while the client does not know the tag, and the client would close the connection.
+            channel.setDefaultConsumer(callbacks);
+        }
+        channel.basicConsume(queue, prefetch == 0, tag, false, false, arguments, callbacks);
     }
 
     /** Returns the queue that a subscription's consumer tag names. */

@@ -5,6 +5,7 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Link;
+import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.broker.Subscription;
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.topology.Definitions;
@@ -35,6 +36,7 @@ final class Cursor implements AutoCloseable {
     private final Subscription subscription;
     private long lastTag;
     private int taken;
+    private boolean wasLarge;
 
     /** @param from as the broker takes it: an offset, a time, {@code first} or {@code last} */
     Cursor(Connection connection, Object from, int prefetch) throws IOException {
@@ -85,6 +87,11 @@ final class Cursor implements AutoCloseable {
         return next == null ? null : new Entry(JournalScan.offset(next), next.properties(), next.body());
     }
 
+    /** The headers count too, so half of the limit is left for them. */
+    static boolean isLarge(Delivery entry) {
+        return entry.body().length > MessageSize.SMALL / 2;
+    }
+
     private void acknowledge() throws IOException {
         if (taken > 0) {
             channel.basicAck(lastTag, true);
@@ -95,7 +102,8 @@ final class Cursor implements AutoCloseable {
     /** Like {@link #next}, with the routing key. It acknowledges less often, which is faster for a long read. */
     @Nullable
     Delivery nextDelivery(Duration within) throws IOException, InterruptedException {
-        if (taken >= prefetch / 2) {
+        // The connection has room for only a few large entries that are not acknowledged.
+        if (taken >= prefetch / 2 || wasLarge) {
             acknowledge();
         }
         Delivery next = arrived.poll(within.toMillis(), TimeUnit.MILLISECONDS);
@@ -104,6 +112,7 @@ final class Cursor implements AutoCloseable {
             return null;
         }
         taken++;
+        wasLarge = isLarge(next);
         lastTag = next.tag();
         return next;
     }

@@ -2,7 +2,6 @@ package dev.warren.messaging.journal;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
-import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.messaging.broker.BrokerTrouble;
 import dev.warren.messaging.broker.Link;
@@ -57,11 +56,11 @@ public final class JournalAge implements AutoCloseable {
 
     private void run() throws InterruptedException {
         for (Duration pause = FIRST_AFTER; !Waits.happens(closing, pause); pause = INTERVAL) {
-            Connection connection = link.await();
-            if (connection == null) {
+            if (link.await() == null) {
                 return;
             }
-            try (var journal = new Cursor(connection, "first", 1)) {
+            try (var broker = link.openForJournal();
+                    var journal = new Cursor(broker.connection(), "first", 1)) {
                 oldest = Optional.ofNullable(journal.next(DELIVERY))
                         .map(it -> it.properties().getTimestamp())
                         .map(Date::toInstant)

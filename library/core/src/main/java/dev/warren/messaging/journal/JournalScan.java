@@ -52,6 +52,9 @@ public final class JournalScan implements AutoCloseable {
             var last = new Subscription(channel, Definitions.JOURNAL, LARGEST_CHUNK, Map.of(OFFSET, "last"), it -> {
                 end.set(offset(it));
                 arrived.complete(true);
+                if (Cursor.isLarge(it)) {
+                    it.acknowledge();
+                }
             });
             Waits.happens(arrived, FIRST_ENTRY);
             // The broker sends the whole last chunk before it confirms the cancellation.
@@ -84,7 +87,7 @@ public final class JournalScan implements AutoCloseable {
         if (offset >= end) {
             return null;
         }
-        Delivery entry = offset < 0 ? cursor.nextDelivery(Duration.ofMillis(200)) : null;
+        Delivery entry = offset < 0 ? cursor.nextDelivery(FIRST_ENTRY) : null;
         if (entry == null && offset < 0 && cursor.isBehindEnd()) {
             offset = end;
             return null;

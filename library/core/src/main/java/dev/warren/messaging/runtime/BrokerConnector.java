@@ -64,6 +64,11 @@ final class BrokerConnector {
                 return connect(threads, connection, needsJournal);
             }
 
+            @Override
+            public Connection openTemporary(String connection) throws IOException, TimeoutException {
+                return Connections.open(broker, threads, nodes(), connection);
+            }
+
             /** Not a shutdown, which would reject the client's last notifications to its consumers. */
             @Override
             public void release() {
@@ -72,14 +77,17 @@ final class BrokerConnector {
         });
     }
 
-    private Connection connect(ExecutorService threads, String name, boolean needsJournal)
-            throws IOException, TimeoutException {
-        // In any order, so that the nodes of a cluster share the work, and one that is frozen does not come first each
-        // time.
+    /** Shuffled, so that the nodes of a cluster share the work, and a frozen one does not come first each time. */
+    private List<Address> nodes() {
         var nodes = new ArrayList<>(addresses);
         Collections.shuffle(nodes);
+        return nodes;
+    }
+
+    private Connection connect(ExecutorService threads, String name, boolean needsJournal)
+            throws IOException, TimeoutException {
         try {
-            Connection connection = Connections.open(deliveries.observe(broker), threads, nodes, name);
+            Connection connection = Connections.open(deliveries.observe(broker), threads, nodes(), name);
             prepare(connection, needsJournal);
             return connection;
         } catch (IOException e) {
