@@ -62,7 +62,10 @@ class RecoveryWithOtherFeaturesIT {
         warehouse.awaitNoGap(restored);
 
         assertThat(warehouse.done()).containsExactlyInAnyOrder("chained", "overdue");
-        assertThat(gap.unknown()).singleElement().asString().contains("stock.reported.v1 itself");
+        assertThat(gap.unknown())
+                .hasSize(2)
+                .anyMatch(it -> it.contains("stock.reported.v1 itself"))
+                .anyMatch(it -> it.endsWith("publishes them again: 2"));
         restored.recovery().suspect(Instant.EPOCH);
         assertThat(restored.recovery().gap().map(Gap::missing).orElse(0L)).isZero();
     }

@@ -3,10 +3,13 @@ package dev.warren.console;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.warren.console.Call.Route;
 import dev.warren.messaging.broker.BrokerTrouble;
+import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.recovery.Gap;
 import dev.warren.messaging.recovery.Recovery;
+import dev.warren.messaging.recovery.RecoveryPeriod;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
 
 /** The routes for the events that are missing after a restore, a fail-over or a move to another broker. */
@@ -15,6 +18,8 @@ final class GapRoutes {
     static final List<Route> ALL = List.of(
             new Route("GET gap", GapRoutes::gap),
             new Route("POST gap/forecast", GapRoutes::forecast),
+            new Route("POST period/forecast", call -> ofPeriod(call, false), "from", "to", "handler"),
+            new Route("POST period/recover", call -> ofPeriod(call, true), "from", "to", "handler"),
             new Route("POST gap/{id}/recover", call -> done(recovery(call).recover(call.id(), call.actor()))),
             new Route("POST gap/{id}/dismiss", call -> done(recovery(call).dismiss(call.id(), call.actor()))));
 
@@ -43,6 +48,29 @@ final class GapRoutes {
         } catch (IOException e) {
             throw unreadable(e);
         }
+    }
+
+    private static Object ofPeriod(Call call, boolean delivers) throws SQLException, InterruptedException {
+        try {
+            var period = new RecoveryPeriod(
+                    time(call, "from"),
+                    time(call, "to"),
+                    call.parameters().optional("handler").orElse(null));
+            if (delivers) {
+                return recovery(call).recover(period, call.actor());
+            }
+            call.operations().log().record("FORECAST", "missing events", call.actor());
+            return BulkRoutes.ForecastView.of(recovery(call).forecast(period));
+        } catch (IllegalArgumentException | IllegalStateException e) {
+            throw Problem.invalid(Failures.inWords(e));
+        } catch (IOException e) {
+            throw unreadable(e);
+        }
+    }
+
+    private static Instant time(Call call, String name) {
+        return Parameters.required(
+                name, call.parameters().parsed(name, "a time such as 2026-11-21T08:00:00Z", Instant::parse));
     }
 
     private static Problem unreadable(IOException e) {

@@ -262,13 +262,23 @@ class ConsolePageIT {
                         .map(it -> it.approvedBy() == null)
                         .orElse(true));
 
+        Instant from = Instant.now();
         String other = loseLoaf();
         act("Dismiss");
         see("li:has-text('Dismissed by baker')");
         await().until(() -> !bakery.warren.health().containsKey("gap"));
         assertThat(bakery.texts("select message_id from inbox")).doesNotContain(other);
+
+        click("main button:text('Recover a period')");
+        page.fill("dialog input[name=from]", from.toString());
+        click("dialog button:text('Forecast')");
+        see("dialog li:text('Events that bakery/oven would get: 1')");
+        check();
+        click("dialog button:text('Recover')");
+        see("dialog .notice:has-text('Delivered')");
+        await().until(() -> bakery.texts("select message_id from inbox").contains(other));
         // Another test expects only its own actions.
-        bakery.texts("delete from warren_console_audit where target ~ '^(gap|missing) ' returning id");
+        bakery.texts("delete from warren_console_audit where target ~ '^(gap|period|missing) ' returning id");
     }
 
     @Test

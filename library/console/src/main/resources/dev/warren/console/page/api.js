@@ -78,6 +78,8 @@ export function consoleSource(get, post) {
       find: () => get("gap", {}, JOURNAL_TIMEOUT_MILLIS),
       forecast: () => post("gap/forecast"),
       recover: (id) => post(`gap/${id}/recover`),
+      forecastPeriod: (period) => post("period/forecast", period),
+      recoverPeriod: (period) => post("period/recover", period),
       dismiss: (id) => post(`gap/${id}/dismiss`),
     },
 

@@ -1,5 +1,5 @@
 // The events that are missing after a restore, a fail-over or a move to another broker.
-import {ask, inform} from "./dialog.js";
+import {ask, field, inform} from "./dialog.js";
 import {h} from "./dom.js";
 import {absolute, brief, number, plural} from "./format.js";
 import {icon} from "./icons.js";
@@ -12,6 +12,38 @@ export const gapCard = (source, summary, mayChange) => card("Events may be missi
   mayChange && h("div", {class: "actions"},
     button("Forecast and recover", waiting(() => recover(source)), "primary"),
     button("Dismiss", waiting(() => dismiss(source)))));
+
+const REPEATS = "Their handlers run as for new events. If they have run before, they may repeat emails and other calls.";
+
+export const periodButton = (source) => button("Recover a period", () => ask({
+  title: "Recover a period",
+  text: forecastWarning("each of the first missing events"),
+  fields: [
+    field("From, with the time zone", "from", {required: true, placeholder: "2026-11-21T08:00:00Z"}),
+    field("To", "to", {required: true, value: new Date().toISOString()}),
+    field("Handler, or empty for all", "handler", {placeholder: "billing/mail"}),
+  ],
+  confirm: "Forecast",
+  async perform({from, to, handler}, {isOpen}) {
+    const period = {from: from.trim(), to: to.trim(), handler: handler.trim() || undefined};
+    const expected = await source.forecastPeriod(period);
+    if (isOpen()) recoverPeriod(source, period, expected);
+  },
+}));
+
+const recoverPeriod = (source, period, expected) => ask({
+  title: "Deliver the missing events of this period?",
+  text: REPEATS,
+  fields: [facts([["From", period.from], ["To", period.to]]), sentences(expected.warnings), forecast(expected)],
+  confirm: "Recover",
+  async perform() {
+    const {deliveredByHandler, warnings} = await source.recoverPeriod(period);
+    const total = Object.values(deliveredByHandler).reduce((sum, count) => sum + count, 0);
+    return h("div", {class: "fields"}, notice("good", `Delivered ${plural(total, "event")}`), sentences(warnings));
+  },
+});
+
+const sentences = (all) => all.length > 0 && notice("warn", h("ul", null, all.map((it) => h("li", null, it))));
 
 // Comparing a long journal takes a minute, and a second click must not start it again.
 let isComparing = false;
@@ -34,7 +66,7 @@ async function recover(source) {
   const gap = await source.find();
   ask({
     title: `Deliver ${plural(gap.missing, "missing event")}?`,
-    text: "Their handlers run as for new events. If they have run before, they may repeat emails and other calls.",
+    text: REPEATS,
     fields: [details(gap), forecast(await source.forecast())],
     confirm: "Recover",
     perform: () => source.recover(gap.id),
@@ -45,7 +77,7 @@ async function dismiss(source) {
   const gap = await source.find();
   ask({
     title: gap.missing > 0 ? `Give up ${plural(gap.missing, "missing event")}?` : "Close this gap?",
-    text: gap.missing > 0 ? "No later recovery delivers them." : "The journal has no missing event.",
+    text: gap.missing > 0 ? "Afterwards, only the recovery of a period delivers them." : "The recovery of this gap has nothing more to deliver.",
     fields: details(gap),
     confirm: "Dismiss",
     danger: true,
@@ -59,7 +91,7 @@ const details = (gap) => [
     ["Published", gap.first && `${absolute(gap.first)} to ${absolute(gap.last)}`],
     ["Possibly still in a queue", gap.queued > 0 ? number(gap.queued) : null],
   ]),
-  gap.unknown.length > 0 && notice("warn", h("ul", null, gap.unknown.map((it) => h("li", null, it)))),
+  sentences(gap.unknown),
 ];
 
 const forecast = ({matching, handled, failing, skipped, warnings}) => notice(handled === matching && warnings.length === 0 ? "good" : "warn",

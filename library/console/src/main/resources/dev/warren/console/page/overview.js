@@ -1,6 +1,6 @@
 import {h} from "./dom.js";
 import {doneBy, number, plural, rate} from "./format.js";
-import {gapCard} from "./gap.js";
+import {gapCard, periodButton} from "./gap.js";
 import {isOpen} from "./handlers.js";
 import {icon} from "./icons.js";
 import {badge, card, detail, empty, figure, heading, timeline} from "./parts.js";
@@ -39,6 +39,7 @@ export function overviewView(source, {link, mayChange}) {
         heading("Overview", {
           about: "Health and rates of this instance. Queues, outbox and dead letters are those of the whole service.",
           status: healthy ? badge("Healthy", "good") : badge("Degraded", "bad"),
+          actions: mayChange && periodButton(source.gap),
         }),
         figures(overview),
         h("div", {class: "columns"},

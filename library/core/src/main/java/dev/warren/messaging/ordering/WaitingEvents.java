@@ -79,7 +79,7 @@ public record WaitingEvents(Recipient recipient) {
         }
     }
 
-    private UUID scope(BasicProperties event) {
+    UUID scope(BasicProperties event) {
         String scope = String.join(
                 " ",
                 recipient.label(),

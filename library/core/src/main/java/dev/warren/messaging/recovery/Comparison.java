@@ -1,5 +1,6 @@
 package dev.warren.messaging.recovery;
 
+import com.rabbitmq.client.Connection;
 import dev.warren.messaging.Privacy;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.database.Sql;
@@ -9,7 +10,10 @@ import dev.warren.messaging.events.Replays;
 import dev.warren.messaging.instances.Declared;
 import dev.warren.messaging.instances.Peers;
 import dev.warren.messaging.journal.JournalScan;
+import dev.warren.messaging.ordering.Predecessors;
+import dev.warren.messaging.ordering.ReplayOrder;
 import dev.warren.messaging.outbox.WireProperties;
+import dev.warren.messaging.recovery.Tally.Skipped;
 import dev.warren.messaging.topology.Definitions;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -61,7 +65,7 @@ final class Comparison {
     private final Peers peers;
     private final JournalPart part;
     private final @Nullable Marker marker;
-    private final Set<String> unseenTypes;
+    private final Set<String> unseenTypes = new TreeSet<>();
     private final Privacy privacy;
     private final EventMessages<?> messages;
     private final Subscriptions stored;
@@ -71,10 +75,23 @@ final class Comparison {
     private final Map<UUID, Instant> erasedInJournal = new HashMap<>();
     private final LinkedHashSet<UUID> reported = new LinkedHashSet<>();
     private final @Nullable UndoneWork undone;
+    private final @Nullable RecoveryPeriod period;
+    private final @Nullable ReplayOrder order;
+    private final List<Subscriber> running;
     private final Tally tally = new Tally();
 
-    /** @param marker the last one that this instance has sent, or null */
-    Comparison(RecoveryContext context, MarkerRow row, JournalPart part, @Nullable Marker marker) throws SQLException {
+    /**
+     * @param marker the last one that this instance has sent, or null
+     * @param period what an operator has stated, or null for the gap's period
+     */
+    Comparison(
+            RecoveryContext context,
+            MarkerRow row,
+            JournalPart part,
+            @Nullable Marker marker,
+            @Nullable RecoveryPeriod period)
+            throws SQLException {
+        this.period = period;
         this.marker = marker;
         gap = Objects.requireNonNull(row.gap());
         this.context = context;
@@ -87,15 +104,26 @@ final class Comparison {
                 it -> Subscriptions.read(it, context.service().name()));
         known = new KnownEvents(context.service(), context.database());
         peers = Sql.transact(context.database(), context.instances()::read);
-        List<Subscriber> subscribers = context.running(peers);
+        Instant now = context.clock().instant();
+        running = context.running(peers);
+        var subscribers = new ArrayList<>(running);
+        Instant seenSince = isRestart() ? row.completeUntil().plus(MarkerTable.MARGIN) : now.minus(context.memory());
+        stored.otherThan(running, seenSince).forEach(it -> subscribers.add(it.subscriber(context.service())));
         byType = subscribers.stream().filter(gap::includes).collect(Collectors.groupingBy(Subscriber::type));
-        unseenTypes = new TreeSet<>(byType.keySet());
+        order = period == null ? null : new ReplayOrder(context.service(), context.database(), now);
+        running.stream()
+                .filter(it -> period == null ? gap.includes(it) : period.includes(it, null))
+                .forEach(it -> unseenTypes.add(it.type()));
         unseenTypes.removeAll(context.unjournalled());
         boolean consumesOwnEvents = !peers.lacking().isEmpty()
                 || !Collections.disjoint(byType.keySet(), context.contract().types());
         undone = consumesOwnEvents && gap.isUndone() ? new UndoneWork(context, stored, gap.noticedAt()) : null;
-        Instant now = context.clock().instant();
         subscribers.forEach(it -> since.put(it, stored.since(it).orElse(now)));
+    }
+
+    /** The markers are equal then, so the database knows when each handler was added or removed. */
+    private boolean isRestart() {
+        return gap.cause() == Gap.Cause.DATABASE_RESTARTED;
     }
 
     /** Returns whether the gap must be left to other instances. Only those with the erasure rules may deliver. */
@@ -131,8 +159,12 @@ final class Comparison {
         }
         if (part.end() < 0) {
             checkBeginning(0);
-        } else if (!scan(afterOffset, sink)) {
-            return false;
+        } else {
+            try (var broker = context.links().consuming().openForJournal()) {
+                if (!scan(broker.connection(), afterOffset, sink)) {
+                    return false;
+                }
+            }
         }
         if (!unseenTypes.isEmpty() && gap.broker() == null) {
             tally.unknown(
@@ -144,7 +176,9 @@ final class Comparison {
 
     /** To be called if the journal has no entry from before the gap's period. */
     private void checkBeginning(long oldest) throws IOException {
-        Instant needed = Collections.max(List.of(row.completeUntil(), expectedSince()));
+        Instant added = since.values().stream().min(Comparator.naturalOrder()).orElse(Instant.EPOCH);
+        Instant needed =
+                period != null ? period.from() : Collections.max(List.of(row.completeUntil(), added, ignoredUntil()));
         var witnesses = new QueueWitnesses(context.broker(), context.service().name());
         if (oldest > 0) {
             tally.lacksPeriod(
@@ -159,15 +193,17 @@ final class Comparison {
         }
     }
 
-    private boolean scan(long afterOffset, Sink sink) throws IOException, SQLException, InterruptedException {
+    private boolean scan(Connection broker, long afterOffset, Sink sink)
+            throws IOException, SQLException, InterruptedException {
         // The queues on the old broker say nothing about the journal of the new one.
         Instant complete = gap.broker() == null ? row.completeUntil() : Instant.EPOCH;
-        Instant start = Collections.max(List.of(complete, expectedSince().minus(MarkerTable.MARGIN)));
-        findErasures(start);
-        long oldest = JournalScan.first(context.broker());
+        Instant dismissed = period == null ? ignoredUntil().minus(MarkerTable.MARGIN) : complete;
+        Instant start = Collections.max(List.of(complete, dismissed, Instant.EPOCH));
+        readAhead(broker, start);
+        long oldest = JournalScan.first(broker);
         var batch = new ArrayList<Candidate>();
         long bytes = 0;
-        try (var scan = new JournalScan(context.broker(), start, part.end())) {
+        try (var scan = new JournalScan(broker, start, part.end())) {
             for (Delivery entry = scan.next(); entry != null; entry = scan.next()) {
                 long offset = JournalScan.offset(entry);
                 if (offset == oldest) {
@@ -179,7 +215,7 @@ final class Comparison {
                     unseenTypes.remove(entry.envelope().getRoutingKey());
                 }
                 // Entries that are already delivered can be the causes of later ones.
-                if ((offset > afterOffset || undone != null) && addCandidates(entry, batch)) {
+                if ((offset > afterOffset || undone != null) && batch.addAll(candidates(entry, tally))) {
                     bytes += entry.body().length;
                 }
                 if (batch.size() >= BATCH || bytes >= BATCH_BYTES || offset == afterOffset) {
@@ -195,23 +231,22 @@ final class Comparison {
         return part.end() <= afterOffset || sink.accept(compare(batch, part.end()));
     }
 
-    private Instant expectedSince() {
-        Instant earliest =
-                since.values().stream().min(Comparator.naturalOrder()).orElse(Instant.EPOCH);
-        return Collections.max(List.of(earliest, ignoredUntil()));
-    }
-
     private Instant ignoredUntil() {
         return Objects.requireNonNullElse(row.ignoredUntil(), Instant.EPOCH);
     }
 
-    /** A restore also undoes erasures, and each follows the events that it concerns. */
-    private void findErasures(Instant start) throws IOException, InterruptedException {
-        if (privacy.erasedBy().isEmpty()) {
+    /** Finds the later entries that decide about earlier ones: erasures, which a restore undoes too, and successors. */
+    private void readAhead(Connection broker, Instant start) throws IOException, SQLException, InterruptedException {
+        if (privacy.erasedBy().isEmpty() && order == null) {
             return;
         }
-        try (var scan = new JournalScan(context.broker(), start, part.end())) {
+        try (var scan = new JournalScan(broker, start, part.end())) {
             for (Delivery entry = scan.next(); entry != null; entry = scan.next()) {
+                if (order != null && Predecessors.areNamed(entry.properties())) {
+                    for (Candidate it : candidates(entry, new Tally())) {
+                        order.read(it.subscriber().recipient(), it.id(), entry.properties());
+                    }
+                }
                 if (privacy.endsWith(entry.envelope().getRoutingKey())) {
                     Instant time = Objects.requireNonNullElse(Candidate.statedTime(entry), Instant.MAX);
                     Candidate.subject(entry)
@@ -222,21 +257,22 @@ final class Comparison {
     }
 
     /** The routing key decides, as it does for the bindings of the queues. */
-    private boolean addCandidates(Delivery entry, List<Candidate> batch) {
+    private List<Candidate> candidates(Delivery entry, Tally unreadable) {
         var subscribers = byType.get(entry.envelope().getRoutingKey());
         boolean isIgnored = Replays.run(entry.properties()).isPresent()
                 && !context.service().catchesUp();
         if (subscribers == null || isIgnored) {
-            return false;
+            return List.of();
         }
         Delivery identified = messages.identified(entry);
         UUID id = Candidate.uuid(identified.properties().getMessageId()).orElse(null);
         if (id == null) {
-            tally.skipped(Tally.Skipped.UNREADABLE);
-            return false;
+            subscribers.forEach(it -> unreadable.skipped(it, Skipped.UNREADABLE));
+            return List.of();
         }
-        subscribers.forEach(it -> batch.add(new Candidate(it, id, it.recipient().inboxId(id), identified)));
-        return true;
+        return subscribers.stream()
+                .map(it -> new Candidate(it, id, it.recipient().inboxId(id), identified))
+                .toList();
     }
 
     private boolean isErased(Candidate event, Map<UUID, Instant> erasures) {
@@ -260,38 +296,56 @@ final class Comparison {
         if (undone != null) {
             undone.read(candidates, absent);
         }
-        Instant forgotten = context.clock().instant().minus(context.memory());
         var batch = new Batch(new ArrayList<>(), new ArrayList<>(), offset);
         for (Candidate it : absent) {
             Instant time = it.time();
-            if ((time != null && !isExpected(it, time)) || !isFirstCopy(it)) {
+            if (!isInPeriod(it, time) || !isFirstCopy(it)) {
                 continue;
             }
-            if (time == null) {
-                tally.skipped(Tally.Skipped.UNREADABLE);
-            } else if (time.isBefore(forgotten)) {
-                tally.skipped(Tally.Skipped.FORGOTTEN);
-            } else if (Replays.run(it.entry().properties()).isPresent()) {
-                // Sagas and deciders with effects ignore these without an inbox row.
-                tally.skipped(Tally.Skipped.REPLAYED);
-            } else if (isErased(it, erased) || isErased(it, erasedInJournal)) {
-                tally.skipped(Tally.Skipped.ERASED);
+            Skipped reason = time == null ? Skipped.UNREADABLE : reasonToSkip(it, time, erased);
+            if (reason == null) {
+                addMissing(it, Objects.requireNonNull(time), batch);
+                continue;
+            }
+            tally.skipped(it.subscriber(), reason);
+            // A saga sends its command again with the same id, which must not look handled.
+            if (reason == Skipped.UNDONE && it.id().version() != SAGA_COMMAND) {
                 batch.omitted().add(it);
-            } else {
-                addMissing(it, time, batch);
+                tally.undoneQueues().add(it.subscriber().queue());
+            } else if (reason == Skipped.ERASED) {
+                batch.omitted().add(it);
             }
         }
         return batch;
     }
 
+    private @Nullable Skipped reasonToSkip(Candidate event, Instant time, Map<UUID, Instant> erased)
+            throws SQLException {
+        var properties = event.entry().properties();
+        if (period == null && !wasSubscribed(event, time)) {
+            return Skipped.NOT_SUBSCRIBED;
+        } else if (time.isBefore(context.clock().instant().minus(context.memory()))) {
+            return Skipped.FORGOTTEN;
+        } else if (Replays.run(properties).isPresent()) {
+            // Sagas and deciders with effects ignore these without an inbox row.
+            return Skipped.REPLAYED;
+        } else if (isErased(event, erased) || isErased(event, erasedInJournal)) {
+            return Skipped.ERASED;
+        } else if (undone != null && undone.isUndone(event, time)) {
+            return Skipped.UNDONE;
+        } else if (!running.contains(event.subscriber())) {
+            return Skipped.NOT_RUNNING;
+        }
+        boolean isLate = order != null && order.isTooLate(event.subscriber().recipient(), event.id(), properties);
+        return isLate ? Skipped.OUT_OF_ORDER : null;
+    }
+
     private void addMissing(Candidate event, Instant time, Batch batch) {
-        if (undone != null && undone.isUndone(event, time)) {
-            // A saga sends its command again with the same id, which must not look handled.
-            if (event.id().version() != SAGA_COMMAND) {
-                batch.omitted().add(event);
-                tally.undone(event.subscriber());
-            }
-            return;
+        if (!wasSubscribed(event, time) || !time.isAfter(ignoredUntil())) {
+            String warning =
+                    "%s also gets events that were dismissed, or are from before it was added or returned (%s)";
+            tally.warnings()
+                    .add(warning.formatted(event.subscriber().recipient().label(), since.get(event.subscriber())));
         }
         if (undone != null && event.isPublishedBy(context.service())) {
             tally.warnings()
@@ -302,13 +356,18 @@ final class Comparison {
         if (gap.isUndone()) {
             tally.warnings().addAll(context.warnings().apply(event.subscriber()));
         }
-        tally.missing(event.subscriber(), time);
+        tally.missing(event.subscriber(), event.inboxId(), time);
         batch.missing().add(event);
     }
 
-    private boolean isExpected(Candidate candidate, Instant time) {
-        return time.isAfter(ignoredUntil())
-                && !time.isBefore(Objects.requireNonNull(since.get(candidate.subscriber())));
+    private boolean isInPeriod(Candidate event, @Nullable Instant time) {
+        return period != null
+                ? period.includes(event.subscriber(), time)
+                : time == null || (time.isAfter(ignoredUntil()) && (!isRestart() || wasSubscribed(event, time)));
+    }
+
+    private boolean wasSubscribed(Candidate event, Instant time) {
+        return !time.isBefore(Objects.requireNonNull(since.get(event.subscriber())));
     }
 
     private boolean isFirstCopy(Candidate candidate) {

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param last the time of the newest missing event, or null if none is missing
  * @param queued how many of the missing events may only be waiting in a queue; it does not include those that the
  *     instances have received and not handled yet, which count as missing too
- * @param unknown what the comparison could not establish, and what a recovery would leave out or repeat, as sentences
+ * @param unknown what the comparison could not establish, and what a recovery would repeat, as sentences. They
+ *     include the number of events that it would leave out, for each handler and reason
  * @param approvedBy who has approved the delivery that is in progress, or null if none is
  * @since 0.1.0
  */
@@ -103,7 +104,7 @@ public record Gap(
                         ? "The journal has no missing event"
                         : "Missing events: %s, from %s to %s".formatted(missing(), first, last));
         if (queued > 0) {
-            text.append(". Up to %s of them may still be in a queue".formatted(queued));
+            text.append(". Up to %s of them may still be in a queue; Warren does not know which".formatted(queued));
         }
         unknown.forEach(it -> text.append(". ").append(it));
         return text.toString();

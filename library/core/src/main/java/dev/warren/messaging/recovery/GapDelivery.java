@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Delivers the missing events of an approved gap through the outbox. Each batch is committed together with its journal
@@ -24,22 +25,20 @@ final class GapDelivery implements Comparison.Sink {
     /** Far below the outbox's capacity, at which the service would reject commands. */
     private static final int MOST_UNSENT = 4_000;
 
+    private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
+
     private final RecoveryContext context;
-    private final OpenGap gap;
+    private final @Nullable OpenGap gap;
     private final CompletableFuture<?> stopping;
     private final Outbox outbox = new Outbox();
     private long offset;
-    private long delivered;
 
-    GapDelivery(RecoveryContext context, OpenGap gap, CompletableFuture<?> stopping) {
+    /** @param gap null for a period, whose progress is not stored */
+    GapDelivery(RecoveryContext context, @Nullable OpenGap gap, CompletableFuture<?> stopping) {
         this.stopping = stopping;
         this.context = context;
         this.gap = gap;
-        offset = gap.offset();
-    }
-
-    long delivered() {
-        return delivered;
+        offset = gap == null ? OpenGap.NOT_STARTED : gap.offset();
     }
 
     @Override
@@ -47,11 +46,12 @@ final class GapDelivery implements Comparison.Sink {
         if (batch.missing().isEmpty() && batch.omitted().isEmpty()) {
             return true;
         }
+        long began = System.nanoTime();
         while (Sql.transact(context.database(), it -> outbox.backlog(it, MOST_UNSENT))
                         .messages()
                 >= MOST_UNSENT) {
             // The outbox has no notification for this.
-            if (Waits.happens(stopping, Duration.ofMillis(250))) {
+            if (Waits.happens(stopping, Duration.ofMillis(250)) || System.nanoTime() - began > LONGEST_WAIT.toNanos()) {
                 return false;
             }
         }
@@ -60,15 +60,14 @@ final class GapDelivery implements Comparison.Sink {
             return false;
         }
         context.relay().accept(stored.get());
-        offset = gap.approvedBy() == null ? offset : batch.offset();
-        delivered += batch.missing().size();
+        offset = gap == null || gap.approvedBy() == null ? offset : batch.offset();
         return true;
     }
 
     /** Returns empty if another instance is ahead, or if the gap has changed. */
     private Optional<List<Message>> store(Connection transaction, Comparison.Batch batch) throws SQLException {
-        var open = context.table().lock(transaction, gap.id());
-        if (open == null || open.state() != gap.state() || open.offset() != offset) {
+        var open = gap == null ? null : context.table().lock(transaction, gap.id());
+        if (gap != null && (open == null || open.state() != gap.state() || open.offset() != offset)) {
             return Optional.empty();
         }
         Instant now = context.clock().instant();
@@ -81,7 +80,7 @@ final class GapDelivery implements Comparison.Sink {
             messages.addAll(order.release(transaction, List.of(it.id())));
         }
         outbox.insert(transaction, messages, now);
-        if (gap.approvedBy() != null) {
+        if (gap != null && gap.approvedBy() != null) {
             context.table().set(transaction, "gap_offset = ?", batch.offset());
         }
         return Optional.of(messages);

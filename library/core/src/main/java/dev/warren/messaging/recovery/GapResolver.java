@@ -95,7 +95,7 @@ final class GapResolver {
         if (part == null || part.end() < 0) {
             part = JournalPart.untilNow(context);
         }
-        return new Comparison(context, row, part, markers.latest());
+        return new Comparison(context, row, part, markers.latest(), null);
     }
 
     private void compare(MarkerRow row, OpenGap gap) throws IOException, SQLException, InterruptedException {
@@ -118,6 +118,9 @@ final class GapResolver {
                 ? interval.dividedBy(4)
                 : interval.multipliedBy(3).dividedBy(2);
         boolean isLacking = !samples.isEmpty();
+        if (isLacking && !gap.isReported() && comparisons == QUICK_COMPARISONS) {
+            log.info("Warren does not know yet whether these events are queued or lost: {}", report);
+        }
         // An empty journal is recognized only by its silence, so one look is not enough.
         if (comparison.isPartial()
                 || (isLacking
@@ -145,9 +148,9 @@ final class GapResolver {
             apply(new GapRules.Delivered(actor, comparison.tally().coverage(context.service())));
             comparisons = 0;
             log.info(
-                    "The recovery of {} has ended. Events that this instance has delivered from the journal: {}",
+                    "The recovery of {} has ended: {}",
                     context.service().name(),
-                    delivery.delivered());
+                    comparison.tally().result());
         }
     }
 
@@ -157,7 +160,7 @@ final class GapResolver {
             OpenGap after = before == null ? null : context.table().apply(transaction, before, input);
             if (before != null && after != null && before.state() != after.state()) {
                 if (GapRules.AUTOMATIC.equals(after.approvedBy())) {
-                    context.table().audit(transaction, "RECOVERED", id, GapRules.AUTOMATIC);
+                    context.table().audit(transaction, "RECOVERED", "gap " + id, GapRules.AUTOMATIC);
                 } else if (!before.isReported()) {
                     DeadLetters.parkRedriven(transaction, context.service());
                 }

@@ -33,7 +33,8 @@ final class GapRules {
         NOT_NEEDED,
         NO_KNOWN_LIMIT,
         LACKS_EVENTS,
-        LACKS_PERIOD
+        LACKS_PERIOD,
+        LACKS_HANDLER
     }
 
     private GapRules() {}
@@ -68,6 +69,7 @@ final class GapRules {
             case NO_KNOWN_LIMIT -> gap.cause().isSuspicion();
             case LACKS_EVENTS -> gap.cause() == Cause.DATABASE_RESTARTED && gap.state() != State.DELIVERED;
             case LACKS_PERIOD -> !gap.isReported();
+            case LACKS_HANDLER -> false;
         };
     }
 

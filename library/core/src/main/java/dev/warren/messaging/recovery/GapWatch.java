@@ -47,7 +47,7 @@ public final class GapWatch implements RestoreStatus {
 
     private final RecoveryContext context;
     private final Readiness readiness;
-    private final CompletableFuture<Boolean> stopping = new CompletableFuture<>();
+    final CompletableFuture<Boolean> stopping = new CompletableFuture<>();
     private final Semaphore changes = new Semaphore(0);
     private final Thread thread = Waits.thread("recovery", this::run);
 
@@ -191,8 +191,8 @@ public final class GapWatch implements RestoreStatus {
     private String nextStep() {
         return Schema.of(context.database())
                 .resolve(
-                        "Recover missing events in the console or with Warren.recovery(). If no more are needed, as with a new"
-                                + " database in development, dismiss the gap there, or run:"
+                        "Recover missing events in the console or with Warren.recovery(), and then dismiss the gap there."
+                                + " To give up all earlier events, as with a new database in development, run:"
                                 + " update /*warren.*/warren_markers set ignored_until = now()");
     }
 

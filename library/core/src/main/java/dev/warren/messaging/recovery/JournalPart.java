@@ -21,11 +21,11 @@ record JournalPart(long end, @Nullable String problem) {
                 .isEmpty()) {
             return new JournalPart(-1, null);
         }
-        try {
+        try (var broker = context.links().consuming().openForJournal()) {
             if (!context.topology().journal() && !context.hasJournal()) {
                 return new JournalPart(-1, "The journal is off, so the missing events are unknown");
             }
-            return new JournalPart(JournalScan.end(context.broker()), null);
+            return new JournalPart(JournalScan.end(broker.connection()), null);
         } catch (IOException e) {
             if (!BrokerTrouble.isMissingRight(e)) {
                 throw e;

@@ -2,12 +2,10 @@ package dev.warren.messaging.recovery;
 
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.inbox.Recipient;
 import dev.warren.messaging.instances.Declared;
 import dev.warren.messaging.instances.Peers;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.TreeSet;
 
 /** Describes the handlers and event types about which the journal cannot tell everything. */
@@ -48,20 +46,8 @@ final class Limitations {
         }
         Instant drained = row.completeUntil().plus(MarkerTable.MARGIN);
         for (var other : stored.otherThan(context.running(peers), drained)) {
-            tally.unknown("Every running instance lacks the handler %s of %s, so its events are not compared"
-                    .formatted(
-                            new Recipient(service, other.handler().isEmpty() ? null : other.handler()).label(),
-                            other.type()));
-        }
-        // A restore can remove the record that a handler was added.
-        if (row.gap() != null && row.gap().isUndone()) {
-            for (Subscriber it : context.running(peers)) {
-                stored.since(it)
-                        .filter(since -> since.isAfter(drained.plusSeconds(1)))
-                        .ifPresent(since -> tally.unknown(
-                                "The database knows the handler %s only since %s, so its earlier events are not compared"
-                                        .formatted(it.recipient().label(), since.truncatedTo(ChronoUnit.SECONDS))));
-            }
+            tally.unknown("Every running instance lacks the handler %s of %s, so its events are not delivered"
+                    .formatted(other.subscriber(service).recipient().label(), other.type()));
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.warren.messaging.recovery;
 
+import com.fasterxml.uuid.Generators;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.database.Sql;
@@ -131,16 +132,18 @@ final class MarkerExchange {
 
     private Result record(@Nullable Marker found, Set<String> watched, boolean isSameJournal) throws SQLException {
         boolean isDrained = isDrained();
-        UUID next = UUID.randomUUID();
+        UUID next =
+                Generators.timeBasedEpochGenerator().construct(context.clock().millis());
         UUID onBroker = found == null ? null : found.id();
         MarkerTable table = context.table();
         Result result = Sql.transact(context.database(), transaction -> {
             MarkerRow row = table.lock(transaction);
+            if (ownMarker == null) {
+                Subscriptions.noteReturns(transaction, service, context.subscribers(), startedAt);
+                row = table.lock(transaction);
+            }
             var stored = Subscriptions.read(transaction, service);
             Set<String> lost = stored.lost(context.subscribers(), queuesToCheck(), watched);
-            if (ownMarker == null) {
-                Subscriptions.noteReturns(transaction, service, context.subscribers());
-            }
             // Only an operator knows whether such a handler was removed, or whether its instances were stopped.
             boolean isReturning = Subscriptions.hasReturned(transaction, service, lost, row.completeUntil());
             var seen = new MarkerRow.Observation(onBroker, ownMarker, isNewBroker, !lost.isEmpty(), !watched.isEmpty());
@@ -167,6 +170,7 @@ final class MarkerExchange {
             table.advance(transaction, row, next, onBroker, completeUntil);
             if (finding != null) {
                 boolean isOnNewBroker = (found == null && row.confirmed() != null)
+                        || finding.cause() == Gap.Cause.NEW_BROKER
                         || (finding.cause() == Gap.Cause.RESTORED
                                 && row.gap() != null
                                 && row.gap().broker() != null);

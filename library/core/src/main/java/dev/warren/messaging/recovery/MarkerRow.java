@@ -5,6 +5,7 @@ import dev.warren.messaging.database.Row;
 import dev.warren.messaging.recovery.Gap.Cause;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -71,11 +72,34 @@ record MarkerRow(
                                 row.number("gap_offset")));
     }
 
+    /** During a rolling move, an instance that stays on its broker still finds its own marker or a later one. */
+    private boolean isOutdated(UUID marker, @Nullable UUID own) {
+        if (confirmed == null || !written.contains(confirmed)) {
+            return false;
+        }
+        // The ids of version 7 begin with their time. Those of earlier releases are random.
+        return written.contains(marker)
+                ? written.indexOf(marker) > Math.max(written.indexOf(confirmed), own == null ? 0 : written.indexOf(own))
+                : marker.version() == 7
+                        && written.stream().allMatch(it -> it.version() == 7 && it.compareTo(marker) > 0);
+    }
+
+    /** Returns the row as if the period were its gap. An open gap knows since when work follows a restore. */
+    MarkerRow during(RecoveryPeriod period, Instant now) {
+        Instant noticedAt = gap != null && gap.isUndone() ? gap.noticedAt() : now;
+        var stated = new OpenGap(UUID.randomUUID(), Cause.REQUESTED, noticedAt, true, null, Set.of(), null, -1);
+        Instant start = Collections.max(List.of(period.from(), Instant.EPOCH)).minus(MarkerTable.MARGIN);
+        return new MarkerRow(written, confirmed, hasMoved, isDismissed, isDisposable, start, ignoredUntil, stated);
+    }
+
     /** Compares the two halves of the marker. */
     Optional<Finding> diagnose(Observation seen, Participant service) {
         // A service that catches up may be given an empty database on purpose.
         if (isDismissed || (written.isEmpty() && (isDisposable || service.catchesUp()))) {
             return Optional.empty();
+        }
+        if (seen.marker() != null && isOutdated(seen.marker(), seen.ownMarker())) {
+            return Optional.of(new Finding(Cause.NEW_BROKER, true));
         }
         if (seen.marker() != null && !seen.marker().equals(confirmed) && !written.contains(seen.marker())) {
             // A database that still has this instance's last marker has not gone back, so another one is in use.

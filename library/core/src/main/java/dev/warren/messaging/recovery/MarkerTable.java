@@ -127,10 +127,10 @@ record MarkerTable(String service) {
         set(transaction, assignments, gap.state() == OpenGap.State.DELIVERED ? null : gap.noticedAt());
     }
 
-    void audit(Connection transaction, String action, UUID gap, String actor) throws SQLException {
+    void audit(Connection transaction, String action, String target, String actor) throws SQLException {
         String insert = """
                 insert into /*warren.*/warren_console_audit (at, id, action, target, actor)
                 values (now(), gen_random_uuid(), ?, ?, ?)""";
-        Sql.update(transaction, insert, action, "gap " + gap, actor);
+        Sql.update(transaction, insert, action, target, actor);
     }
 }

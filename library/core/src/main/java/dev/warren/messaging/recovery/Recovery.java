@@ -3,16 +3,20 @@ package dev.warren.messaging.recovery;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.deadletters.Forecast;
 import dev.warren.messaging.recovery.Gap.Cause;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import org.apiguardian.api.API;
 import org.jetbrains.annotations.ApiStatus;
@@ -22,16 +26,17 @@ import org.jetbrains.annotations.ApiStatus;
  * from {@link dev.warren.Warren#recovery()}. A service has at most one {@link Gap}, which all its instances share. All
  * methods block on the database. Thread-safe.
  *
- * {@snippet :
- * Gap gap = warren.recovery().gap().orElseThrow();
- * System.out.println(gap + "\n" + warren.recovery().forecast());
- * warren.recovery().recover(gap.id(), "alice");
- * }
- *
  * @since 0.1.0
  */
 @API(status = STABLE)
 public final class Recovery {
+
+    /**
+     * What the recovery of a period has done.
+     *
+     * @param warnings what is unknown, left out or repeated, as in {@link Gap#unknown}
+     */
+    public record Result(Map<String, Long> deliveredByHandler, List<String> warnings) {}
 
     private final RecoveryContext context;
     private final GapWatch watch;
@@ -69,7 +74,29 @@ public final class Recovery {
     }
 
     private Comparison comparison(MarkerRow row) throws SQLException, IOException, InterruptedException {
-        return new Comparison(context, row, JournalPart.untilNow(context), watch.marker());
+        return new Comparison(context, row, JournalPart.untilNow(context), watch.marker(), null);
+    }
+
+    private Comparison comparison(RecoveryPeriod period) throws SQLException, IOException, InterruptedException {
+        Instant now = context.clock().instant();
+        if (period.from().isAfter(now)) {
+            throw new IllegalArgumentException(
+                    "from must be before now (%s), but was %s".formatted(now, period.from()));
+        }
+        var names = new TreeSet<String>();
+        context.running(Sql.transact(context.database(), context.instances()::read))
+                .forEach(it -> names.add(it.recipient().label()));
+        if (period.handler() != null && !names.contains(period.handler())) {
+            throw new IllegalArgumentException(
+                    "handler must be one of the running handlers %s, but was '%s'".formatted(names, period.handler()));
+        }
+        MarkerRow row =
+                Sql.transact(context.database(), it -> context.table().lock(it)).during(period, now);
+        var comparison = new Comparison(context, row, JournalPart.untilNow(context), watch.marker(), period);
+        if (comparison.isPartial()) {
+            throw new IllegalStateException("This instance has no handler, or lacks an erasure rule. Use another one");
+        }
+        return comparison;
     }
 
     /**
@@ -90,9 +117,49 @@ public final class Recovery {
         return forecast.result(comparison.tally().warnings());
     }
 
+    /** Like {@link #forecast()}, for a period. Its warnings count what each handler would get, and would not get. */
+    public Forecast forecast(RecoveryPeriod period) throws SQLException, IOException, InterruptedException {
+        var forecast = new GapForecast(trial, context.clock().instant());
+        Comparison comparison = comparison(period);
+        comparison.run(-1, forecast);
+        Result result = comparison.tally().result();
+        var warnings = new ArrayList<String>();
+        result.deliveredByHandler()
+                .forEach((name, count) -> warnings.add("Events that %s would get: %s".formatted(name, count)));
+        warnings.addAll(result.warnings());
+        return forecast.result(warnings);
+    }
+
+    /**
+     * Delivers the events of a period that are not handled, waiting, parked or erased, and blocks until they are in the
+     * outbox. It includes dismissed events, and those from before a handler was added. It needs no gap, and closes no
+     * known loss. After a failure or a crash, call it again.
+     *
+     * @param actor who has decided it, for the audit log
+     * @throws IllegalArgumentException if no running instance has the period's handler, or it begins in the future
+     * @throws IllegalStateException if this instance has no handler, or lacks another one's erasure rule
+     * @throws IOException if the broker or the journal is unavailable
+     */
+    public Result recover(RecoveryPeriod period, String actor) throws SQLException, IOException, InterruptedException {
+        requireActor(actor);
+        Comparison comparison = comparison(period);
+        String target = "period %s to %s of %s"
+                .formatted(period.from(), period.to(), Objects.requireNonNullElse(period.handler(), "all handlers"));
+        Sql.transact(context.database(), transaction -> {
+            DeadLetters.parkRedriven(transaction, context.service());
+            context.table().audit(transaction, "RECOVERED", target, actor);
+            return target;
+        });
+        if (!comparison.run(-1, new GapDelivery(context, null, watch.stopping))) {
+            throw new IOException("the service is stopping or cannot empty its outbox; recover the period again");
+        }
+        watch.changed();
+        return comparison.tally().result();
+    }
+
     /**
      * Approves the delivery of the missing events, and returns at once. Any running instance delivers them in the
-     * background, and continues after a crash. The gap then closes, unless the journal may lack events of its period:
+     * background, and continues after a crash. The gap then closes, unless events are left out or unknown:
      * such a gap needs {@link #dismiss}. Each event reaches only the handlers that lack it.
      * They run as for a new event, so they may repeat an email, and they publish their events again with new ids.
      *
@@ -143,10 +210,14 @@ public final class Recovery {
         watch.changed();
     }
 
-    private boolean decide(boolean isApproved, UUID gap, String actor) throws SQLException {
+    private static void requireActor(String actor) {
         if (actor.isBlank() || actor.equals(GapRules.AUTOMATIC)) {
             throw new IllegalArgumentException("actor must name who has decided, but was '%s'".formatted(actor));
         }
+    }
+
+    private boolean decide(boolean isApproved, UUID gap, String actor) throws SQLException {
+        requireActor(actor);
         boolean isChanged = Sql.transact(context.database(), transaction -> {
             OpenGap open = context.table().lock(transaction, gap);
             if (open == null) {
@@ -157,7 +228,7 @@ public final class Recovery {
             } else {
                 context.table().dismiss(transaction, open);
             }
-            context.table().audit(transaction, isApproved ? "RECOVERED" : "DISMISSED", gap, actor);
+            context.table().audit(transaction, isApproved ? "RECOVERED" : "DISMISSED", "gap " + gap, actor);
             return true;
         });
         watch.changed();

@@ -1,6 +1,8 @@
 package dev.warren.messaging.recovery;
 
+import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.inbox.Recipient;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -23,22 +25,35 @@ record Subscriptions(List<Stored> rows) {
 
             @Nullable String watchedQueue) {
 
+        Subscriber subscriber(Participant service) {
+            var recipient = new Recipient(service, handler.isEmpty() ? null : handler);
+            return new Subscriber(recipient, type, watchedQueue == null ? service.queue() : watchedQueue);
+        }
+
         boolean isOf(Subscriber subscriber) {
             return handler.equals(subscriber.handler()) && type.equals(subscriber.type());
         }
     }
 
-    /** A handler that the service has run without for an hour has not missed the events of that time. */
     private static final String REGISTER = """
-            with absent as (
-                select max(seen_at) - interval '1 hour' from /*warren.*/warren_subscriptions where service = ?)
-            insert into /*warren.*/warren_subscriptions as stored (service, handler, type, watched_queue, since, seen_at)
+            insert into /*warren.*/warren_subscriptions (service, handler, type, watched_queue, since, seen_at)
             select ?, *, ?, now() from unnest(?::text[], ?::text[], ?::text[])
             on conflict (service, handler, type) do update set
-                seen_at = excluded.seen_at,
-                since = case when stored.seen_at < (table absent) then excluded.since else stored.since end,
-                watched_queue = excluded.watched_queue
-            where ? or stored.seen_at < (table absent)""";
+                seen_at = excluded.seen_at, watched_queue = excluded.watched_queue where ?""";
+
+    /**
+     * A gap counts the events of a long absence, but does not deliver them. The time during an open gap is no absence,
+     * because {@code complete_until} does not advance then.
+     */
+    private static final String RETURN = """
+            with returned as (
+                update /*warren.*/warren_subscriptions as it
+                set returned_at = now(), since = case when seen_at < complete_until then ? else since end
+                from /*warren.*/warren_markers as marker
+                where it.service = ? and marker.service = it.service and seen_at < checked_at
+                  and handler || ' ' || type = any(?) returning seen_at - interval '1 hour' as at)
+            update /*warren.*/warren_markers set complete_until = least(complete_until, (select min(at) from returned))
+            where service = ?""";
 
     static Subscriptions read(Connection connection, String service) throws SQLException {
         return new Subscriptions(Sql.select(
@@ -65,7 +80,6 @@ record Subscriptions(List<Stored> rows) {
                 transaction,
                 REGISTER,
                 service,
-                service,
                 startedAt,
                 Sql.array("text", subscribers, Subscriber::handler),
                 Sql.array("text", subscribers, Subscriber::type),
@@ -79,12 +93,10 @@ record Subscriptions(List<Stored> rows) {
     }
 
     /** At the start of an instance, notes those of its handlers that the last exchange of the markers has lacked. */
-    static void noteReturns(Connection transaction, String service, List<Subscriber> subscribers) throws SQLException {
-        String update = """
-                update /*warren.*/warren_subscriptions as it set returned_at = now() from /*warren.*/warren_markers as marker
-                where it.service = ? and marker.service = it.service and seen_at < checked_at
-                  and handler || ' ' || type = any(?)""";
-        Sql.update(transaction, update, service, Sql.array("text", subscribers, it -> it.handler() + " " + it.type()));
+    static void noteReturns(Connection transaction, String service, List<Subscriber> subscribers, Instant startedAt)
+            throws SQLException {
+        var names = Sql.array("text", subscribers, it -> it.handler() + " " + it.type());
+        Sql.update(transaction, RETURN, startedAt, service, names, service);
     }
 
     static boolean hasReturned(Connection transaction, String service, Set<String> queues, Instant since)

@@ -36,9 +36,8 @@ final class UndoneWork {
         this.context = context;
         this.noticedAt = noticedAt;
         handlers = stored.rows().stream()
-                .map(Subscriptions.Stored::handler)
+                .map(it -> it.subscriber(context.service()).recipient())
                 .distinct()
-                .map(it -> new Recipient(context.service(), it.isEmpty() ? null : it))
                 .toList();
     }
 

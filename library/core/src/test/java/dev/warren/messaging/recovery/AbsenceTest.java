@@ -6,6 +6,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class AbsenceTest {
@@ -14,13 +17,18 @@ class AbsenceTest {
     private long now;
 
     private long secondsAfter(long missing, long depth, Object... unacknowledged) {
+        return secondsAfter(LongStream.range(0, missing), depth, unacknowledged);
+    }
+
+    private long secondsAfter(LongStream ids, long depth, Object... unacknowledged) {
+        Set<UUID> missing = ids.mapToObj(it -> new UUID(0, it)).collect(Collectors.toSet());
         now += Duration.ofSeconds(1).toNanos();
         return absence.update(Map.of("queue", new Absence.Sample(missing, depth, Set.of(unacknowledged))), now)
                 .toSeconds();
     }
 
     @Test
-    void events_are_absent_while_their_count_stays_the_same_and_exceeds_the_queue() {
+    void events_are_absent_while_their_ids_stay_the_same_and_exceed_the_queue() {
         assertThat(List.of(secondsAfter(5, 0), secondsAfter(5, 4, "a"), secondsAfter(5, 0, "b")))
                 .containsExactly(0L, 1L, 2L);
     }
@@ -41,5 +49,13 @@ class AbsenceTest {
     void events_behind_a_slow_handler_are_not_absent() {
         assertThat(List.of(secondsAfter(3, 0, "slow"), secondsAfter(3, 0, "slow")))
                 .containsOnly(0L);
+    }
+
+    @Test
+    void retries_that_take_turns_are_not_absent_and_hide_no_lost_event() {
+        assertThat(LongStream.range(1, 4).map(it -> secondsAfter(LongStream.of(it), 0)))
+                .containsOnly(0L);
+        assertThat(LongStream.range(4, 8).map(it -> secondsAfter(LongStream.of(0, it), 0)))
+                .containsExactly(0L, 0L, 1L, 2L);
     }
 }

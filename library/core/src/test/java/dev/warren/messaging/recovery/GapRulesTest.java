@@ -38,6 +38,7 @@ class GapRulesTest {
             RESTORED DELIVERED          | found DATABASE_RESTARTED, repeat-undone NO_KNOWN_LIMIT      | WAITING
             SHARED_QUEUE NOTICED        | repeat-undone NO_KNOWN_LIMIT                                | NOTICED
             DATABASE_RESTARTED NOTICED  | complete LACKS_PERIOD                                       | closed
+            DATABASE_RESTARTED NOTICED  | complete LACKS_HANDLER, complete LACKS_HANDLER              | WAITING
             DATABASE_RESTARTED NOTICED  | found DATABASE_RESTARTED                                    | NOTICED
             DATABASE_RESTARTED NOTICED  | repeat-undone NO_KNOWN_LIMIT, repeat-undone NO_KNOWN_LIMIT  | WAITING
             DATABASE_RESTARTED NOTICED  | found QUEUE_REPLACED, repeat-undone NO_KNOWN_LIMIT          | NOTICED

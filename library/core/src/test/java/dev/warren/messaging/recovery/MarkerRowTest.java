@@ -67,4 +67,23 @@ class MarkerRowTest {
         assertThat(row(false).diagnose(new Observation(null, null, false, true, true), SERVICE))
                 .contains(new Finding(Cause.QUEUE_REPLACED, true));
     }
+
+    @Test
+    void only_the_latest_markers_prove_that_the_broker_is_the_same() {
+        var row = new MarkerRow(List.of(at(5), at(4), at(3)), at(4), false, false, false, Instant.EPOCH, null, null);
+
+        for (UUID earlier : List.of(at(3), at(1))) {
+            assertThat(row.diagnose(new Observation(earlier, null, false, false, true), SERVICE))
+                    .contains(new Finding(Cause.NEW_BROKER, true));
+        }
+        assertThat(row.diagnose(new Observation(at(3), at(3), false, false, true), SERVICE))
+                .as("an instance that stays on the old broker during a move")
+                .isEmpty();
+        assertThat(row.diagnose(new Observation(at(6), null, false, false, true), SERVICE))
+                .contains(new Finding(Cause.RESTORED, true));
+    }
+
+    private static UUID at(long millis) {
+        return new UUID(millis << 16 | 0x7000, 0);
+    }
 }

@@ -1,0 +1,34 @@
+package dev.warren.messaging.recovery;
+
+import static org.apiguardian.api.API.Status.STABLE;
+
+import java.time.Instant;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The events that were published, or became due, from one time to another. Both times are included.
+ *
+ * @param handler a name as in {@link Gap#missingByHandler}, or null for all handlers, sagas and deciders
+ * @since 0.1.0
+ */
+@API(status = STABLE)
+public record RecoveryPeriod(
+        Instant from, Instant to, @Nullable String handler) {
+
+    public RecoveryPeriod {
+        if (from.isAfter(to)) {
+            throw new IllegalArgumentException("from must not be after to (%s), but was %s".formatted(to, from));
+        }
+    }
+
+    /** Creates a period for all handlers. */
+    public RecoveryPeriod(Instant from, Instant to) {
+        this(from, to, null);
+    }
+
+    boolean includes(Subscriber subscriber, @Nullable Instant time) {
+        return (handler == null || handler.equals(subscriber.recipient().label()))
+                && (time == null || !(time.isBefore(from) || time.isAfter(to)));
+    }
+}
