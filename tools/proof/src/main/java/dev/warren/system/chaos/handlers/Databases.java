@@ -30,6 +30,7 @@ final class Databases implements AutoCloseable {
             create table messages (position bigserial, number bigint, subject bigint);
             create table effects (position bigserial, message bigint, handler text, attempt bigint, follow_up uuid,
                                   process bigint, at timestamptz default clock_timestamp());
+            create table receipts (worker text, message bigint);
             create table notes (message bigint);
             create table follow_ups (id uuid, attempt bigint)""";
 
@@ -39,6 +40,12 @@ final class Databases implements AutoCloseable {
     /** All at once: a handler that loses three connections to a working database uses an attempt. */
     private static final String DISCONNECT = """
             select pg_terminate_backend(pid) from pg_stat_activity where datname = ? and usename = ?""";
+
+    private static final String AGE_BY_A_DAY = """
+            update warren_subscriptions set since = since - interval '1 day', seen_at = seen_at - interval '1 day';
+            update warren_instances set seen_at = seen_at - interval '1 day';
+            update warren_markers
+            set checked_at = checked_at - interval '1 day', complete_until = complete_until - interval '1 day'""";
 
     /** What the database held when it was lost. */
     private record Lost(PublisherState publisher, List<UUID> followUps) {}
@@ -128,8 +135,11 @@ final class Databases implements AutoCloseable {
                 "alter database " + NAME + " allow_connections true");
     }
 
-    /** Replaces the database with its backup, while the instances keep running. */
+    /** Replaces the database with its backup, dated back by a day, while the instances keep running. */
     void restore() throws SQLException {
+        try (var backup = primary.connectAsSuperuser(BACKUP)) {
+            Sql.update(backup, AGE_BY_A_DAY);
+        }
         carryOver(takeOffline(), BACKUP);
         execute(primary, "drop database " + NAME + " with (force)", "alter database " + BACKUP + " rename to " + NAME);
     }

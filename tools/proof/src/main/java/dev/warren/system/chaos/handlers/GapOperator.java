@@ -20,8 +20,10 @@ final class GapOperator implements Runnable {
     /** Each look at a gap reads the journal. */
     private static final int ROUNDS_BETWEEN_LOOKS = 10;
 
-    private static final String WAITS =
-            "select from warren_markers where gap_id = ? and gap_undone and gap_approved_by is null and gap_offset < 0";
+    /** A lost queue needs an approval too if its worker has been restarted. */
+    private static final String WAITS = """
+            select from warren_markers where gap_id = ? and gap_approved_by is null and gap_offset < 0 and (gap_undone
+                or gap_offset = -2 and exists (select from warren_subscriptions where returned_at is not null))""";
 
     private final Warren warren;
     private final Alarms alarms;
@@ -57,10 +59,12 @@ final class GapOperator implements Runnable {
         }
     }
 
-    /** Events that never reached the service must arrive without this. */
+    /** Events that never reached the service must arrive without this. All workers must be running. */
     private void approve() throws IOException, SQLException, InterruptedException {
         Gap gap = warren.recovery().gap().orElse(null);
-        if (gap != null && !Sql.select(database, WAITS, row -> true, gap.id()).isEmpty()) {
+        if (gap != null
+                && gap.unknown().stream().noneMatch(it -> it.contains("running instance"))
+                && !Sql.select(database, WAITS, row -> true, gap.id()).isEmpty()) {
             log.warn("The operator approves the recovery of {}", gap);
             warren.recovery().recover(gap.id(), "chaos");
         }

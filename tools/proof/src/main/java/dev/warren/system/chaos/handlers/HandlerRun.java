@@ -59,9 +59,12 @@ final class HandlerRun implements AutoCloseable {
         Consumer<Object> done = step ->
                 timeline.accept("%8s  %s".formatted(Outcome.seconds(Duration.between(began, Instant.now())), step));
         databases.start();
+        // A handler gets no events from before its first start.
+        Path pause = Files.createFile(folder.resolve(Workload.STOP_FILE));
         startInstances();
         databases.ensureStandby();
         instances.forEach(Instance::awaitReady);
+        Files.delete(pause);
         vhost.collectCopies();
         done.accept("started");
         var losses = new Losses(databases, vhost, folder, rounds == 1);

@@ -19,6 +19,7 @@ final class Instance {
     private static final int HALTED = 137;
     private static final int TERMINATED = 143;
 
+    private final int number;
     private final long seed;
     private final Path folder;
     private final Path log;
@@ -26,6 +27,7 @@ final class Instance {
     private volatile @Nullable Process process;
 
     Instance(int number, long seed, Path folder) {
+        this.number = number;
         this.seed = seed;
         this.folder = folder;
         log = folder.resolve("instance-" + number + ".log");
@@ -45,8 +47,12 @@ final class Instance {
                 "-Dwarren.fail-point=" + failPoint,
                 "-cp",
                 System.getProperty("java.class.path"));
-        command.addAll(
-                List.of(JobService.class.getName(), Long.toString(seed), folder.toString(), readyFile.toString()));
+        command.addAll(List.of(
+                JobService.class.getName(),
+                Long.toString(seed),
+                folder.toString(),
+                readyFile.toString(),
+                "worker-" + number));
         var builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));

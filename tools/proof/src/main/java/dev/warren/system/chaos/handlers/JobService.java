@@ -25,7 +25,10 @@ import java.util.Objects;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/** The process under test. Its arguments are the seed, the run's folder, and a file to create once it consumes. */
+/**
+ * The process under test. Its arguments are the seed, the run's folder, a file to create once it consumes, and
+ * the name of a handler that only this instance has.
+ */
 final class JobService {
 
     static final String NAME = "jobs";
@@ -46,6 +49,14 @@ final class JobService {
         var pool = new HikariDataSource();
         pool.setJdbcUrl(variable(DATABASE_URL));
         Warren warren = service(new ScriptedHandlers(new Script(Long.parseLong(arguments[0])), CallLog.in(folder)))
+                .handler(
+                        arguments[3],
+                        Submitted.class,
+                        it -> it.transactional((event, transaction) -> Sql.update(
+                                transaction.connection(),
+                                "insert into receipts values (?, ?)",
+                                arguments[3],
+                                event.message())))
                 .database(pool)
                 .broker(variable(BROKER_URI))
                 .start();

@@ -50,6 +50,12 @@ final class Losses {
     private static final String WITHOUT_NOTE =
             "select number from messages where number % " + Workload.BURST + " = 0 except table notes";
 
+    private static final String WRONG_RECEIPTS = """
+            select name || ' ' || number as job, count(message) from messages
+            cross join (values ('worker-0'), ('worker-1')) as workers (name)
+            left join receipts on worker = name and message = number
+            group by 1 having count(message) <> 1""";
+
     /** The notes that were missing when a gap was dismissed. */
     private final Set<Long> dismissedNotes = new HashSet<>();
 
@@ -196,6 +202,11 @@ final class Losses {
         violations.addAll(databases.select(
                 "select message from notes group by 1 having count(*) > 1",
                 row -> new Violation(Violation.Kind.EFFECT_REPEATED, "note " + row.number("message"))));
+        violations.addAll(databases.select(
+                WRONG_RECEIPTS,
+                row -> new Violation(
+                        row.number("count") == 0 ? Violation.Kind.EFFECT_LOST : Violation.Kind.EFFECT_REPEATED,
+                        row.text("job"))));
         return List.copyOf(violations);
     }
 }
