@@ -118,7 +118,7 @@ class HandlerConcurrencyIT {
         assertThat(workshop.awaitDeadLetters(1).getFirst().handler()).isEqualTo("workshop/mail");
         assertThat(warren.deadLetters().forecast(Filter.PARKED))
                 .hasToString(
-                        "0 of 1 would be handled; 1 skipped because their handler is non-transactional or they were never published");
+                        "0 of 1 would be handled; 1 skipped because their handler is non-transactional or in another instance, or they were never published");
         assertThat(calls).hasSize(13);
         assertThat(ids.values()).allMatch(it -> it.size() == 1);
     }

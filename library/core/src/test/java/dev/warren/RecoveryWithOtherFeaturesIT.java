@@ -11,6 +11,7 @@ import dev.warren.messaging.Retries;
 import dev.warren.messaging.deadletters.Filter;
 import dev.warren.messaging.recovery.Gap;
 import dev.warren.messaging.recovery.Gap.Cause;
+import dev.warren.messaging.recovery.RecoveryPeriod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
@@ -181,6 +182,28 @@ class RecoveryWithOtherFeaturesIT {
         restored.recovery().suspect(Instant.EPOCH);
         assertThat(restored.recovery().gap().map(Gap::missing).orElse(0L)).isZero();
         assertThat(warehouse.done()).containsExactly("parked");
+    }
+
+    @Test
+    void a_period_leaves_out_the_old_copy_of_an_own_event_also_after_the_dismissal() throws Exception {
+        Warren before = warehouse.start(reporting());
+        warehouse.awaitExchanges(1);
+        var backup = TableBackup.of(warehouse.database);
+        before.close();
+        warehouse.publish(new Arrived("a"));
+        var onlyCause = new RecoveryPeriod(Instant.EPOCH, Instant.now());
+        before = warehouse.start(reporting());
+        warehouse.awaitDone(1);
+        before.close();
+        backup.restore(warehouse.database);
+        Warren restored = warehouse.start(reporting());
+        restored.recovery().dismiss(awaitGap(restored, Cause.RESTORED).id(), "alice");
+        restored.recovery().recover(onlyCause, "alice");
+        warehouse.awaitDone(1);
+
+        var result = restored.recovery().recover(new RecoveryPeriod(Instant.EPOCH, Instant.now()), "alice");
+
+        assertThat(result.deliveredByHandler()).isEmpty();
     }
 
     @Test

@@ -98,4 +98,4 @@ const forecast = ({matching, handled, failing, skipped, warnings}) => notice(han
   h("strong", null, `${number(handled)} of the first ${number(matching)} would be handled`),
   h("ul", null,
     Object.entries(failing).map(([reason, count]) => h("li", null, `${number(count)} would fail: ${brief(reason)}`)),
-    skipped > 0 && h("li", null, `${number(skipped)} not tried, because the handler is non-transactional`)));
+    skipped > 0 && h("li", null, `${number(skipped)} not tried, because the handler is non-transactional or in another instance`)));

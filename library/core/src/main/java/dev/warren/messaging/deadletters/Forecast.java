@@ -76,8 +76,9 @@ public record Forecast(long matching, Map<String, Long> failing, long skipped, L
         var words = new StringBuilder("%s of %s would be handled".formatted(handled(), matching));
         failing.forEach((reason, letters) -> words.append("; %s would fail again: %s".formatted(letters, reason)));
         if (skipped > 0) {
-            words.append("; %s skipped because their handler is non-transactional or they were never published"
-                    .formatted(skipped));
+            words.append(
+                    "; %s skipped because their handler is non-transactional or in another instance, or they were never published"
+                            .formatted(skipped));
         }
         warnings.forEach(it -> words.append(". ").append(it));
         return words.toString();

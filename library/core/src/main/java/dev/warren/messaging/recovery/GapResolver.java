@@ -110,7 +110,7 @@ final class GapResolver {
                         queue,
                         new Absence.Sample(
                                 missing,
-                                depths.getOrDefault(queue, 0L),
+                                depths.getOrDefault(queue, 0L) - found.withoutId(queue),
                                 context.deliveries().oldest(queue))));
         Duration absent = absence.update(samples, System.nanoTime());
         // A suspicion also waits for the deliveries that other instances hold.

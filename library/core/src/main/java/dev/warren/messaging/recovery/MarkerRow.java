@@ -84,9 +84,8 @@ record MarkerRow(
                         && written.stream().allMatch(it -> it.version() == 7 && it.compareTo(marker) > 0);
     }
 
-    /** Returns the row as if the period were its gap. An open gap knows since when work follows a restore. */
-    MarkerRow during(RecoveryPeriod period, Instant now) {
-        Instant noticedAt = gap != null && gap.isUndone() ? gap.noticedAt() : now;
+    /** Returns the row as if the period were its gap. */
+    MarkerRow during(RecoveryPeriod period, Instant noticedAt) {
         var stated = new OpenGap(UUID.randomUUID(), Cause.REQUESTED, noticedAt, true, null, Set.of(), null, -1);
         Instant start = Collections.max(List.of(period.from(), Instant.EPOCH)).minus(MarkerTable.MARGIN);
         return new MarkerRow(written, confirmed, hasMoved, isDismissed, isDisposable, start, ignoredUntil, stated);

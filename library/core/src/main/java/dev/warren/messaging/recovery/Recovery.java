@@ -90,8 +90,10 @@ public final class Recovery {
             throw new IllegalArgumentException(
                     "handler must be one of the running handlers %s, but was '%s'".formatted(names, period.handler()));
         }
-        MarkerRow row =
-                Sql.transact(context.database(), it -> context.table().lock(it)).during(period, now);
+        MarkerTable table = context.table();
+        MarkerRow row = Sql.transact(
+                context.database(),
+                it -> table.lock(it).during(period, table.restoredAt(it).orElse(now)));
         var comparison = new Comparison(context, row, JournalPart.untilNow(context), watch.marker(), period);
         if (comparison.isPartial()) {
             throw new IllegalStateException("This instance has no handler, or lacks an erasure rule. Use another one");

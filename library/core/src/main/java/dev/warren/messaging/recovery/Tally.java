@@ -98,6 +98,10 @@ final class Tally {
         return firstIds;
     }
 
+    long withoutId(String queue) {
+        return Math.max(0, byQueue.getOrDefault(queue, 0L) - MOST_IDS);
+    }
+
     Recovery.Result result() {
         var all = new ArrayList<>(unknown);
         String sentence = "Events of %s that are not delivered because they %s: %s";
