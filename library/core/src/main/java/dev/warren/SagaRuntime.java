@@ -10,9 +10,11 @@ import dev.warren.messaging.health.Unfinished;
 import dev.warren.messaging.limit.Guard;
 import dev.warren.messaging.outbox.Publisher;
 import dev.warren.messaging.runtime.Engine;
+import dev.warren.saga.SagaModel;
 import dev.warren.saga.store.Command;
 import dev.warren.saga.store.Programs;
 import dev.warren.saga.store.ReleaseCheck;
+import dev.warren.saga.store.RunningCalls;
 import dev.warren.saga.store.SagaEngine;
 import dev.warren.saga.store.SagaInterceptors;
 import dev.warren.saga.store.SagaKey;
@@ -27,12 +29,14 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** Connects the sagas of a service to its engine and its outbox. */
 final class SagaRuntime implements SagaTransactions.Outgoing {
 
     final Sagas operations;
     final SagaReleaseCheck release;
+    final RunningCalls runningCalls;
 
     private final Description service;
     private final Engine host;
@@ -56,11 +60,17 @@ final class SagaRuntime implements SagaTransactions.Outgoing {
         engine = new SagaEngine(programs, infrastructure.clock(), services);
         release = new SagaReleaseCheck(
                 new ReleaseCheck(programs, service.sagas.removed), engine, infrastructure.database());
-        table = new SagaTable(engine, infrastructure.meters(), new SagaDeadLetters(service, infrastructure.clock()));
+        runningCalls = new RunningCalls(programs, () -> host.service().instances.id(), this::submit);
+        table = new SagaTable(
+                engine, infrastructure.meters(), new SagaDeadLetters(service, infrastructure.clock()), runningCalls);
         transactions = new SagaTransactions(engine, table, this);
         operations = new Sagas(transactions, infrastructure.database(), this::submit);
         if (!service.sagas.isEmpty()) {
             host.progress().add(Unfinished.Kind.DUE, services::unfinished);
+            ChildSagas.warnings(programs.names().stream()
+                            .<SagaModel<?>>flatMap(it -> programs.model(it).stream())
+                            .toList())
+                    .forEach(it -> LoggerFactory.getLogger(Sagas.class).warn("{}", it));
         }
     }
 

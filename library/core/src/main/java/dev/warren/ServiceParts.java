@@ -133,6 +133,7 @@ final class ServiceParts {
                     sagas.recoveryWarnings()::of,
                     !service.repeats.isEmpty()));
             engine.service().unconsumedQueues.add(service.routing.watchedQueues);
+            engine.service().instances.observe(sagas.runningCalls);
             requests();
             engine.startApplication(
                     new ApplicationParts(

@@ -133,4 +133,28 @@ class InterruptedCallsIT {
             }
         }
     }
+
+    @Test
+    void only_the_call_of_a_process_that_is_gone_is_repeated_before_its_timeout() throws Exception {
+        var order = saga("order")
+                .step("pay", s -> s.call(PAY, it -> it).timeout(ofHours(1)).retries(Retries.NONE));
+        var hanging = new Semaphore(0);
+        Warren warren = workshop.start(service(workshop, order).effect(PAY, (it, key) -> {
+            boolean isFirst = !keys.contains(key);
+            keys.add(key);
+            hanging.acquire(isFirst ? 1 : 0);
+        }));
+        start(warren, order, ORDER);
+        start(warren, order, new Orders.Order("alive", null));
+        await().until(() -> hanging.getQueueLength() == 2);
+
+        workshop.execute("update warren_saga_calls set definition = gen_random_uuid() where key = '4711'");
+
+        awaitPosition(warren, "order", "4711", "COMPLETED");
+        assertThat(find(warren, "order", "alive").steps().get("pay").attempts()).isOne();
+        hanging.release(2);
+        awaitPosition(warren, "order", "alive", "COMPLETED");
+        assertThat(keys).hasSize(3);
+        assertThat(workshop.texts("select key from warren_saga_calls")).isEmpty();
+    }
 }

@@ -21,7 +21,9 @@ import dev.warren.local.Await;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.StepBuilder;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.AutoClose;
@@ -84,7 +86,7 @@ class SagaRepliesIT {
     }
 
     @Test
-    void both_final_events_answer_their_command_and_still_reach_a_saga_that_did_not_send_it() throws Exception {
+    void both_final_events_answer_their_command_and_reach_only_the_waiting_steps_of_other_sagas() throws Exception {
         Function<String, Consumer<StepBuilder<Order>>> by =
                 means -> s -> s.publish(Charge.class, it -> new Charge(it.id(), means))
                         .completesOn(Charged.class, (it, reply) -> new Order(it.id(), reply.note()))
@@ -96,14 +98,18 @@ class SagaRepliesIT {
                 .step("call", s -> s.call(PAY, it -> it).timeout(ofHours(1)))
                 .onSuccess(Charged.class, it -> new Charged(it.id(), it.note()))
                 .onFailure(Declined.class, (it, reason) -> new Declined(it.id()));
-        var other = saga("other")
+        var other = saga("other").step("wait", s -> s.completesOn(Charged.class).timeout(ofHours(1)));
+        var asking = saga("asking")
                 .step(
                         "ask",
                         s -> s.publish(Note.class, it -> new Note(it.id()))
                                 .completesOn(Charged.class)
                                 .timeout(ofHours(1)));
-        Warren warren =
-                workshop.start(service(workshop, parent).saga(child).saga(other).effect(PAY, (it, key) -> {
+        Warren warren = workshop.start(service(workshop, parent)
+                .saga(child)
+                .saga(other)
+                .saga(asking)
+                .effect(PAY, (it, key) -> {
                     if (it.note().equals("card")) {
                         throw new NonRetryableException("expired");
                     }
@@ -113,5 +119,77 @@ class SagaRepliesIT {
 
         assertThat(awaitPosition(warren, "order", "4711", "COMPLETED").data()).contains("invoice");
         awaitPosition(warren, "other", "4711", "COMPLETED");
+        warren.awaitIdle(Await.LIMIT);
+        start(warren, asking, ORDER);
+        assertThat(Orders.find(warren, "asking", "4711").step()).isEqualTo("ask");
+    }
+
+    @Test
+    void a_reply_from_the_handler_of_another_keys_command_is_a_dead_letter_if_its_instance_waits() throws Exception {
+        var saga = paying("order");
+        Warren warren = workshop.start(service(workshop, saga).on(Charge.class, (it, transaction) -> {
+            if (it.order().equals("last")) {
+                transaction.publish(new Charged("last", ""));
+                transaction.publish(new Charged("4711", ""));
+            }
+        }));
+        start(warren, saga, ORDER);
+        start(warren, saga, new Order("last", null));
+
+        awaitPosition(warren, "order", "last", "COMPLETED");
+        warren.awaitIdle(Await.LIMIT);
+        assertThat(workshop.texts("select reason from dead_letters"))
+                .singleElement()
+                .asString()
+                .contains("another key", "reply(…)");
+    }
+
+    @Test
+    void the_final_event_of_a_saga_counts_for_an_instance_with_another_key_than_the_one_that_started_it()
+            throws Exception {
+        var leaving = saga("leaving")
+                .step(
+                        "leave",
+                        s -> s.publish(Note.class, it -> new Note(it.id())).noCompensation());
+        var child = saga("hand-over")
+                .startsOn(Note.class, it -> ORDER)
+                .sleep("clean", ofMillis(1))
+                .onSuccess(Charged.class, it -> new Charged(it.id(), ""));
+        var waiting = paying("order");
+        Warren warren = workshop.start(service(workshop, waiting).saga(leaving).saga(child));
+        start(warren, waiting, ORDER);
+        start(warren, leaving, new Order("previous", null));
+
+        awaitPosition(warren, "order", "4711", "COMPLETED");
+    }
+
+    @Test
+    void kept_and_ignored_messages_show_in_the_history_and_the_counters() throws Exception {
+        var saga = saga("order")
+                .startsOn(Charge.class, it -> ORDER)
+                .cancelsOn(Declined.class)
+                .updatesOn(Charged.class, (it, update) -> new Order(it.id(), update.note()))
+                .sleep("wait", ofHours(1));
+        var meters = new SimpleMeterRegistry();
+        Warren warren =
+                workshop.start(service(workshop, saga).publishes(Charge.class).meterRegistry(meters));
+        for (Object event : List.of(
+                new Declined("4711"), new Charge("4711", ""), new Charge("4711", ""), new Charged("4711", ""))) {
+            warren.transact(it -> {
+                warren.publish(it, event);
+                return event;
+            });
+            warren.awaitIdle(Await.LIMIT);
+        }
+
+        assertThat(Orders.find(warren, "order", "4711").history())
+                .flatMap(it -> it.actions())
+                .containsExactly(
+                        "kept: the instance has not started, and this cancellation will stop its start",
+                        "ignored: the steps do not run, because a cancellation arrived before the start",
+                        "ignored: an instance with this key has started already",
+                        "ignored: the update Charged came after a failure or the end");
+        assertThat(meters.get("warren.sagas.kept").counter().count()).isOne();
+        assertThat(meters.get("warren.sagas.ignored").counter().count()).isEqualTo(3);
     }
 }

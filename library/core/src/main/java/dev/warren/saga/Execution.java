@@ -24,6 +24,12 @@ public interface Execution<T> {
         throw new IllegalStateException(failure);
     }
 
+    /** Notes for the history that a message has no effect. */
+    default void ignored(String reason) {}
+
+    /** Notes for the history that a message is stored, to be applied later. */
+    default void kept(String reason) {}
+
     /** Returns false if the call has to wait for a free place. */
     default boolean mayCall(String effect) {
         return true;

@@ -62,12 +62,16 @@ record LateMessages<T>(SagaModel<T> model, Instance<T> saga) {
             keep(cancellation);
         } else if (publishedAt(other).isAfter(publishedAt)) {
             saga.set(other, cancellation);
+            saga.execution.kept("it replaces a later cancellation");
+        } else {
+            saga.execution.ignored("an earlier cancellation is kept already");
         }
     }
 
     private void keep(StepState message) {
         var all = new ArrayList<>(kept().stream().map(saga::get).toList());
         all.add(message);
+        saga.execution.kept("it was published after the end of a sleep, which is applied first");
         kept().forEach(saga::forget);
         for (int i = 0; i < all.size(); i++) {
             Object event = all.get(i).reply();

@@ -53,9 +53,11 @@ record Repairs<T>(Transition<T> transition, Instance<T> saga) {
         StepState state = saga.get(step);
         if (!step.maySkip(state, saga.isCommitted())) {
             throw new RejectedException(
-                    ("can skip a step only while that is parked and not being compensated, or waits from the pivot on,"
-                                    + " but %s is %s")
-                            .formatted(step.name(), state.status()));
+                    state.isBeingCompensated()
+                            ? "cannot skip step %s, because it is being compensated. Retry it, or mark it as compensated"
+                                    .formatted(step.name())
+                            : "can skip a step only while it is parked, or waits from the pivot on, but %s is %s"
+                                    .formatted(step.name(), state.status()));
         }
         transition.progress().updates().forgetKeptFor(step);
         if (step.flow().is(Trait.LOOP)) {

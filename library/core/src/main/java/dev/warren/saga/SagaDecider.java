@@ -107,6 +107,9 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
     private void apply(SagaInput input, Transition<T> transition, Repairs<T> repairs) throws RejectedException {
         Instance<T> saga = transition.saga();
         switch (input) {
+            case Start it
+            when saga.status != SagaStatus.NOT_STARTED ->
+                saga.execution.ignored("an instance with this key has started already");
             case Start it -> transition.start(model.type().cast(it.data()));
             case SagaInput.StartedBy it -> {
                 transition.start(model.type().cast(it.data()));
@@ -167,6 +170,14 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
             @Nullable SagaState<T> state, SagaCall call, Instant now, Execution<T> execution) {
         var saga = new Instance<>(occurrences, call.key(), state, now, execution);
         return change(saga, transition -> ifCurrent(saga, call.step(), step -> transition.interrupted(step, call)));
+    }
+
+    /** Lets the running call of a step wait for another process, because its own is gone. */
+    @ApiStatus.Internal
+    public Decision<SagaState<T>, SagaCall> lost(
+            @Nullable SagaState<T> state, String key, String step, Instant now, Execution<T> execution) {
+        var saga = new Instance<>(occurrences, key, state, now, execution);
+        return change(saga, transition -> ifCurrent(saga, step, transition::lost));
     }
 
     /**

@@ -41,6 +41,8 @@ public record StepState(
 
     static final String RETRY_INTERRUPTED = "a retry was interrupted by a shutdown";
 
+    static final String LOST = "a call was lost with its process";
+
     static final StepState PENDING = new StepState(Status.PENDING, 0, false, 0, 0, false, null, null, null);
 
     public StepState(
@@ -158,7 +160,8 @@ public record StepState(
 
     /** The other system may still be working on such a call, so it is repeated before it is compensated. */
     boolean repeatsInterruptedCall() {
-        return isQueued() && (FIRST_INTERRUPTED.equals(problem) || RETRY_INTERRUPTED.equals(problem));
+        return isQueued()
+                && (FIRST_INTERRUPTED.equals(problem) || RETRY_INTERRUPTED.equals(problem) || LOST.equals(problem));
     }
 
     boolean awaitsAnswer() {

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /** The rules of every saga: how one input changes an {@link Instance}. {@link Progress} then finds what follows. */
 record Transition<T>(SagaModel<T> model, Instance<T> saga, Progress<T> progress, Compensations<T> compensations) {
 
+    /** How often a lost call is repeated beyond its retries. */
+    private static final int EXTRA_ATTEMPTS = 3;
+
     /** The input makes no sense in the instance's state. */
     static final class RejectedException extends Exception {
         RejectedException(String reason) {
@@ -40,6 +43,7 @@ record Transition<T>(SagaModel<T> model, Instance<T> saga, Progress<T> progress,
         saga.steps().forEach(this::requireValidList);
         String cancellation = saga.reason;
         if (cancellation != null) {
+            saga.execution.ignored("the steps do not run, because a cancellation arrived before the start");
             // These stand for what the caller has done, so they are compensated although no step has run.
             saga.steps().stream().takeWhile(Step::onlyCompensates).forEach(step -> progress.begin(List.of(step)));
             compensations.fail(cancellation);
@@ -60,6 +64,11 @@ record Transition<T>(SagaModel<T> model, Instance<T> saga, Progress<T> progress,
     void cancel(String reason) {
         if (saga.status == SagaStatus.NOT_STARTED && saga.reason == null) {
             saga.reason = reason;
+            saga.execution.kept("the instance has not started, and this cancellation will stop its start");
+        } else if (saga.ended || saga.reason != null) {
+            saga.execution.ignored("a cancellation came after the end, a failure or another cancellation");
+        } else if (saga.isCommitted()) {
+            saga.execution.ignored("a cancellation came after the pivot was sent");
         }
         if (!saga.ended && !saga.isCommitted()) {
             compensations.fail(reason);
@@ -81,6 +90,7 @@ record Transition<T>(SagaModel<T> model, Instance<T> saga, Progress<T> progress,
         // After a retry, a second success may stem from an attempt that took effect after the compensation.
         boolean isDuplicate = state.succeeded() && (state.attempts() <= 1 || !isTooLate);
         if (isDuplicate || (saga.ended && !isTooLate)) {
+            ignoreReply(step);
             return;
         }
         if (isTooLate) {
@@ -89,6 +99,23 @@ record Transition<T>(SagaModel<T> model, Instance<T> saga, Progress<T> progress,
             progress.complete(step, result);
         } else if (state.reply() == null && !step.isCall()) {
             saga.set(step, state.withReply(result).withProblem(state.status() == PARKED ? state.problem() : null));
+            if (state.status() == SKIPPED || state.status() == COMPLETED) {
+                ignoreReply(step);
+            } else {
+                keepReply(step);
+            }
+        } else {
+            ignoreReply(step);
+        }
+    }
+
+    private void keepReply(Step<T> step) {
+        saga.execution.kept("step %s has not begun, and this reply will decide it".formatted(step.name()));
+    }
+
+    private void ignoreReply(Step<T> step) {
+        if (!step.isCall()) {
+            saga.execution.ignored("step %s has its reply already, or needs none".formatted(step.name()));
         }
     }
 
@@ -99,6 +126,9 @@ record Transition<T>(SagaModel<T> model, Instance<T> saga, Progress<T> progress,
             progress.refuse(step, reason);
         } else if (state.equals(StepState.PENDING) && !saga.hasFailed() && !saga.ended) {
             saga.set(step, state.withProblem(reason));
+            keepReply(step);
+        } else {
+            ignoreReply(step);
         }
     }
 
@@ -159,6 +189,28 @@ record Transition<T>(SagaModel<T> model, Instance<T> saga, Progress<T> progress,
                     step,
                     state.withProblem(Objects.requireNonNullElse(state.problem(), StepState.RETRY_INTERRUPTED))
                             .unsent());
+        }
+    }
+
+    /** The attempt stays counted, because the call itself may be what crashes each process. */
+    void lost(Step<T> step) {
+        StepState state = saga.get(step);
+        var compensation = state.round() > 0 ? step.compensation() : null;
+        int attempts = compensation == null ? state.attempts() : state.compensations();
+        Retries retries = compensation == null ? step.retries() : compensation.retries();
+        if (attempts > EXTRA_ATTEMPTS
+                && retries.delayAfter(attempts - EXTRA_ATTEMPTS).isEmpty()
+                && !saga.isCommitted()) {
+            if (compensation == null && saga.hasFailed()) {
+                saga.set(step, TO_COMPENSATE);
+            } else {
+                saga.park(step, "its call was repeatedly lost with its process, and may be crashing it");
+            }
+        } else {
+            saga.set(
+                    step,
+                    state.withProblem(Objects.requireNonNullElse(state.problem(), StepState.LOST))
+                            .in(state.status()));
         }
     }
 

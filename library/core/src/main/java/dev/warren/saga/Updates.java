@@ -24,6 +24,7 @@ record Updates<T>(SagaModel<T> model, Instance<T> saga) {
             return false;
         }
         if (saga.status != SagaStatus.RUNNING || saga.ended) {
+            ignore(event, "came after a failure or the end");
             return false;
         }
         // A release can remove the limit of an update that is kept.
@@ -48,8 +49,19 @@ record Updates<T>(SagaModel<T> model, Instance<T> saga) {
                 throw new RejectedException(conflict + ADVICE);
             }
             keep(event);
+        } else {
+            ignore(event, "came after the last step in which it applies");
         }
         return false;
+    }
+
+    private void ignore(Object event, String reason) {
+        saga.execution.ignored("the update %s %s".formatted(event.getClass().getSimpleName(), reason));
+    }
+
+    private void drop(String kept, String reason) {
+        ignore(event(kept), reason);
+        saga.forget(kept);
     }
 
     private boolean waitsIn(Step<T> step) {
@@ -74,6 +86,8 @@ record Updates<T>(SagaModel<T> model, Instance<T> saga) {
                     .formatted(MOST_KEPT));
         }
         events.add(event);
+        saga.execution.kept(
+                "the update waits for " + (saga.status == SagaStatus.NOT_STARTED ? "the start" : "its step"));
         // Numbered again, because those that were applied leave gaps.
         kept().forEach(saga::forget);
         for (int i = 0; i < events.size(); i++) {
@@ -114,13 +128,16 @@ record Updates<T>(SagaModel<T> model, Instance<T> saga) {
     /** An operator who skips a step also skips the update that has parked it. */
     void forgetKeptFor(Step<T> step) {
         if (saga.get(step).status() == Status.PARKED) {
-            kept().stream().filter(it -> isFor(step, it)).findFirst().ifPresent(saga::forget);
+            kept().stream()
+                    .filter(it -> isFor(step, it))
+                    .findFirst()
+                    .ifPresent(it -> drop(it, "was skipped with its step"));
         }
     }
 
     void forgetKeptIfOver() {
         if (saga.ended || saga.hasFailed()) {
-            kept().forEach(saga::forget);
+            kept().forEach(it -> drop(it, "was kept for a step that is not reached"));
         }
     }
 

@@ -13,6 +13,7 @@ import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.consume.IncomingEvent;
 import dev.warren.messaging.consume.Outcome;
 import dev.warren.messaging.effects.EffectRunner.Asked;
+import dev.warren.messaging.events.CommandKeys;
 import dev.warren.messaging.events.Correlation;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.EventScope;
@@ -195,6 +196,7 @@ final class Fold<K extends Comparable<K>, S, I, F> {
         var plain = Correlation.inherit(
                 messages.writeInScope(scope, said, causation(arrival), arrival.trace()),
                 arrival.delivered().orElse(null));
+        plain = CommandKeys.inherit(plain, arrival.delivered().orElse(null));
         var written = state instanceof Envelopes it ? it.address(said.sequence(), plain) : plain;
         var message = arrival.replay().map(written::replayed).orElse(written);
         MessageSize.check(message.properties(), message.body());

@@ -1,6 +1,7 @@
 package dev.warren.messaging.consume;
 
 import dev.warren.messaging.broker.Headers;
+import dev.warren.messaging.events.CommandKeys;
 import dev.warren.messaging.ordering.Predecessors;
 import dev.warren.messaging.retry.FailedMessages;
 import java.time.Instant;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param inboxId differs for each recipient of the message
  * @param mayBeRepeated whether the message may have started an instance that a restore has undone
  * @param answers the value of {@link #ANSWERS}
+ * @param commandKey like the next two, a header of {@link CommandKeys}
  */
 @ApiStatus.Internal
 public record SagaOrigin(
@@ -22,7 +24,10 @@ public record SagaOrigin(
         @Nullable Instant publishedAt,
         boolean mayBeRepeated,
         boolean isOrdered,
-        @Nullable String answers) {
+        @Nullable String answers,
+        @Nullable UUID commandKey,
+        @Nullable UUID causeKey,
+        @Nullable UUID answeredKey) {
 
     /** The header of a message that was delivered from the journal because it was missing. */
     public static final String RECOVERED = "warren-recovered";
@@ -38,6 +43,9 @@ public record SagaOrigin(
                 event.event().at(),
                 headers.containsKey(RECOVERED) || headers.containsKey(FailedMessages.REDRIVEN),
                 Predecessors.areNamed(event.delivery().properties()),
-                Headers.text(headers.get(ANSWERS)));
+                Headers.text(headers.get(ANSWERS)),
+                CommandKeys.read(event.delivery(), CommandKeys.OF_COMMAND),
+                CommandKeys.read(event.delivery(), CommandKeys.OF_CAUSE),
+                CommandKeys.read(event.delivery(), CommandKeys.OF_ANSWERED));
     }
 }

@@ -40,6 +40,11 @@ public final class InstanceDeclarations {
              where service = ? and not is_stopped and seen_at > now() - interval '%s seconds' and exists (
                  select from unnest(declared) as it where starts_with(it, E'HANDLER\\t' || ? || E'\\t')))""".formatted(InstanceRows.SILENCE.toSeconds());
 
+    /** An SQL query for the ids of the instances that have a recent heartbeat, including those that are stopping. */
+    public static final String ALIVE =
+            "select id::text from /*warren.*/warren_instances where seen_at > now() - interval '%s seconds'"
+                    .formatted(InstanceRows.SILENCE.toSeconds());
+
     private static final Logger log = LoggerFactory.getLogger(InstanceDeclarations.class);
     private static final Duration INTERVAL = InstanceRows.SILENCE.dividedBy(3);
     private static final Duration AT_STOP = Duration.ofSeconds(1);
@@ -65,6 +70,10 @@ public final class InstanceDeclarations {
     public InstanceDeclarations(Participant service, DataSource database) {
         this.database = database;
         rows = new InstanceRows(service, UUID.randomUUID());
+    }
+
+    public UUID id() {
+        return rows.instance();
     }
 
     /** The next heartbeat records them. */

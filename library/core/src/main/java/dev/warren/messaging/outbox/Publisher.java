@@ -13,6 +13,7 @@ import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.TransactionLease;
 import dev.warren.messaging.erasure.Erasures;
 import dev.warren.messaging.events.ApplicationHeaders;
+import dev.warren.messaging.events.CommandKeys;
 import dev.warren.messaging.events.Correlation;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.EventScope;
@@ -237,7 +238,8 @@ public final class Publisher {
     }
 
     private static Message correlated(Message message, @Nullable Cause cause) {
-        return Correlation.inherit(message, cause == null ? null : cause.delivery());
+        var handled = cause == null ? null : cause.delivery();
+        return CommandKeys.inherit(Correlation.inherit(message, handled), handled);
     }
 
     private static SpanContext trace(@Nullable Cause cause) {

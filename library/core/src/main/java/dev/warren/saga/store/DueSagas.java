@@ -68,10 +68,10 @@ final class DueSagas {
             select name from unnest(?::text[]) as name, lateral (
                 select from /*warren.*/warren_sagas where saga = name and deadline <= ? order by deadline limit 1) as due""";
 
-    /** Skips through the index, so that the length of a backlog does not matter. */
+    /** Skips through the index, so that the length of a backlog does not matter. Names in brackets are no effects. */
     private static final String QUEUED_EFFECTS = """
             with recursive effects as (
-                select min(effect) as effect from /*warren.*/warren_saga_calls
+                select min(effect) as effect from /*warren.*/warren_saga_calls where effect > ')'
                 union all
                 select (select min(effect) from /*warren.*/warren_saga_calls where effect > effects.effect)
                 from effects where effect is not null)
@@ -131,7 +131,6 @@ final class DueSagas {
             nextHousekeeping = System.nanoTime() + HOUSEKEEPING.toNanos();
             services.definitions().heartbeat(connection);
             effects.addAll(Sql.select(connection, QUEUED_EFFECTS, row -> row.text("effect")));
-            effects.remove(QueuedCalls.RETRY);
         }
         int least = time.isAfter(engine.clock().instant()) ? 1 : 0;
         var room = new TreeMap<String, Integer>();

@@ -19,6 +19,11 @@ final class History {
      */
     static final String COLUMN = "substr(history, strpos(history || chr(10), chr(10))) as history";
 
+    /** These begin the action of an entry that says why a message has had no effect. */
+    static final String IGNORED = "ignored: ";
+
+    static final String KEPT = "kept: ";
+
     private History() {}
 
     static String write(List<SagaInstance.HistoryEntry> entries) {

@@ -21,7 +21,7 @@ final class QueuedCalls {
 
     private static final String DELETE = """
             delete from /*warren.*/warren_saga_calls
-            where key = any(?) and (saga, key) in (select * from unnest(?::text[], ?::text[]))""";
+            where key = any(?) and (saga, key) in (select * from unnest(?::text[], ?::text[])) and not %s""".formatted(RunningCalls.IS_RUNNING);
 
     private static final String INSERT = """
             insert into /*warren.*/warren_saga_calls (saga, key, effect, definition, since)

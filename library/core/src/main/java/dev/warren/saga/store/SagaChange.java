@@ -64,6 +64,14 @@ final class SagaChange {
                                 && engine.services().calls().of(effect).admits());
         boolean isDequeued = input instanceof StepsInput.FreePlace || input instanceof StepsInput.RetryDue;
         return switch (decide(run, input, withEffects)) {
+            case Decision.Ignored<Object, Object> it
+            when steps != null && run != null && input instanceof StepsInput.Delivered -> {
+                if (run.notes.isEmpty()) {
+                    run.ignored("no step waits for it, or it leaves the data as it is");
+                }
+                StoredSaga same = before == null ? StoredSaga.absent(key, now) : before;
+                yield Decision.become(same.withHistory(now, steps.describe(input), run.notes));
+            }
             case Decision.Ignored<Object, Object> it ->
                 isDequeued && before != null
                         ? Decision.become(next(before.state(), null, null, true))
@@ -75,7 +83,10 @@ final class SagaChange {
                         steps == null ? program.describeInput(input) : steps.describe(input),
                         program.status(it.state()),
                         program.step(it.state()),
-                        program.actions(it));
+                        run == null || run.notes.isEmpty()
+                                ? program.actions(it)
+                                : Stream.concat(run.notes.stream(), program.actions(it).stream())
+                                        .toList());
                 StoredSaga next = next(it.state(), entry, run, isDequeued);
                 yield Decision.Decided.of(
                         next,
@@ -149,6 +160,7 @@ final class SagaChange {
                 run == null ? earlier.stamp().id() : run.id,
                 run == null ? earlier.stamp().callId() : run.callId,
                 run == null ? earlier.stamp().startedBy() : run.startedBy,
+                run == null ? earlier.stamp().starterKey() : run.starterKey,
                 engine.services().definitions().fingerprint(key.saga()),
                 run == null ? earlier.stamp().headers() : run.headers);
         return new RowDetails(

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Counts the instances that end and those that are parked. */
+/** Counts the instances that end or are parked, and the messages that they ignore or keep. */
 final class SagaMeters {
 
     private static final Logger log = LoggerFactory.getLogger(SagaMeters.class);
@@ -48,6 +48,8 @@ final class SagaMeters {
                     .register(registry);
             ended(saga, SagaStatus.COMPLETED);
             ended(saga, SagaStatus.COMPENSATED);
+            ignored(saga);
+            kept(saga);
         }
     }
 
@@ -58,8 +60,35 @@ final class SagaMeters {
                 .register(registry);
     }
 
+    Counter ignored(String saga) {
+        return Counter.builder("warren.sagas.ignored")
+                .description("Messages that have had no effect on a saga")
+                .tag("saga", saga)
+                .register(registry);
+    }
+
+    private Counter kept(String saga) {
+        return Counter.builder("warren.sagas.kept")
+                .description("Messages that a saga instance has stored to apply them later")
+                .tag("saga", saga)
+                .register(registry);
+    }
+
+    void countMessages(StoredSaga saga) {
+        for (var entry : saga.newHistory()) {
+            for (String action : entry.actions()) {
+                if (action.startsWith(History.IGNORED)) {
+                    ignored(saga.key().saga()).increment();
+                } else if (action.startsWith(History.KEPT)) {
+                    kept(saga.key().saga()).increment();
+                }
+            }
+        }
+    }
+
     void count(States.Change<StoredSaga> change) {
         StoredSaga saga = change.after();
+        countMessages(saga);
         if (change.before() != null && change.before().status() == saga.status()) {
             warnOfFirstFailure(change.before(), saga);
             return;

@@ -36,10 +36,11 @@ final class SagaRows {
     private static final String ID = "\",\"id\":\"";
     private static final String HEADERS = "\",\"headers\":";
 
-    /** These two precede the stamp, because earlier releases read the stamp's fields by their position. */
+    /** These three precede the stamp, because earlier releases read the stamp's fields by their position. */
     private static final String CALL_ID = ",\"callId\":\"";
 
     private static final String STARTED_BY = ",\"startedBy\":\"";
+    private static final String STARTER_KEY = ",\"starterKey\":\"";
     private static final int UUID_LENGTH = 36;
 
     private SagaRows() {}
@@ -121,6 +122,12 @@ final class SagaRows {
         UUID callId = idBefore(progress, CALL_ID, start);
         UUID startedBy =
                 idBefore(progress, STARTED_BY, start - field(CALL_ID, callId).length());
+        UUID starterKey = idBefore(
+                progress,
+                STARTER_KEY,
+                start
+                        - field(CALL_ID, callId).length()
+                        - field(STARTED_BY, startedBy).length());
         // Parsing it as JSON would be a large part of the cost of a row.
         int end = progress.indexOf('"', start + STAMP.length());
         String definition = progress.substring(start + STAMP.length(), end).replace(KnownDefinitions.NEWEST_FORMAT, "");
@@ -136,7 +143,7 @@ final class SagaRows {
                     .properties()
                     .forEach(it -> headers.put(it.getKey(), it.getValue().asText()));
         }
-        return new InstanceStamp(id, callId, startedBy, definition, headers);
+        return new InstanceStamp(id, callId, startedBy, starterKey, definition, headers);
     }
 
     private static @Nullable UUID idBefore(String progress, String field, int end) {
@@ -157,7 +164,8 @@ final class SagaRows {
     /** @param progress a JSON object with at least one field */
     static String stamped(String progress, InstanceStamp stamp) {
         return progress.substring(0, progress.length() - 1)
-                + field(STARTED_BY, stamp.startedBy()) + field(CALL_ID, stamp.callId()) + STAMP
+                + field(STARTER_KEY, stamp.starterKey()) + field(STARTED_BY, stamp.startedBy())
+                + field(CALL_ID, stamp.callId()) + STAMP
                 + storedDefinition(progress, stamp)
                 + (stamp.id() == null ? "" : ID + stamp.id())
                 + (stamp.headers().isEmpty()

@@ -69,6 +69,11 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command>, Ro
                 timeout_since = excluded.timeout_since, other_timer = excluded.other_timer, extension = 0,
                 history = right(warren_sagas.history || excluded.history, %s)""".formatted(History.LONGEST);
 
+    private static final String APPEND = """
+            update /*warren.*/warren_sagas as stored set history = right(history || entries, %s)
+            from unnest(?::text[], ?::text[], ?::text[]) as new (saga, key, entries)
+            where stored.key = any(?) and (stored.key, stored.saga) = (new.key, new.saga)""".formatted(History.LONGEST);
+
     /** A row of an earlier release has neither column, and its timeout began when it reached its step. */
     private static final String EXTEND = """
             update /*warren.*/warren_sagas set (extension, deadline) = (
@@ -78,22 +83,32 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command>, Ro
 
     private final SagaEngine engine;
     private final Programs programs;
-    private final SagaMeters meters;
+    final SagaMeters meters;
     private final DueSagas due;
     private final FailedEvent.Store deadLetters;
+    private final @Nullable RunningCalls runningCalls;
 
     public SagaTable(Programs programs, MeterRegistry meters) {
         this(new SagaEngine(programs, Clock.systemUTC()), meters);
     }
 
     public SagaTable(SagaEngine engine, MeterRegistry meters) {
-        this(engine, meters, (transaction, failed) -> {
-            throw new IllegalStateException(failed.reason());
-        });
+        this(
+                engine,
+                meters,
+                (transaction, failed) -> {
+                    throw new IllegalStateException(failed.reason());
+                },
+                null);
     }
 
     @ApiStatus.Internal
-    public SagaTable(SagaEngine engine, MeterRegistry meters, FailedEvent.Store deadLetters) {
+    public SagaTable(
+            SagaEngine engine,
+            MeterRegistry meters,
+            FailedEvent.Store deadLetters,
+            @Nullable RunningCalls runningCalls) {
+        this.runningCalls = runningCalls;
         this.deadLetters = deadLetters;
         this.engine = engine;
         this.programs = engine.programs();
@@ -140,16 +155,49 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command>, Ro
     }
 
     @Override
-    public void save(Connection transaction, Collection<Change<StoredSaga>> changes) throws SQLException {
+    public void save(Connection transaction, Collection<Change<StoredSaga>> all) throws SQLException {
+        var changes = new ArrayList<Change<StoredSaga>>();
+        var unchanged = new ArrayList<StoredSaga>();
+        for (var it : all) {
+            if (!onlyAddsHistory(it)) {
+                changes.add(it);
+            } else if (it.before() != null) {
+                unchanged.add(it.after());
+            }
+        }
+        appendHistory(transaction, unchanged);
         var byNovelty = changes.stream().collect(Collectors.partitioningBy(it -> it.before() == null));
         write(transaction, INSERT, byNovelty.getOrDefault(true, List.of()));
         write(transaction, UPDATE, byNovelty.getOrDefault(false, List.of()));
         QueuedCalls.save(transaction, programs, changes);
+        if (runningCalls != null) {
+            runningCalls.save(transaction, changes);
+        }
         new UnansweredCommands(programs).save(transaction, changes);
         for (var change : changes) {
             for (FailedEvent failed : change.after().details().failed()) {
                 deadLetters.park(transaction, failed);
             }
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // every other decision creates new details
+    private static boolean onlyAddsHistory(Change<StoredSaga> change) {
+        return change.after().details()
+                == (change.before() == null ? RowDetails.NONE : change.before().details());
+    }
+
+    /** Leaves the rest of each locked row as it is, so that an ignored message takes no instance from another release. */
+    private static void appendHistory(Connection transaction, List<StoredSaga> sagas) throws SQLException {
+        if (!sagas.isEmpty()) {
+            var keys = Sql.array("text", sagas, it -> it.key().key());
+            Sql.defer(
+                    transaction,
+                    APPEND,
+                    Sql.array("text", sagas, it -> it.key().saga()),
+                    keys,
+                    storable(transaction, sagas, it -> History.write(it.newHistory())),
+                    keys);
         }
     }
 

@@ -46,9 +46,12 @@ public record SagaTransactions(SagaEngine engine, SagaTable table, Outgoing outg
         if (store(transaction, null, start).orElse(false)) {
             return true;
         }
-        return Sql.select(transaction, HAS_STARTED, row -> true, key.saga(), key.key())
-                        .isEmpty()
-                && apply(transaction, start);
+        if (Sql.select(transaction, HAS_STARTED, row -> true, key.saga(), key.key())
+                .isEmpty()) {
+            return apply(transaction, start);
+        }
+        table.meters.ignored(key.saga()).increment();
+        return false;
     }
 
     /**
@@ -76,7 +79,10 @@ public record SagaTransactions(SagaEngine engine, SagaTable table, Outgoing outg
             throws SQLException {
         Instant now = engine.clock().instant().truncatedTo(ChronoUnit.MILLIS);
         return switch (engine.decide(before, command, now, false)) {
-            case Decision.Ignored<StoredSaga, ?> ignored -> Optional.of(false);
+            case Decision.Ignored<StoredSaga, ?> ignored -> {
+                table.meters.ignored(command.key().saga()).increment();
+                yield Optional.of(false);
+            }
             case Decision.Contradiction<StoredSaga, ?> rejected -> throw new NonRetryableException(rejected.reason());
             case Decision.Decided<StoredSaga, ?> decided -> {
                 var change = new States.Change<>(before, decided.state(), Traces.stored(Traces.next(Traces.current())));
@@ -89,6 +95,7 @@ public record SagaTransactions(SagaEngine engine, SagaTable table, Outgoing outg
                     outgoing.publish(transaction, decided.state(), event);
                 }
                 outgoing.expectDeadline();
+                table.meters.countMessages(decided.state());
                 yield Optional.of(true);
             }
         };

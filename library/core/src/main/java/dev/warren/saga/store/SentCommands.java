@@ -1,5 +1,6 @@
 package dev.warren.saga.store;
 
+import dev.warren.saga.SagaDecider;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.Step;
 import dev.warren.saga.StepNames;
@@ -59,5 +60,19 @@ record SentCommands(@Nullable SagaState<?> state, @Nullable UUID instance, Map<S
             });
         }
         return ids;
+    }
+
+    /** Returns whether a reply of this class could answer one of them now. */
+    boolean awaitReply(SagaDecider<?> decider, Class<?> reply) {
+        return state != null
+                && decider.steps(state).stream().anyMatch(step -> {
+                    var current = state.step(step.name());
+                    var compensation = step.compensation();
+                    return current.status().isWaiting()
+                            && (current.round() > 0
+                                    ? compensation != null && reply.equals(compensation.confirmedBy())
+                                    : reply.equals(step.completedBy())
+                                            || step.failures().containsKey(reply));
+                });
     }
 }

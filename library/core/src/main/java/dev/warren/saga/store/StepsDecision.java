@@ -7,6 +7,7 @@ import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.batch.PostponedException;
 import dev.warren.messaging.consume.SagaOrigin;
 import dev.warren.messaging.consume.StackTraces;
+import dev.warren.messaging.events.CommandKeys;
 import dev.warren.saga.Execution;
 import dev.warren.saga.SagaCall;
 import dev.warren.saga.SagaDecider;
@@ -26,15 +27,12 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** One decision of a saga with steps in a running service. Not thread-safe. */
 final class StepsDecision<T> implements Execution<T> {
 
     static final String CHANGED_TWICE = "its call changed the data in place while another step changed it too";
 
-    private static final Logger log = LoggerFactory.getLogger(StepsDecision.class);
     private static final TimeBasedEpochGenerator IDS = Generators.timeBasedEpochGenerator();
 
     private final StepsProgram<T> program;
@@ -57,10 +55,14 @@ final class StepsDecision<T> implements Execution<T> {
     @Nullable
     UUID startedBy;
 
+    @Nullable
+    UUID starterKey;
+
     private @Nullable SagaOrigin origin;
     private StepsInput.@Nullable Delivered message;
     Map<String, String> headers;
     final Map<Long, UUID> commandIds = new HashMap<>();
+    final List<String> notes = new ArrayList<>();
     final List<FailedEvent> failed = new ArrayList<>();
 
     /** @param hasPlace whether a call of an effect can be made now */
@@ -78,6 +80,7 @@ final class StepsDecision<T> implements Execution<T> {
         id = row.stamp().id();
         callId = row.stamp().callId();
         startedBy = row.stamp().startedBy();
+        starterKey = row.stamp().starterKey();
         headers = row.stamp().headers();
     }
 
@@ -105,6 +108,12 @@ final class StepsDecision<T> implements Execution<T> {
                 yield decide(inputOf(it), now);
             }
             case StepsInput.Interrupted it -> decider.interrupted(state, it.call(), now, this);
+            case StepsInput.Lost it ->
+                Optional.ofNullable(state)
+                        .map(current ->
+                                RunningCalls.of(program, current, formerNames).get(it.attempt()))
+                        .map(step -> decider.lost(state, key, step, now, this))
+                        .orElse(Decision.ignore());
             case StepsInput.RetryDue it ->
                 Optional.ofNullable(state)
                         .flatMap(program::nextRetry)
@@ -129,6 +138,7 @@ final class StepsDecision<T> implements Execution<T> {
     private void identify(Instant now) {
         id = IDS.construct(now.toEpochMilli());
         startedBy = origin == null ? null : CommandIds.parse(origin.messageId().toString());
+        starterKey = origin == null || startedBy == null ? null : origin.commandKey();
         if (origin != null && origin.publishedAt() != null && program.hasCalls) {
             UUID derived = CommandIds.ofInstance(origin.inboxId(), origin.publishedAt(), program.name(), key);
             if (origin.mayBeRepeated()) {
@@ -152,7 +162,7 @@ final class StepsDecision<T> implements Execution<T> {
         return state != null && state.status() != SagaStatus.NOT_STARTED;
     }
 
-    /** A saga's final event also reaches those that did not start it, unless they need a command to find the step. */
+    /** A saga's final event replies to the command that started it. For another key, it counts as naming no command. */
     private Object inputOf(StepsInput.Delivered delivered) {
         SagaInput.Received event = delivered.received();
         UUID command = delivered.startedBy();
@@ -160,6 +170,7 @@ final class StepsDecision<T> implements Execution<T> {
                         && command != null
                         && !sent().include(delivered.cause())
                         && (sent().include(command)
+                                || !isOtherKey(delivered.origin().answeredKey())
                                 || decider.isShared(event.event().getClass()))
                 ? new StepsInput.Reply(event, command)
                 : delivered.input();
@@ -184,7 +195,25 @@ final class StepsDecision<T> implements Execution<T> {
         if (round >= 0 || (step.action() == null && !isConfirmation) || sent().include(cause)) {
             return decide(reply, now);
         }
-        log.debug("Saga {} ignores the reply to the command {} of another instance", program.name(), cause);
+        return replyToOther(reply.event());
+    }
+
+    private boolean isOtherKey(@Nullable UUID hash) {
+        return hash != null && !hash.equals(CommandKeys.hash(key));
+    }
+
+    /** Only the participant knows whether an event that it has published for another key was meant as the answer. */
+    private Decision<SagaState<T>, SagaCall> replyToOther(Object event) {
+        if (message != null
+                && (isOtherKey(message.origin().causeKey())
+                        || isOtherKey(message.origin().answeredKey()))
+                && sent().awaitReply(decider, event.getClass())) {
+            return Decision.reject(
+                    ("An instance of saga %s waits for a %s, but this one names the command of an instance with"
+                                    + " another key. Store the id of each command, and answer it with reply(…)")
+                            .formatted(program.name(), event.getClass().getSimpleName()));
+        }
+        ignored("it answers the command of another saga, instance or iteration");
         return Decision.ignore();
     }
 
@@ -208,7 +237,7 @@ final class StepsDecision<T> implements Execution<T> {
                 return decide(new SagaInput.CompensationFailed(key, step.name(), round, attempt, reason, true), now);
             }
         }
-        return Decision.ignore();
+        return sent().include(cause) ? Decision.ignore() : replyToOther(event);
     }
 
     private SentCommands sent() {
@@ -233,6 +262,16 @@ final class StepsDecision<T> implements Execution<T> {
         state = changed;
         var decision = decide(call.outcome(), now);
         return decision instanceof Decision.Ignored ? Decision.become(changed) : decision;
+    }
+
+    @Override
+    public void ignored(String reason) {
+        notes.add(History.IGNORED + reason);
+    }
+
+    @Override
+    public void kept(String reason) {
+        notes.add(History.KEPT + reason);
     }
 
     @Override

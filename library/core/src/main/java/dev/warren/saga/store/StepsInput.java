@@ -55,6 +55,9 @@ sealed interface StepsInput {
     /** A call was still running when its process stopped. */
     record Interrupted(SagaCall call) implements StepsInput {}
 
+    /** @param attempt of a call whose process is gone, as {@link RunningCalls} names it */
+    record Lost(String attempt) implements StepsInput {}
+
     /** The retry of a call is due while no deadline may expire. */
     record RetryDue() implements StepsInput {}
 

@@ -4,11 +4,13 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.batch.Envelopes;
 import dev.warren.messaging.consume.SagaOrigin;
+import dev.warren.messaging.events.CommandKeys;
 import dev.warren.messaging.events.Message;
 import dev.warren.saga.SagaInstance;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.SagaStatus;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -48,18 +50,38 @@ public record StoredSaga(
         this(key, state, formerNames, status, step, since, deadline, newHistory, RowDetails.NONE);
     }
 
+    /** Stands for an instance that has no row. */
+    static StoredSaga absent(SagaKey key, Instant now) {
+        var state = new SagaState<>(SagaStatus.NOT_STARTED, null, Map.of(), null, false, 0);
+        return new StoredSaga(key, state, Map.of(), SagaStatus.NOT_STARTED, null, now, null, List.of());
+    }
+
+    /** Returns a copy with the same {@link #details}, of which only the history needs to be stored. */
+    StoredSaga withHistory(Instant at, String input, List<String> notes) {
+        var entries = new ArrayList<>(newHistory);
+        entries.add(new SagaInstance.HistoryEntry(at, input, status, step, notes));
+        return new StoredSaga(key, state, formerNames, status, step, since, deadline, entries, details);
+    }
+
     @Override
     public Message address(long sequence, Message message) {
         UUID id = details.commandIds().get(sequence);
         Message addressed = message.withHeaders(details.stamp().headers());
         if (id != null) {
-            return addressed.withMessageId(id);
+            return addressed
+                    .withMessageId(id)
+                    .withHeaders(Map.of(
+                            CommandKeys.OF_COMMAND, CommandKeys.hash(key.key()).toString()));
         }
         UUID command = details.stamp().startedBy();
         // An instance that has ended publishes nothing else but compensations, which are commands.
         boolean isFinal = state instanceof SagaState<?> it && it.ended();
-        return isFinal && command != null
-                ? addressed.withHeaders(Map.of(SagaOrigin.ANSWERS, command.toString()))
-                : addressed;
+        if (!isFinal || command == null) {
+            return addressed;
+        }
+        UUID starter = details.stamp().starterKey();
+        return addressed
+                .withHeaders(Map.of(SagaOrigin.ANSWERS, command.toString()))
+                .withHeaders(starter == null ? Map.of() : Map.of(CommandKeys.OF_ANSWERED, starter.toString()));
     }
 }

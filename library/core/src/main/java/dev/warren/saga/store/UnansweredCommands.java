@@ -98,7 +98,8 @@ record UnansweredCommands(Programs programs) {
         if (reply.key().saga().equals(command.saga()) && reply.key().key().hashCode() != command.keyHash()) {
             throw new IllegalStateException(
                     ("The reply %1$s answers a command of saga %2$s, but does not have the key of the instance that"
-                                    + " sent it. Add correlate(%1$s.class, …) with a function that returns the saga's key")
+                                    + " sent it. Add correlate(%1$s.class, …) with a function that returns the saga's key."
+                                    + " If it is for another instance, answer that one's command with reply(…)")
                             .formatted(reply.type().getSimpleName(), command.saga()));
         }
     }
