@@ -1,5 +1,6 @@
 package dev.warren.simulation.generated;
 
+import dev.warren.Warren;
 import dev.warren.messaging.database.Sql;
 import dev.warren.simulation.generated.Customers.Purchase;
 import java.sql.SQLException;
@@ -17,10 +18,16 @@ record Audit(Report report, Timeline timeline, Set<String> refused, long seed) {
     static final String COMPLETED = "instances completed";
     static final String COMPENSATED = "instances compensated";
 
-    void check(Systems systems, List<Family> families, List<Purchase> purchases) throws SQLException {
+    void check(Systems systems, Warren service, List<Family> families, List<Purchase> purchases) throws SQLException {
         var tables = new Tables(systems.partners);
         for (Purchase purchase : purchases) {
-            purchase.family().plans.forEach(plan -> check(tables.of(plan, purchase.terms()), purchase.release()));
+            for (Plan plan : purchase.family().plans) {
+                Evidence evidence = tables.of(plan, purchase.terms());
+                check(evidence, purchase.release());
+                if (evidence.endings().size() == 1) {
+                    TraceChecks.read(evidence, service, systems.sagas).check(new Verdict(report, evidence, seed));
+                }
+            }
         }
         var plans = families.stream().flatMap(it -> it.plans.stream()).toList();
         for (Plan plan : plans) {

@@ -5,6 +5,7 @@ import dev.warren.WarrenBuilder;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.database.Sql;
+import dev.warren.saga.SagaDefinition;
 import dev.warren.simulation.generated.Evidence.Kind;
 import dev.warren.simulation.generated.Evidence.Received;
 import dev.warren.simulation.generated.Messages.Perform;
@@ -12,6 +13,7 @@ import dev.warren.simulation.generated.Messages.Undo;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -40,8 +42,11 @@ final class Participants {
         DOES_NOTHING
     }
 
+    record Answer(String command, String key, String receipt) {}
+
     private final Map<String, Plan> plans = new HashMap<>();
     private final Map<String, Family> families = new HashMap<>();
+    private final Map<Class<?>, SagaDefinition<Answer>> answering = new HashMap<>();
     private final DataSource database;
     private final long seed;
 
@@ -95,6 +100,23 @@ final class Participants {
                                 transaction.message().time()));
     }
 
+    /** Adds a saga for each kind of success, so that the sagas of a family also share a participant that is a saga. */
+    void addSagas(WarrenBuilder service, Family family) {
+        for (Class<?> type : family.declare(service, Release.FIRST)) {
+            service.publishes(type);
+            if (type.getSimpleName().startsWith("Done")) {
+                answering.put(type, answering(type, family));
+                service.saga(answering.get(type));
+            }
+        }
+    }
+
+    private <E> SagaDefinition<Answer> answering(Class<E> type, Family family) {
+        return SagaDefinition.of("answer" + answering.size(), Answer.class, Answer::command)
+                .sleep("work", Duration.ofMillis(1))
+                .onSuccess(type, it -> type.cast(family.note(type.getSimpleName(), it.key(), it.receipt())));
+    }
+
     private static void record(
             Warren.Transaction transaction, String saga, String key, Kind kind, String step, List<String> content)
             throws SQLException {
@@ -117,6 +139,14 @@ final class Participants {
             }
         } else if (behaviour == Behaviour.REFUSES) {
             reply(transaction, "Refused" + part.replies(), command);
+        } else if (behaviour == Behaviour.SUCCEEDS && Terms.of(command.key()).number() % 3 == 0) {
+            act(transaction.connection(), command);
+            transaction.startSaga(
+                    answering.get(families.get(command.saga()).type("Done" + part.replies())),
+                    new Answer(
+                            transaction.message().id().toString(),
+                            command.key(),
+                            Basket.receipt(command.saga(), command.step())));
         } else if (behaviour != Behaviour.DOES_NOTHING) {
             act(transaction.connection(), command);
             for (int i = behaviour == Behaviour.ANSWERS_TWICE_OR_THROWS_FOR_GOOD ? 2 : 1; i > 0; i--) {

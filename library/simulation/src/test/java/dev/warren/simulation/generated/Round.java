@@ -50,7 +50,7 @@ final class Round {
         var last = systems.start(Release.THIRD, refused);
         customers.catchUp();
         systems.awaitEnd(last.warren, partner);
-        new Audit(report, timeline, refused, seed).check(systems, families, customers.all);
+        new Audit(report, timeline, refused, seed).check(systems, last.warren, families, customers.all);
     }
 
     private void pause(SagaProcess first, SagaProcess second) throws Exception {

@@ -50,7 +50,7 @@ final class Systems implements AutoCloseable {
     /** To be called after {@link #start}, whose definitions show which events the sagas consume. */
     Warren startPartner() throws InterruptedException, SQLException {
         var service = participants.service().broker(vhost.amqpUri().toString());
-        families.forEach(it -> service.publishes(it.declare(service, Release.FIRST)));
+        families.forEach(it -> participants.addSagas(service, it));
         Warren partner = service.start();
         running.add(partner);
         partner.awaitBroker(Await.LIMIT);
@@ -83,7 +83,8 @@ final class Systems implements AutoCloseable {
             }
             service.awaitIdle(Await.LIMIT);
             partner.awaitIdle(Await.LIMIT);
-            await().until(() -> count(sagas, "outbox") + count(partners, "outbox") == 0);
+            await().until(() -> count(partners, MOVING) + count(sagas, "outbox") + count(partners, "outbox") == 0);
+            service.awaitIdle(Await.LIMIT);
         } while (discardDeadLetters(service) || handled != count(sagas, "inbox") + count(partners, "inbox"));
         String active =
                 "select concat_ws(' ', saga, key, deadline, progress) as row from warren_sagas where step is not null";
