@@ -1,15 +1,20 @@
 package dev.warren;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.Warehouse.Arrived;
 import dev.warren.messaging.broker.Connections;
+import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.MessageSize;
+import dev.warren.messaging.broker.Subscription;
 import dev.warren.messaging.journal.JournalScan;
 import dev.warren.messaging.topology.Definitions;
 import java.time.Instant;
-import java.util.concurrent.Executors;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,26 +33,28 @@ class JournalScanIT {
     }
 
     @Test
-    void a_reader_keeps_its_connection_while_entries_arrive() throws Exception {
-        try (var publishing = factory.newConnection();
-                var reading = Connections.open(factory, "reader");
-                var threads = Executors.newSingleThreadExecutor()) {
-            var reader = threads.submit(() -> {
-                long end = 0;
-                for (int i = 0; i < 200; i++) {
-                    end = JournalScan.end(reading);
-                }
-                return end;
-            });
-            var channel = publishing.createChannel();
-            channel.confirmSelect();
-            while (!reader.isDone()) {
-                channel.basicPublish("", Definitions.JOURNAL, null, new byte[0]);
-                channel.waitForConfirmsOrDie();
+    void a_delivery_whose_consumer_the_client_does_not_know_leaves_the_connection_open() throws Exception {
+        try (var broker = Connections.open(factory, "reader")) {
+            var channel = broker.createChannel();
+            var arrived = new CopyOnWriteArrayList<Delivery>();
+            var reader = new Subscription(
+                    channel, Definitions.JOURNAL, 10, Map.of(JournalScan.OFFSET, "first"), arrived::add);
+
+            // Without a confirmation, the client is in the same state as when a delivery overtakes it.
+            channel.asyncRpc(new AMQP.Basic.Consume.Builder()
+                    .queue(Definitions.JOURNAL)
+                    .consumerTag("unknown")
+                    .nowait()
+                    .arguments(Map.of(JournalScan.OFFSET, "first"))
+                    .build());
+            for (int count = 2; count <= 3; count++) {
+                int expected = count;
+                warehouse.publish(new Arrived("later"));
+                await().until(() -> arrived.size() >= expected || reader.gone().isDone());
             }
 
-            assertThat(reader.get()).isPositive();
-            assertThat(reading.getCloseReason()).isNull();
+            reader.requireAlive();
+            assertThat(arrived).map(JournalScan::offset).doesNotHaveDuplicates();
         }
     }
 

@@ -93,7 +93,13 @@ class NewBrokerIT {
 
         Gap gap = awaitGap(moved, Cause.NEW_BROKER);
         assertThat(gap.missing()).isOne();
-        old.recovery().recover(gap.id(), "alice");
+        moved.close();
+        warehouse.awaitExchanges(3);
+        moved = warehouse.start(warehouse.stock().set("messaging.recovery.deliver-missed", false));
+        warehouse.awaitExchanges(4);
+        assertThat(old.recovery().recover(gap.id(), "alice"))
+                .as("the gap is the same after a further start")
+                .isTrue();
         warehouse.dismissDelivered(moved);
         assertThat(warehouse.done()).containsExactly("early");
     }
@@ -198,7 +204,8 @@ class NewBrokerIT {
                         "x-queue-type",
                         "stream",
                         "x-max-length-bytes",
-                        3_000,
+                        // Several times the last four events, which the retention must not drop.
+                        15_000,
                         "x-stream-max-segment-size-bytes",
                         1_000));
         var published = new AtomicInteger();

@@ -204,6 +204,12 @@ class RecoveryWithOtherFeaturesIT {
         var result = restored.recovery().recover(new RecoveryPeriod(Instant.EPOCH, Instant.now()), "alice");
 
         assertThat(result.deliveredByHandler()).isEmpty();
+        warehouse.execute("delete from inbox where handled_at = (select max(handled_at) from inbox)");
+        assertThat(restored.recovery()
+                        .recover(new RecoveryPeriod(Instant.EPOCH, Instant.now()), "alice")
+                        .deliveredByHandler())
+                .as("the new copy, once it is lost")
+                .containsExactly(entry("stock", 1L));
     }
 
     @Test

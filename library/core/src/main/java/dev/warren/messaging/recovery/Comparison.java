@@ -117,7 +117,7 @@ final class Comparison {
         unseenTypes.removeAll(context.unjournalled());
         boolean consumesOwnEvents = !peers.lacking().isEmpty()
                 || !Collections.disjoint(byType.keySet(), context.contract().types());
-        undone = consumesOwnEvents && gap.isUndone() ? new UndoneWork(context, stored, gap.noticedAt()) : null;
+        undone = consumesOwnEvents && gap.isUndone() ? new UndoneWork(context, stored) : null;
         subscribers.forEach(it -> since.put(it, stored.since(it).orElse(now)));
     }
 
@@ -309,7 +309,7 @@ final class Comparison {
             }
             tally.skipped(it.subscriber(), reason);
             // A saga sends its command again with the same id, which must not look handled.
-            if (reason == Skipped.UNDONE && it.id().version() != SAGA_COMMAND) {
+            if (reason == Skipped.UNDONE && period == null && it.id().version() != SAGA_COMMAND) {
                 batch.omitted().add(it);
                 tally.undoneQueues().add(it.subscriber().queue());
             } else if (reason == Skipped.ERASED) {
@@ -322,6 +322,8 @@ final class Comparison {
     private @Nullable Skipped reasonToSkip(Candidate event, Instant time, Map<UUID, Instant> erased)
             throws SQLException {
         var properties = event.entry().properties();
+        // A period knows of no restore. An inbox row that is as old as the event proves that its transaction is kept.
+        Instant restoredBy = period == null ? gap.noticedAt() : time.plusMillis(100);
         if (period == null && !wasSubscribed(event, time)) {
             return Skipped.NOT_SUBSCRIBED;
         } else if (time.isBefore(context.clock().instant().minus(context.memory()))) {
@@ -331,7 +333,7 @@ final class Comparison {
             return Skipped.REPLAYED;
         } else if (isErased(event, erased) || isErased(event, erasedInJournal)) {
             return Skipped.ERASED;
-        } else if (undone != null && undone.isUndone(event, time)) {
+        } else if (undone != null && undone.isUndone(event, time, restoredBy)) {
             return Skipped.UNDONE;
         } else if (!running.contains(event.subscriber())) {
             return Skipped.NOT_RUNNING;

@@ -146,7 +146,13 @@ final class MarkerExchange {
             Set<String> lost = stored.lost(context.subscribers(), queuesToCheck(), watched);
             // Only an operator knows whether such a handler was removed, or whether its instances were stopped.
             boolean isReturning = Subscriptions.hasReturned(transaction, service, lost, row.completeUntil());
-            var seen = new MarkerRow.Observation(onBroker, ownMarker, isNewBroker, !lost.isEmpty(), !watched.isEmpty());
+            // An instance that joins a rolling move must not report the move again.
+            boolean joins = found != null
+                    && row.written().contains(found.id())
+                    && row.gap() != null
+                    && found.broker().equals(row.gap().broker());
+            var seen = new MarkerRow.Observation(
+                    onBroker, joins ? onBroker : ownMarker, isNewBroker, !lost.isEmpty(), !watched.isEmpty());
             var finding = row.diagnose(seen, context.service()).orElse(null);
             Instant now = context.now(transaction);
             Instant journalSince = found != null && isSameJournal

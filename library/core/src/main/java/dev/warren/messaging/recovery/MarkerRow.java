@@ -85,8 +85,8 @@ record MarkerRow(
     }
 
     /** Returns the row as if the period were its gap. */
-    MarkerRow during(RecoveryPeriod period, Instant noticedAt) {
-        var stated = new OpenGap(UUID.randomUUID(), Cause.REQUESTED, noticedAt, true, null, Set.of(), null, -1);
+    MarkerRow during(RecoveryPeriod period) {
+        var stated = new OpenGap(UUID.randomUUID(), Cause.REQUESTED, period.to(), true, null, Set.of(), null, -1);
         Instant start = Collections.max(List.of(period.from(), Instant.EPOCH)).minus(MarkerTable.MARGIN);
         return new MarkerRow(written, confirmed, hasMoved, isDismissed, isDisposable, start, ignoredUntil, stated);
     }

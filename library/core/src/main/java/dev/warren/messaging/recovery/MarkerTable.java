@@ -62,13 +62,6 @@ record MarkerTable(String service) {
         return Sql.select(connection, SELECT, MarkerRow::of, service).stream().findFirst();
     }
 
-    /** Returns since when work follows the last restore, also if its gap is closed. */
-    Optional<Instant> restoredAt(Connection connection) throws SQLException {
-        String select = "select gap_noticed_at from /*warren.*/warren_markers where service = ? and gap_undone";
-        return Sql.select(connection, select, row -> row.time("gap_noticed_at"), service).stream()
-                .findFirst();
-    }
-
     /** Creates the row if there is none. */
     MarkerRow lock(Connection transaction) throws SQLException {
         Sql.select(transaction, TIMEOUTS, row -> true);

@@ -90,10 +90,8 @@ public final class Recovery {
             throw new IllegalArgumentException(
                     "handler must be one of the running handlers %s, but was '%s'".formatted(names, period.handler()));
         }
-        MarkerTable table = context.table();
-        MarkerRow row = Sql.transact(
-                context.database(),
-                it -> table.lock(it).during(period, table.restoredAt(it).orElse(now)));
+        MarkerRow row =
+                Sql.transact(context.database(), it -> context.table().lock(it).during(period));
         var comparison = new Comparison(context, row, JournalPart.untilNow(context), watch.marker(), period);
         if (comparison.isPartial()) {
             throw new IllegalStateException("This instance has no handler, or lacks an erasure rule. Use another one");

@@ -27,7 +27,7 @@ final class Tally {
         NOT_SUBSCRIBED("are from before the handler was added, or from a time when it seemed absent"),
         NOT_RUNNING("need a handler that no running instance has, although they may still be in its queue"),
         OUT_OF_ORDER("are ordered, and later events of their subject are handled or would not wait for them"),
-        UNDONE("were published by work that is undone, and that publishes them again"),
+        UNDONE("were published by work that seems undone, and that then publishes them again"),
         ERASED("are about erased persons");
 
         private final String description;

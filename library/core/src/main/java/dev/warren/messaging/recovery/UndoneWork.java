@@ -27,14 +27,11 @@ final class UndoneWork {
 
     private final RecoveryContext context;
     private final List<Recipient> handlers;
-    private final Instant noticedAt;
     private final LinkedHashSet<UUID> received = new LinkedHashSet<>();
     private final Map<UUID, Instant> handledAt = new HashMap<>();
 
-    /** @param noticedAt inbox rows from this time on were written after the restore */
-    UndoneWork(RecoveryContext context, Subscriptions stored, Instant noticedAt) {
+    UndoneWork(RecoveryContext context, Subscriptions stored) {
         this.context = context;
-        this.noticedAt = noticedAt;
         handlers = stored.rows().stream()
                 .map(it -> it.subscriber(context.service()).recipient())
                 .distinct()
@@ -74,8 +71,10 @@ final class UndoneWork {
     /**
      * An event does not name the handler that published it, so it counts as undone only if no handler has its cause in
      * the restored inbox.
+     *
+     * @param noticedAt inbox rows from this time on count as written after the restore
      */
-    boolean isUndone(Candidate event, Instant time) {
+    boolean isUndone(Candidate event, Instant time, Instant noticedAt) {
         var handled = inboxIdsOfCause(event)
                 .flatMap(it -> Stream.ofNullable(handledAt.get(it)))
                 .toList();
