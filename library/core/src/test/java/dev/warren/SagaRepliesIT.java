@@ -23,6 +23,7 @@ import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.StepBuilder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.sql.SQLException;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -131,17 +132,19 @@ class SagaRepliesIT {
             if (it.order().equals("last")) {
                 transaction.publish(new Charged("last", ""));
                 transaction.publish(new Charged("4711", ""));
+                transaction.publish(new Charged("cancelled", ""));
             }
         }));
         start(warren, saga, ORDER);
+        start(warren, saga, new Order("cancelled", null));
+        warren.sagas().cancel("order", "cancelled", "too slow", "alice");
         start(warren, saga, new Order("last", null));
 
         awaitPosition(warren, "order", "last", "COMPLETED");
         warren.awaitIdle(Await.LIMIT);
         assertThat(workshop.texts("select reason from dead_letters"))
-                .singleElement()
-                .asString()
-                .contains("another key", "reply(…)");
+                .hasSize(2)
+                .allSatisfy(it -> assertThat(it).contains("another key", "reply(…)"));
     }
 
     @Test
@@ -191,5 +194,13 @@ class SagaRepliesIT {
                         "ignored: the update Charged came after a failure or the end");
         assertThat(meters.get("warren.sagas.kept").counter().count()).isOne();
         assertThat(meters.get("warren.sagas.ignored").counter().count()).isEqualTo(3);
+
+        for (int batch = 0; batch < 5; batch++) {
+            workshop.publish(Collections.nCopies(100, new Charged("4711", "")).toArray());
+        }
+        warren.awaitIdle(Await.LIMIT);
+        assertThat(Orders.find(warren, "order", "4711").history().getFirst().input())
+                .isEqualTo("cancel");
+        assertThat(meters.get("warren.sagas.ignored").counter().count()).isEqualTo(503);
     }
 }

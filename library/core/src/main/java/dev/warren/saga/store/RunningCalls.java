@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Records which process makes each call, and repeats the calls of a process that is gone. Such a row of
  * {@code warren_saga_calls} names the attempt in {@code effect} and the process in {@code definition}. It is never due,
- * so earlier releases leave it alone. Thread-safe.
+ * so earlier releases do not make the call, although they may delete the row. Thread-safe.
  */
 @ApiStatus.Internal
 public final class RunningCalls implements InstanceDeclarations.Observer {

@@ -69,10 +69,12 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command>, Ro
                 timeout_since = excluded.timeout_since, other_timer = excluded.other_timer, extension = 0,
                 history = right(warren_sagas.history || excluded.history, %s)""".formatted(History.LONGEST);
 
+    /** Late messages must not displace the history of an instance that has ended. */
     private static final String APPEND = """
-            update /*warren.*/warren_sagas as stored set history = right(history || entries, %s)
+            update /*warren.*/warren_sagas as stored set history = right(history || entries, %1$s)
             from unnest(?::text[], ?::text[], ?::text[]) as new (saga, key, entries)
-            where stored.key = any(?) and (stored.key, stored.saga) = (new.key, new.saga)""".formatted(History.LONGEST);
+            where stored.key = any(?) and (stored.key, stored.saga) = (new.key, new.saga)
+                and (step is not null or length(history || entries) <= %1$s)""".formatted(History.LONGEST);
 
     /** A row of an earlier release has neither column, and its timeout began when it reached its step. */
     private static final String EXTEND = """

@@ -4,6 +4,7 @@ import dev.warren.saga.SagaDecider;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.Step;
 import dev.warren.saga.StepNames;
+import dev.warren.saga.StepState;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -62,12 +63,16 @@ record SentCommands(@Nullable SagaState<?> state, @Nullable UUID instance, Map<S
         return ids;
     }
 
-    /** Returns whether a reply of this class could answer one of them now. */
+    /** Returns whether a reply of this class could answer one of them now, or be its late success. */
     boolean awaitReply(SagaDecider<?> decider, Class<?> reply) {
         return state != null
                 && decider.steps(state).stream().anyMatch(step -> {
                     var current = state.step(step.name());
                     var compensation = step.compensation();
+                    boolean isLate = current.isGivenUp() && !current.succeeded() && reply.equals(step.completedBy());
+                    if (isLate && current.status() != StepState.Status.FAILED) {
+                        return true;
+                    }
                     return current.status().isWaiting()
                             && (current.round() > 0
                                     ? compensation != null && reply.equals(compensation.confirmedBy())

@@ -162,7 +162,7 @@ final class StepsDecision<T> implements Execution<T> {
         return state != null && state.status() != SagaStatus.NOT_STARTED;
     }
 
-    /** A saga's final event replies to the command that started it. For another key, it counts as naming no command. */
+    /** A saga's final event replies to the command that started it. For another or unknown key, it names none. */
     private Object inputOf(StepsInput.Delivered delivered) {
         SagaInput.Received event = delivered.received();
         UUID command = delivered.startedBy();
@@ -170,7 +170,8 @@ final class StepsDecision<T> implements Execution<T> {
                         && command != null
                         && !sent().include(delivered.cause())
                         && (sent().include(command)
-                                || !isOtherKey(delivered.origin().answeredKey())
+                                || CommandKeys.hash(key)
+                                        .equals(delivered.origin().answeredKey())
                                 || decider.isShared(event.event().getClass()))
                 ? new StepsInput.Reply(event, command)
                 : delivered.input();
@@ -209,7 +210,7 @@ final class StepsDecision<T> implements Execution<T> {
                         || isOtherKey(message.origin().answeredKey()))
                 && sent().awaitReply(decider, event.getClass())) {
             return Decision.reject(
-                    ("An instance of saga %s waits for a %s, but this one names the command of an instance with"
+                    ("An instance of saga %s has no %s yet, but this one names the command of an instance with"
                                     + " another key. Store the id of each command, and answer it with reply(…)")
                             .formatted(program.name(), event.getClass().getSimpleName()));
         }

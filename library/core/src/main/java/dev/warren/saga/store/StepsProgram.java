@@ -339,7 +339,7 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
                     case StepsInput.Reply it -> describeInput(it.received());
                     case StepsInput.Delivered it -> describe(it.input());
                     case StepsInput.Interrupted it -> it.call().step() + ": call interrupted by a shutdown";
-                    case StepsInput.Lost it -> "a call was lost with its process";
+                    case StepsInput.Lost it -> it.attempt().split(" ", 4)[3] + ": call lost with its process";
                     case StepsInput.RetryDue it -> "the retry of a call is due";
                     case StepsInput.ChangingCall it -> describe(it.outcome());
                     case StepsInput.Postponed it -> it.call().step() + ": call waits for the circuit breaker";
