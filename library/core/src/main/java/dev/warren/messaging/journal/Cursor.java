@@ -87,8 +87,15 @@ final class Cursor implements AutoCloseable {
         return next == null ? null : new Entry(JournalScan.offset(next), next.properties(), next.body());
     }
 
+    /** Acknowledges a large entry that its reader does not keep. */
+    static void makeRoom(Delivery entry) {
+        if (isLarge(entry)) {
+            entry.acknowledge();
+        }
+    }
+
     /** The headers count too, so half of the limit is left for them. */
-    static boolean isLarge(Delivery entry) {
+    private static boolean isLarge(Delivery entry) {
         return entry.body().length > MessageSize.SMALL / 2;
     }
 

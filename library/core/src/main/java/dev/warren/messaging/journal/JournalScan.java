@@ -52,9 +52,7 @@ public final class JournalScan implements AutoCloseable {
             var last = new Subscription(channel, Definitions.JOURNAL, LARGEST_CHUNK, Map.of(OFFSET, "last"), it -> {
                 end.set(offset(it));
                 arrived.complete(true);
-                if (Cursor.isLarge(it)) {
-                    it.acknowledge();
-                }
+                Cursor.makeRoom(it);
             });
             Waits.happens(arrived, FIRST_ENTRY);
             // The broker sends the whole last chunk before it confirms the cancellation.
