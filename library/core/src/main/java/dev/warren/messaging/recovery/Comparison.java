@@ -322,8 +322,6 @@ final class Comparison {
     private @Nullable Skipped reasonToSkip(Candidate event, Instant time, Map<UUID, Instant> erased)
             throws SQLException {
         var properties = event.entry().properties();
-        // A period knows of no restore. An inbox row that is as old as the event proves that its transaction is kept.
-        Instant restoredBy = period == null ? gap.noticedAt() : time.plusMillis(100);
         if (period == null && !wasSubscribed(event, time)) {
             return Skipped.NOT_SUBSCRIBED;
         } else if (time.isBefore(context.clock().instant().minus(context.memory()))) {
@@ -333,7 +331,8 @@ final class Comparison {
             return Skipped.REPLAYED;
         } else if (isErased(event, erased) || isErased(event, erasedInJournal)) {
             return Skipped.ERASED;
-        } else if (undone != null && undone.isUndone(event, time, restoredBy)) {
+        } else if (undone != null
+                && (period == null ? undone.isUndone(event, time, gap.noticedAt()) : undone.isUnproven(event, time))) {
             return Skipped.UNDONE;
         } else if (!running.contains(event.subscriber())) {
             return Skipped.NOT_RUNNING;

@@ -86,6 +86,15 @@ final class UndoneWork {
                 && event.isPublishedBy(context.service());
     }
 
+    /** A period knows of no restore. An inbox row that is as old as the event proves that its transaction is kept. */
+    boolean isUnproven(Candidate event, Instant time) {
+        return event.cause().isPresent()
+                && event.isPublishedBy(context.service())
+                && inboxIdsOfCause(event)
+                        .flatMap(it -> Stream.ofNullable(handledAt.get(it)))
+                        .noneMatch(time.plusMillis(100)::isAfter);
+    }
+
     private Stream<UUID> inboxIdsOfCause(Candidate event) {
         return event.cause().stream().flatMap(cause -> handlers.stream().map(it -> it.inboxId(cause)));
     }
