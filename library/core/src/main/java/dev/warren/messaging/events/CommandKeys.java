@@ -10,8 +10,8 @@ import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The headers with a hash of the key of the saga instance that sent a command. They tell the answer to another saga
- * with the same key from an event that the command's handler has published for another key.
+ * The headers with a hash of the key of the saga instance that sent a command. They distinguish the answer to another
+ * saga with the same key from an event that the command's handler has published for another key.
  */
 @ApiStatus.Internal
 public final class CommandKeys {

@@ -60,7 +60,7 @@ final class GapResolver {
     /** Returns whether the queue lacks events, or empty before the first comparison. */
     Optional<Boolean> lacks(String queue) {
         return Optional.ofNullable(tally)
-                .map(it -> it.byQueue().containsKey(queue) || it.undoneQueues().contains(queue));
+                .map(it -> it.firstIds().containsKey(queue) || it.undoneQueues().contains(queue));
     }
 
     Duration untilNext() {
@@ -105,7 +105,7 @@ final class GapResolver {
         tally = found;
         report = found.toGap(gap, depths);
         var samples = new HashMap<String, Absence.Sample>();
-        found.byQueue()
+        found.firstIds()
                 .forEach((queue, missing) -> samples.put(
                         queue,
                         new Absence.Sample(

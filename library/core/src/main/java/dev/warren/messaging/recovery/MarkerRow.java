@@ -86,7 +86,8 @@ record MarkerRow(
 
     /** Returns the row as if the period were its gap. */
     MarkerRow during(RecoveryPeriod period) {
-        var stated = new OpenGap(UUID.randomUUID(), Cause.REQUESTED, period.to(), true, null, Set.of(), null, -1);
+        var stated = new OpenGap(
+                UUID.randomUUID(), Cause.REQUESTED, period.to(), true, null, Set.of(), null, OpenGap.NOT_STARTED);
         Instant start = Collections.max(List.of(period.from(), Instant.EPOCH)).minus(MarkerTable.MARGIN);
         return new MarkerRow(written, confirmed, hasMoved, isDismissed, isDisposable, start, ignoredUntil, stated);
     }

@@ -133,7 +133,7 @@ public final class Recovery {
     /**
      * Delivers the events of a period that are not handled, waiting, parked or erased, and blocks until they are in the
      * outbox. It includes dismissed events, and those from before a handler was added. It needs no gap, and closes no
-     * known loss. After a failure or a crash, call it again.
+     * known loss. The result counts the events that it has to leave out. After a failure or a crash, call it again.
      *
      * @param actor who has decided it, for the audit log
      * @throws IllegalArgumentException if no running instance has the period's handler, or it begins in the future
@@ -171,8 +171,8 @@ public final class Recovery {
     }
 
     /**
-     * Closes the gap and delivers nothing more. Unless its events were delivered, no later recovery delivers an event
-     * from before the gap was noticed.
+     * Closes the gap and delivers nothing more. Unless its events were delivered, no later gap includes an event
+     * from before this one was noticed. The recovery of a {@link RecoveryPeriod} still delivers those.
      *
      * @param actor who has decided it, for the audit log
      * @return false if this gap is closed or has grown; call {@link #gap} again

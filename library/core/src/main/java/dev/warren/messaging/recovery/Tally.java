@@ -94,7 +94,7 @@ final class Tally {
     }
 
     /** Returns the inbox ids of the first missing events of each queue. */
-    Map<String, Set<UUID>> byQueue() {
+    Map<String, Set<UUID>> firstIds() {
         return firstIds;
     }
 

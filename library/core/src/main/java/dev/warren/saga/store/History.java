@@ -19,7 +19,7 @@ final class History {
      */
     static final String COLUMN = "substr(history, strpos(history || chr(10), chr(10))) as history";
 
-    /** These begin the action of an entry that says why a message has had no effect. */
+    /** The prefixes of the actions that explain why a message has had no effect. */
     static final String IGNORED = "ignored: ";
 
     static final String KEPT = "kept: ";
