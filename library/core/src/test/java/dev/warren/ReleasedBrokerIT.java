@@ -65,7 +65,9 @@ class ReleasedBrokerIT {
         "FORMAT_8, true",
         "FORMAT_8, false",
         "FORMAT_10, true",
-        "FORMAT_10, false"
+        "FORMAT_10, false",
+        "LATEST, true",
+        "LATEST, false"
     })
     void both_releases_run_together_before_and_after_the_policies_are_replaced(
             ReleasedLibrary release, boolean imported) throws Exception {

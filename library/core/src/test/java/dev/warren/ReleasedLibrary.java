@@ -20,7 +20,10 @@ enum ReleasedLibrary {
     FORMAT_5(5),
     FORMAT_6(6),
     FORMAT_8(8),
-    FORMAT_10(10);
+    FORMAT_10(10),
+
+    /** It has format 10 with optional additions. Its jar is the one that japicmp compares with. */
+    LATEST(10);
 
     private final Path folder;
 
@@ -28,9 +31,8 @@ enum ReleasedLibrary {
         folder = Path.of("src/test/resources/released/" + format);
     }
 
-    /** The jar of the latest release is the one that japicmp compares with. */
     String jar() {
-        return this == List.of(values()).getLast()
+        return this == LATEST
                 ? "src/released/api.jar"
                 : folder.resolve("warren-messaging.jar").toString();
     }
