@@ -2,12 +2,16 @@ package dev.warren.messaging;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import java.time.Duration;
 import java.util.EnumSet;
 import org.apiguardian.api.API;
 
 /**
  * Named places at which a test can halt the process as a crash would, by the system property {@code warren.fail-point}: the name
  * of the point, optionally {@code :n} for the n-th time it is reached. Without the property a point does nothing.
+ *
+ * <p>The property {@code warren.fail-point.fallback} names a second point, for a program that never reaches the first.
+ * It halts the process if it has been passed for five seconds, and the first point never was.
  */
 @API(status = INTERNAL)
 public enum FailPoint {
@@ -42,7 +46,12 @@ public enum FailPoint {
         return EnumSet.range(BEFORE_COMMIT, AFTER_EFFECT).toArray(FailPoint[]::new);
     }
 
+    private static final long FALLBACK_DELAY_NANOS = Duration.ofSeconds(5).toNanos();
+    private static volatile boolean isArmedPointReached;
+
+    private final boolean isFallback = name().equals(System.getProperty("warren.fail-point.fallback"));
     private int left = hits(System.getProperty("warren.fail-point", ""));
+    private long firstReachedAt;
 
     private int hits(String armed) {
         String[] parts = armed.split(":");
@@ -56,11 +65,22 @@ public enum FailPoint {
     public void reached() {
         if (left > 0) {
             count();
+        } else if (isFallback && !isArmedPointReached) {
+            fallBack();
         }
     }
 
     private synchronized void count() {
+        isArmedPointReached = true;
         if (--left == 0) {
+            Runtime.getRuntime().halt(137);
+        }
+    }
+
+    private synchronized void fallBack() {
+        if (firstReachedAt == 0) {
+            firstReachedAt = System.nanoTime();
+        } else if (System.nanoTime() - firstReachedAt > FALLBACK_DELAY_NANOS) {
             Runtime.getRuntime().halt(137);
         }
     }
