@@ -4,16 +4,22 @@ import dev.warren.messaging.Commands;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.messaging.batch.Envelopes;
 import dev.warren.messaging.batch.ServiceRuntime.Service;
+import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.handlers.Handlers;
 import dev.warren.messaging.handlers.Invocation;
 import dev.warren.messaging.health.Unfinished;
 import dev.warren.messaging.limit.Guard;
 import dev.warren.messaging.outbox.Publisher;
 import dev.warren.messaging.runtime.Engine;
+import dev.warren.messaging.runtime.MessagePath;
+import dev.warren.messaging.supervision.Lifecycle.Phase;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.store.Command;
+import dev.warren.saga.store.PendingCalls;
 import dev.warren.saga.store.Programs;
 import dev.warren.saga.store.ReleaseCheck;
+import dev.warren.saga.store.ReplyWarnings;
 import dev.warren.saga.store.RunningCalls;
 import dev.warren.saga.store.SagaEngine;
 import dev.warren.saga.store.SagaInterceptors;
@@ -28,15 +34,20 @@ import java.sql.SQLException;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Connects the sagas of a service to its engine and its outbox. */
 final class SagaRuntime implements SagaTransactions.Outgoing {
 
+    private static final Logger log = LoggerFactory.getLogger(Sagas.class);
+
     final Sagas operations;
     final SagaReleaseCheck release;
     final RunningCalls runningCalls;
+    final PendingCalls pendingCalls;
 
     private final Description service;
     private final Engine host;
@@ -61,6 +72,7 @@ final class SagaRuntime implements SagaTransactions.Outgoing {
         release = new SagaReleaseCheck(
                 new ReleaseCheck(programs, service.sagas.removed), engine, infrastructure.database());
         runningCalls = new RunningCalls(programs, () -> host.service().instances.id(), this::submit);
+        pendingCalls = new PendingCalls(programs, infrastructure.clock());
         table = new SagaTable(
                 engine, infrastructure.meters(), new SagaDeadLetters(service, infrastructure.clock()), runningCalls);
         transactions = new SagaTransactions(engine, table, this);
@@ -70,7 +82,8 @@ final class SagaRuntime implements SagaTransactions.Outgoing {
             ChildSagas.warnings(programs.names().stream()
                             .<SagaModel<?>>flatMap(it -> programs.model(it).stream())
                             .toList())
-                    .forEach(it -> LoggerFactory.getLogger(Sagas.class).warn("{}", it));
+                    .forEach(it -> log.warn("{}", it));
+            ReplyWarnings.atStart(programs).forEach(it -> log.warn("{}", it));
         }
     }
 
@@ -80,6 +93,33 @@ final class SagaRuntime implements SagaTransactions.Outgoing {
                 ? Optional.empty()
                 : Optional.of(
                         new Service<>(service.participant(), service.contract(), engine, table, Optional.of(engine)));
+    }
+
+    /** Makes the stop report the calls that it leaves. It does not wait for a database that is known to be unavailable. */
+    void reportCallsAtStop(MessagePath path) {
+        if (pendingCalls.arePossible()) {
+            var hasDatabase = new AtomicBoolean();
+            host.lifecycle().add(Phase.APPLICATION, () -> hasDatabase.set(path.databaseTrouble() == null));
+            host.lifecycle().add(Phase.CONNECTIONS, () -> {
+                if (hasDatabase.getAndSet(false)) {
+                    reportWaitingCalls();
+                }
+            });
+        }
+    }
+
+    private void reportWaitingCalls() {
+        try {
+            long calls = Sql.transact(host.dependencies().database(), pendingCalls::countWaiting);
+            if (calls > 0) {
+                log.warn(
+                        "{} calls of sagas are not done, and wait for another instance or the next start. A job that must"
+                                + " finish them calls awaitSagaCalls before it closes Warren",
+                        calls);
+            }
+        } catch (SQLException e) {
+            log.warn("The calls of sagas that are not done could not be counted: {}", Failures.reason(e));
+        }
     }
 
     SagaRecoveryWarnings recoveryWarnings() {

@@ -19,6 +19,7 @@ import dev.warren.messaging.requests.Requests;
 import dev.warren.messaging.runtime.ApplicationParts;
 import dev.warren.messaging.runtime.Dependencies;
 import dev.warren.messaging.runtime.Engine;
+import dev.warren.messaging.runtime.KeepAlive;
 import dev.warren.messaging.runtime.ServiceDefinition;
 import dev.warren.saga.store.CommandIds;
 import java.sql.SQLException;
@@ -42,6 +43,7 @@ final class ServiceParts {
     final Publisher publisher;
     final Warren warren;
     final SagaRuntime sagas;
+    final KeepAlive keepAlive = new KeepAlive();
     private final List<HandlerDefinition> definitions;
     private final Repeats repeats;
 
@@ -145,8 +147,9 @@ final class ServiceParts {
                             service.requestFormats,
                             service.answers),
                     timeout);
+            sagas.reportCallsAtStop(engine.service().path);
             if (service.worksInBackground()) {
-                engine.keepProcessAlive();
+                engine.keepProcessAlive(keepAlive);
             }
             return commands;
         } catch (InterruptedException | RuntimeException e) {

@@ -4,12 +4,14 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.Contract;
+import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.handlers.Handlers;
+import dev.warren.messaging.handlers.Invocation;
 import dev.warren.messaging.outbox.Publisher;
 import dev.warren.messaging.recovery.Recovery;
 import dev.warren.messaging.registry.Registry;
@@ -166,8 +168,12 @@ public final class Warren implements AutoCloseable {
      * @throws IllegalStateException if the connection is in auto-commit mode
      */
     public <T> boolean startSaga(Connection transaction, SagaDefinition<T> saga, T data) throws SQLException {
-        return publisher.checked(
-                transaction, it -> parts.sagas.operations.start(it, saga, data, parts.sagas.handling()));
+        Invocation handling = parts.sagas.handling();
+        boolean started = publisher.checked(transaction, it -> parts.sagas.operations.start(it, saga, data, handling));
+        if (started && handling == null) {
+            FailPoint.BEFORE_CALLERS_COMMIT.reached();
+        }
+        return started;
     }
 
     /**
@@ -306,24 +312,51 @@ public final class Warren implements AutoCloseable {
      * Blocks until the service's queue is bound and this instance consumes from it. Events that are published before
      * the queue is bound for the first time do not reach the service.
      *
+     * <p>Warren continues to connect after a timeout, until it is closed. If the exception ends the thread {@code main},
+     * Warren no longer keeps the JVM running while it has no connection.
+     *
      * @throws IllegalStateException if the timeout expires; the message contains the reason
      */
     public void awaitBroker(Duration timeout) throws InterruptedException {
-        engine.service().awaitBroker(timeout);
+        try {
+            engine.service().awaitBroker(timeout);
+        } catch (IllegalStateException e) {
+            parts.keepAlive.releaseIfMainDiesOf(e);
+            throw e;
+        }
     }
 
     /**
-     * Blocks until everything is handled; intended for tests. It returns when the outbox has no committed event that is
+     * Blocks until all messages are handled, for tests and jobs. It returns when the outbox has no committed event that is
      * due, the service's queues are empty, and this instance has finished every message that it received. That includes
      * retries and the events that handlers publish. A {@linkplain #deadLetters dead letter} counts as finished.
      *
-     * <p>It does not wait for events that are scheduled for later, for {@linkplain HeldEvents held events}, or for
-     * handlers that are running in other instances or services.
+     * <p>It does not wait for the calls of sagas; see {@link #awaitSagaCalls}. Nor does it wait for events that are
+     * scheduled for later, for {@linkplain HeldEvents held events}, or for handlers that are running in other instances
+     * or services.
      *
      * @throws IllegalStateException if the timeout expires; the message lists what is still pending, and the last
      *     failure of a handler
      */
     public void awaitIdle(Duration timeout) throws InterruptedException {
+        awaitIdle(timeout, connection -> Optional.empty());
+    }
+
+    /**
+     * Like {@link #awaitIdle}, but also waits for the calls of sagas and their compensations: those that are running in
+     * any instance, that wait for their turn, or that will be retried. It continues with the steps that follow them.
+     *
+     * <p>It does not wait for a sleep, for a reply from another service, for the retries of a parked instance, or for
+     * the effects of a hand-written decider.
+     *
+     * @throws IllegalStateException if the timeout expires; the message names a saga and step that is still calling
+     * @since 0.1.0
+     */
+    public void awaitSagaCalls(Duration timeout) throws InterruptedException {
+        awaitIdle(timeout, parts.sagas.pendingCalls::findAny);
+    }
+
+    private void awaitIdle(Duration timeout, Sql.Work<Optional<String>> otherWork) throws InterruptedException {
         long began = System.nanoTime();
         parts.service.beforeAwaitIdle.run();
         awaitBroker(timeout);
@@ -331,7 +364,8 @@ public final class Warren implements AutoCloseable {
                         parts.service.participant(),
                         parts.infrastructure,
                         engine.service().openDeliveries(),
-                        engine.service().path.deliveries::lastFailure)
+                        engine.service().path.deliveries::lastFailure,
+                        otherWork)
                 .awaitNone(began, timeout);
     }
 
@@ -432,7 +466,8 @@ public final class Warren implements AutoCloseable {
      * back. Unhandled messages return to their queues.
      *
      * <p>While the broker is available, it then sends the committed events that are due, for up to 12 seconds. If some
-     * remain, it logs their number; they stay in the outbox for another instance or the next start.
+     * remain, it logs their number; they stay in the outbox for another instance or the next start. It also logs the
+     * number of saga calls that are not done; {@link #awaitSagaCalls} waits for those.
      *
      * <p>Do not call it in a handler of an event or a request, whose message would be delivered again. Use
      * {@code new Thread(warren::stop).start()} there.

@@ -98,6 +98,11 @@ final class Instance<T> {
         }
     }
 
+    /** Returns whether an earlier decision has sent the step's request. */
+    boolean wasRequested(Step<T> step) {
+        return before.step(step.name()).attempts() > 0;
+    }
+
     boolean wasParkedAtEnd() {
         return before.steps().containsKey(SagaState.END);
     }

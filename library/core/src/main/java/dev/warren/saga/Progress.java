@@ -142,6 +142,7 @@ record Progress<T>(SagaModel<T> model, Instance<T> saga, Compensations<T> compen
             });
         }
         for (Step<T> step : List.copyOf(wanted)) {
+            dropEarlyReplyIfUnwanted(step);
             String earlyRefusal = saga.get(step).problem();
             if (earlyRefusal != null) {
                 wanted.remove(step);
@@ -159,6 +160,15 @@ record Progress<T>(SagaModel<T> model, Instance<T> saga, Compensations<T> compen
                 saga.set(step, RUNNING);
                 send(step);
             }
+        }
+    }
+
+    /** The instance may have kept it before its definition began to match replies by command. */
+    private void dropEarlyReplyIfUnwanted(Step<T> step) {
+        StepState state = saga.get(step);
+        if (model.needsCommand(step) && (state.reply() != null || state.problem() != null)) {
+            saga.execution.ignored("the kept reply of step %s does not name its command".formatted(step.name()));
+            saga.set(step, state.withoutReply());
         }
     }
 

@@ -308,7 +308,10 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
 
     private void answer(Transition<T> transition, Step<T> step, Object event) throws RejectedException {
         Function<Object, String> failure = step.failures().get(event.getClass());
-        if (failure != null) {
+        boolean decides = failure != null || event.getClass().equals(step.completedBy());
+        if (decides && model.needsCommand(step) && !transition.saga().wasRequested(step)) {
+            transition.saga().execution.ignored("step %s has not sent its command".formatted(step.name()));
+        } else if (failure != null) {
             var reason = new StringBuilder();
             String problem = transition.saga().attempt(() -> reason.append(failure.apply(event)));
             // The refusal is certain, so the saga fails even without its reason.

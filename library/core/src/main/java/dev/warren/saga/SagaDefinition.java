@@ -20,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -36,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  *
  * {@snippet :
  * SagaDefinition<Trip> TRIP = SagaDefinition.of("trip", Trip.class, Trip::id)
+ *         .matchReplies(ReplyMatching.BY_COMMAND)
  *         .step("room", s -> s.publish(ReserveRoom.class, t -> new ReserveRoom(t.id()))
  *                 .completesOn(RoomReserved.class).failsOn(RoomRefused.class).timeout(ofMinutes(5))
  *                 .compensate(ReleaseRoom.class, t -> new ReleaseRoom(t.id())))
@@ -66,6 +68,7 @@ public final class SagaDefinition<T> {
     private final Map<Class<?>, Set<String>> updateSteps = new HashMap<>();
     private SagaModel.@Nullable Ending<T> onSuccess;
     private SagaModel.@Nullable Ending<T> onFailure;
+    private @Nullable ReplyMatching replyMatching;
     private Duration retention = Rules.DEFAULT_RETENTION;
     private Function<? super T, ?> person;
 
@@ -266,6 +269,18 @@ public final class SagaDefinition<T> {
         return with(it -> it.correlations.put(event, value -> key.apply(event.cast(value))));
     }
 
+    /**
+     * Sets which replies decide a step that publishes a command. It also applies to active instances. Prefer
+     * {@link ReplyMatching#BY_COMMAND}.
+     *
+     * <p>By default, the step is also decided by a reply with the instance's key that names no command or another of its
+     * commands, and by the final event of a saga that an instance with another key has started.
+     */
+    public SagaDefinition<T> matchReplies(ReplyMatching matching) {
+        Objects.requireNonNull(matching, "matching");
+        return with(it -> it.replyMatching = matching);
+    }
+
     /** Publishes an event when every step has completed or was skipped. */
     public <E> SagaDefinition<T> onSuccess(Class<E> type, Function<? super T, ? extends E> event) {
         require(onSuccess == null, "already has onSuccess(…). Publish further events in steps");
@@ -388,7 +403,8 @@ public final class SagaDefinition<T> {
                 Set.copyOf(removedSteps),
                 Collections.unmodifiableNavigableMap(dataMigrations),
                 Collections.unmodifiableMap(updates),
-                Map.copyOf(updateSteps));
+                Map.copyOf(updateSteps),
+                replyMatching);
     }
 
     private SagaDefinition<T> with(Consumer<SagaDefinition<T>> change) {
@@ -404,6 +420,7 @@ public final class SagaDefinition<T> {
         copy.updateSteps.putAll(updateSteps);
         copy.onSuccess = onSuccess;
         copy.onFailure = onFailure;
+        copy.replyMatching = replyMatching;
         copy.retention = retention;
         copy.person = person;
         change.accept(copy);

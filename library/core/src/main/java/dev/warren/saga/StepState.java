@@ -253,6 +253,10 @@ public record StepState(
         return new StepState(status, attempts, succeeded, round, compensations, sent, due, early, null, snapshots);
     }
 
+    StepState withoutReply() {
+        return new StepState(status, attempts, succeeded, round, compensations, sent, due, null, null, snapshots);
+    }
+
     StepState withProblem(@Nullable String text) {
         return new StepState(status, attempts, succeeded, round, compensations, sent, due, reply, text, snapshots);
     }

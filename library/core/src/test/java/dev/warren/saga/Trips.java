@@ -5,7 +5,7 @@ import static java.time.Duration.ofMinutes;
 import dev.warren.Event;
 import java.util.UUID;
 
-/** The saga of the manual. */
+/** The saga of the manual, with the default matching of replies. */
 public final class Trips {
 
     private Trips() {}
@@ -41,7 +41,6 @@ public final class Trips {
     public record TripCancelled(UUID trip, String reason) {}
 
     // spotless:off
-    // manual:begin
     public record Trip(UUID id, long cents, String room) {}
 
     public static final Effect<Trip> CHARGE = Effect.named("charge");
@@ -58,6 +57,5 @@ public final class Trips {
             .step("pay", s -> s.call(CHARGE, t -> t).timeout(ofMinutes(1)).compensate(REFUND, t -> t))
             .onSuccess(TripBooked.class, t -> new TripBooked(t.id(), t.room()))
             .onFailure(TripCancelled.class, (t, reason) -> new TripCancelled(t.id(), reason));
-    // manual:end
     // spotless:on
 }

@@ -94,7 +94,7 @@ final class SagaSearch<T> {
         var data = new DataChecks(rules.codec(), new WorkMeter(model));
         var inputs = inputs(source, data);
         model.steps().forEach(source::answers);
-        ReplyMatching.check(model, model.type().cast(start.data()), start.key(), samples.replies());
+        ReplySubjects.check(model, model.type().cast(start.data()), start.key(), samples.replies());
         DefinitionChecks.requireRemindersInTime(model);
 
         var instance = new InstanceSteps<>(decider, source, samples.earlySteps());

@@ -139,7 +139,11 @@ public final class SagaVerifier<T> {
         return this;
     }
 
-    /** Lets a step's reply arrive before its event is published. A step that only waits always gets early replies. */
+    /**
+     * Lets a step's reply arrive before its event is published. A step that only waits always gets early replies. A saga
+     * that {@linkplain SagaDefinition#matchReplies matches replies by command} ignores such a reply, so the step can stay
+     * in effect after a failure.
+     */
     public SagaVerifier<T> repliesEarly(String step) {
         if (step(step).completedBy() == null) {
             throw new IllegalArgumentException("Step %s has no completesOn(…), so it gets no reply".formatted(step));

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.Event;
 import dev.warren.saga.Effect;
+import dev.warren.saga.ReplyMatching;
 import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.SagaStatus;
 import dev.warren.simulation.Bookings.*;
@@ -72,6 +73,19 @@ class SagaVerifierTest {
                 .verify();
 
         assertThat(result.bounds()).contains("Cancellation: at any time. Operator actions: at most 1.");
+    }
+
+    @Test
+    void an_early_reply_counts_unless_the_saga_matches_by_command() {
+        var saga = saga().step("pay", Bookings::pay).step("room", Bookings::room);
+        var byCommand = saga.matchReplies(ReplyMatching.BY_COMMAND);
+
+        SagaVerifier.of(saga.matchReplies(ReplyMatching.FINAL_EVENTS_BY_KEY), SAMPLE)
+                .repliesEarly("room")
+                .verify();
+        SagaVerifier.of(byCommand, SAMPLE).cancellation().operatorActions(1).verify();
+        assertThatThrownBy(SagaVerifier.of(byCommand, SAMPLE).repliesEarly("room")::verify)
+                .hasMessageContainingAll("room", "in effect");
     }
 
     @Test

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param inboxId differs for each recipient of the message
  * @param mayBeRepeated whether the message may have started an instance that a restore has undone
  * @param answers the value of {@link #ANSWERS}
- * @param commandKey like the next two, a header of {@link CommandKeys}
+ * @param commandKey like the components after it, a header of {@link CommandKeys}
  */
 @ApiStatus.Internal
 public record SagaOrigin(
@@ -27,7 +27,9 @@ public record SagaOrigin(
         @Nullable String answers,
         @Nullable UUID commandKey,
         @Nullable UUID causeKey,
-        @Nullable UUID answeredKey) {
+        @Nullable UUID answeredKey,
+        @Nullable String commandReplies,
+        @Nullable String causeReplies) {
 
     /** The header of a message that was delivered from the journal because it was missing. */
     public static final String RECOVERED = "warren-recovered";
@@ -46,6 +48,8 @@ public record SagaOrigin(
                 Headers.text(headers.get(ANSWERS)),
                 CommandKeys.read(event.delivery(), CommandKeys.OF_COMMAND),
                 CommandKeys.read(event.delivery(), CommandKeys.OF_CAUSE),
-                CommandKeys.read(event.delivery(), CommandKeys.OF_ANSWERED));
+                CommandKeys.read(event.delivery(), CommandKeys.OF_ANSWERED),
+                CommandKeys.readReplies(event.delivery(), CommandKeys.REPLIES),
+                CommandKeys.readReplies(event.delivery(), CommandKeys.REPLIES_OF_CAUSE));
     }
 }

@@ -164,13 +164,10 @@ public final class Engine {
         released.complete(null);
     }
 
-    /** Keeps the JVM running until the stop, like the threads of a broker connection but also during an outage. */
-    public void keepProcessAlive() {
-        var stopped = new CompletableFuture<Void>();
-        // The connection factory decides whether it is a daemon thread.
-        Thread thread = dependencies.broker().getThreadFactory().newThread(stopped::join);
-        thread.setName("warren-keep-alive");
-        lifecycle.start(Phase.METERS, thread::start, () -> stopped.complete(null));
+    /** Keeps the JVM running until the stop. */
+    public void keepProcessAlive(KeepAlive keepAlive) {
+        lifecycle.start(
+                Phase.METERS, () -> keepAlive.start(dependencies.broker().getThreadFactory()), keepAlive::release);
     }
 
     /**

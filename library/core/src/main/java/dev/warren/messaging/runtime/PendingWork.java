@@ -25,13 +25,18 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
-/** Finds the messages of a service that are not handled yet: in its outbox, in its queues and in this instance. */
+/**
+ * Finds the messages of a service that are not handled yet: in its outbox, in its queues and in this instance.
+ *
+ * @param otherWork describes stored work that is also awaited
+ */
 @ApiStatus.Internal
 public record PendingWork(
         Participant service,
         Dependencies infrastructure,
         OpenDeliveries deliveries,
-        Supplier<Optional<Outcome.Failed>> lastFailure) {
+        Supplier<Optional<Outcome.Failed>> lastFailure,
+        Sql.Work<Optional<String>> otherWork) {
 
     /** A retry waits in the outbox like a scheduled event, but is addressed to the service's own exchange. */
     private static final String OUTBOX =
@@ -102,6 +107,7 @@ public record PendingWork(
     private List<String> find(Channel channel) throws IOException, SQLException {
         var pending = new ArrayList<String>();
         try {
+            Sql.transact(infrastructure.database(), otherWork).ifPresent(pending::add);
             add(pending, unsent(), "in the outbox");
         } catch (SQLException e) {
             // A pool may hand out a connection that the server has closed.

@@ -64,6 +64,7 @@ final class Fingerprint {
                 .filter(saga.starts()::containsKey)
                 .forEach(it -> features.add("starts and updates " + it.getSimpleName()));
         saga.steps().stream().filter(it -> it.flow().entry() != null).forEach(it -> features.add("when " + it.name()));
+        Optional.ofNullable(saga.replyMatching()).ifPresent(it -> features.add("replies " + it));
         return String.join("", features);
     }
 

@@ -24,6 +24,9 @@ final class History {
 
     static final String KEPT = "kept: ";
 
+    /** The prefix of an action that is also logged. */
+    static final String WARNING = "warning: ";
+
     private History() {}
 
     static String write(List<SagaInstance.HistoryEntry> entries) {

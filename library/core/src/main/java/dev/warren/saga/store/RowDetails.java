@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param queuedFor the effects for which a call waits
  * @param wasDequeued whether the instance was read because of a row in {@code warren_saga_calls}, which must then go
  * @param commandIds the ids of the commands of the last decision, by the sequence of their events
+ * @param repliesHeader for those commands; see {@link SagaReplies}
  * @param failed the events that are not stored as dead letters yet
  */
 record RowDetails(
@@ -28,8 +29,9 @@ record RowDetails(
         Set<String> queuedFor,
         boolean wasDequeued,
         Map<Long, UUID> commandIds,
+        @Nullable String repliesHeader,
         List<FailedEvent> failed) {
 
     public static final RowDetails NONE =
-            new RowDetails(InstanceStamp.NONE, null, "", null, null, Set.of(), false, Map.of(), List.of());
+            new RowDetails(InstanceStamp.NONE, null, "", null, null, Set.of(), false, Map.of(), null, List.of());
 }

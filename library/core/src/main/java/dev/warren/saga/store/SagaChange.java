@@ -57,6 +57,7 @@ final class SagaChange {
         var run = steps == null
                 ? null
                 : new StepsDecision<>(
+                        engine.programs(),
                         steps,
                         key.key(),
                         before,
@@ -161,6 +162,7 @@ final class SagaChange {
                 run == null ? earlier.stamp().callId() : run.callId,
                 run == null ? earlier.stamp().startedBy() : run.startedBy,
                 run == null ? earlier.stamp().starterKey() : run.starterKey,
+                run == null ? earlier.stamp().starterReplies() : run.starterReplies,
                 engine.services().definitions().fingerprint(key.saga()),
                 run == null ? earlier.stamp().headers() : run.headers);
         return new RowDetails(
@@ -174,6 +176,7 @@ final class SagaChange {
                 engine.programs().queuedFor(key.saga(), state),
                 isDequeued || earlier.wasDequeued(),
                 run == null ? Map.of() : run.commandIds,
+                run == null ? null : run.repliesHeader(),
                 run == null || run.failed.isEmpty()
                         ? earlier.failed()
                         : Stream.concat(earlier.failed().stream(), run.failed.stream())

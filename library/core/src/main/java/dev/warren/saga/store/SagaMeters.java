@@ -3,6 +3,7 @@ package dev.warren.saga.store;
 import dev.warren.messaging.States;
 import dev.warren.messaging.database.GaugeCount;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.log.ProblemLog;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.SagaStatus;
 import dev.warren.saga.StepNames;
@@ -36,6 +37,7 @@ final class SagaMeters {
     private final MeterRegistry registry;
     private final Map<String, Long> parked = new ConcurrentHashMap<>();
     private final GaugeCount gauge = new GaugeCount();
+    private final ProblemLog replyWarnings = new ProblemLog(log);
 
     SagaMeters(Set<String> sagas, MeterRegistry registry) {
         this.registry = registry;
@@ -81,6 +83,10 @@ final class SagaMeters {
                     ignored(saga.key().saga()).increment();
                 } else if (action.startsWith(History.KEPT)) {
                     kept(saga.key().saga()).increment();
+                } else if (action.startsWith(History.WARNING)) {
+                    String warning =
+                            "Saga %s: %s".formatted(saga.key().saga(), action.substring(History.WARNING.length()));
+                    replyWarnings.occurred(warning, warning);
                 }
             }
         }

@@ -36,11 +36,12 @@ final class SagaRows {
     private static final String ID = "\",\"id\":\"";
     private static final String HEADERS = "\",\"headers\":";
 
-    /** These three precede the stamp, because earlier releases read the stamp's fields by their position. */
+    /** These four precede the stamp, because earlier releases read the stamp's fields by their position. */
     private static final String CALL_ID = ",\"callId\":\"";
 
     private static final String STARTED_BY = ",\"startedBy\":\"";
     private static final String STARTER_KEY = ",\"starterKey\":\"";
+    private static final String STARTER_REPLIES = ",\"starterReplies\":\"";
     private static final int UUID_LENGTH = 36;
 
     private SagaRows() {}
@@ -92,6 +93,7 @@ final class SagaRows {
                 programs.queuedFor(key.saga(), state),
                 false,
                 Map.of(),
+                null,
                 List.of());
         return new StoredSaga(
                 key,
@@ -122,12 +124,16 @@ final class SagaRows {
         UUID callId = idBefore(progress, CALL_ID, start);
         UUID startedBy =
                 idBefore(progress, STARTED_BY, start - field(CALL_ID, callId).length());
-        UUID starterKey = idBefore(
-                progress,
-                STARTER_KEY,
-                start
-                        - field(CALL_ID, callId).length()
-                        - field(STARTED_BY, startedBy).length());
+        int startedByAt = start
+                - field(CALL_ID, callId).length()
+                - field(STARTED_BY, startedBy).length();
+        UUID starterKey = idBefore(progress, STARTER_KEY, startedByAt);
+        String starterReplies = starterKey == null
+                ? null
+                : textBefore(
+                        progress,
+                        STARTER_REPLIES,
+                        startedByAt - field(STARTER_KEY, starterKey).length());
         // Parsing it as JSON would be a large part of the cost of a row.
         int end = progress.indexOf('"', start + STAMP.length());
         String definition = progress.substring(start + STAMP.length(), end).replace(KnownDefinitions.NEWEST_FORMAT, "");
@@ -143,7 +149,7 @@ final class SagaRows {
                     .properties()
                     .forEach(it -> headers.put(it.getKey(), it.getValue().asText()));
         }
-        return new InstanceStamp(id, callId, startedBy, starterKey, definition, headers);
+        return new InstanceStamp(id, callId, startedBy, starterKey, starterReplies, definition, headers);
     }
 
     private static @Nullable UUID idBefore(String progress, String field, int end) {
@@ -153,8 +159,14 @@ final class SagaRows {
                 : null;
     }
 
-    private static String field(String field, @Nullable UUID id) {
-        return id == null ? "" : field + id + "\"";
+    private static @Nullable String textBefore(String progress, String field, int end) {
+        int start = progress.lastIndexOf('"', end - 2) + 1;
+        return progress.startsWith(field, start - field.length()) ? progress.substring(start, end - 1) : null;
+    }
+
+    /** @param value has no character that JSON escapes */
+    private static String field(String field, @Nullable Object value) {
+        return value == null ? "" : field + value + "\"";
     }
 
     static String storedDefinition(String progress, InstanceStamp stamp) {
@@ -164,6 +176,7 @@ final class SagaRows {
     /** @param progress a JSON object with at least one field */
     static String stamped(String progress, InstanceStamp stamp) {
         return progress.substring(0, progress.length() - 1)
+                + field(STARTER_REPLIES, stamp.starterReplies())
                 + field(STARTER_KEY, stamp.starterKey()) + field(STARTED_BY, stamp.startedBy())
                 + field(CALL_ID, stamp.callId()) + STAMP
                 + storedDefinition(progress, stamp)

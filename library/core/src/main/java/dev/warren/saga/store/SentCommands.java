@@ -2,6 +2,7 @@ package dev.warren.saga.store;
 
 import dev.warren.saga.SagaDecider;
 import dev.warren.saga.SagaState;
+import dev.warren.saga.SagaStatus;
 import dev.warren.saga.Step;
 import dev.warren.saga.StepNames;
 import dev.warren.saga.StepState;
@@ -23,6 +24,11 @@ record SentCommands(@Nullable SagaState<?> state, @Nullable UUID instance, Map<S
         return saga != null && saga.state() instanceof SagaState<?> state
                 ? new SentCommands(state, saga.details().stamp().id(), saga.formerNames())
                 : new SentCommands(null, null, Map.of());
+    }
+
+    /** Returns whether the instance was started by a release that had no ids. */
+    boolean areUnknown() {
+        return instance == null && state != null && state.status() != SagaStatus.NOT_STARTED;
     }
 
     UUID id(String step, int request) {

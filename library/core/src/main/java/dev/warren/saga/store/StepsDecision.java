@@ -7,14 +7,12 @@ import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.batch.PostponedException;
 import dev.warren.messaging.consume.SagaOrigin;
 import dev.warren.messaging.consume.StackTraces;
-import dev.warren.messaging.events.CommandKeys;
 import dev.warren.saga.Execution;
 import dev.warren.saga.SagaCall;
 import dev.warren.saga.SagaDecider;
 import dev.warren.saga.SagaInput;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.SagaStatus;
-import dev.warren.saga.Step;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -35,6 +33,7 @@ final class StepsDecision<T> implements Execution<T> {
 
     private static final TimeBasedEpochGenerator IDS = Generators.timeBasedEpochGenerator();
 
+    private final Programs programs;
     private final StepsProgram<T> program;
     private final SagaDecider<T> decider;
     private final String key;
@@ -58,6 +57,9 @@ final class StepsDecision<T> implements Execution<T> {
     @Nullable
     UUID starterKey;
 
+    @Nullable
+    String starterReplies;
+
     private @Nullable SagaOrigin origin;
     private StepsInput.@Nullable Delivered message;
     Map<String, String> headers;
@@ -67,8 +69,14 @@ final class StepsDecision<T> implements Execution<T> {
 
     /** @param hasPlace whether a call of an effect can be made now */
     @SuppressWarnings("unchecked") // the program has read the state
-    StepsDecision(StepsProgram<T> program, String key, @Nullable StoredSaga stored, Predicate<String> hasPlace) {
+    StepsDecision(
+            Programs programs,
+            StepsProgram<T> program,
+            String key,
+            @Nullable StoredSaga stored,
+            Predicate<String> hasPlace) {
         row = stored == null ? RowDetails.NONE : stored.details();
+        this.programs = programs;
         this.program = program;
         this.key = key;
         this.hasPlace = hasPlace;
@@ -81,6 +89,7 @@ final class StepsDecision<T> implements Execution<T> {
         callId = row.stamp().callId();
         startedBy = row.stamp().startedBy();
         starterKey = row.stamp().starterKey();
+        starterReplies = row.stamp().starterReplies();
         headers = row.stamp().headers();
     }
 
@@ -105,7 +114,8 @@ final class StepsDecision<T> implements Execution<T> {
             }
             case StepsInput.Delivered it -> {
                 message = it;
-                yield decide(inputOf(it), now);
+                SagaInput.Received received = it.received();
+                yield received == null ? decide(it.input(), now) : reply(received, it.cause(), now);
             }
             case StepsInput.Interrupted it -> decider.interrupted(state, it.call(), now, this);
             case StepsInput.Lost it ->
@@ -139,6 +149,7 @@ final class StepsDecision<T> implements Execution<T> {
         id = IDS.construct(now.toEpochMilli());
         startedBy = origin == null ? null : CommandIds.parse(origin.messageId().toString());
         starterKey = origin == null || startedBy == null ? null : origin.commandKey();
+        starterReplies = origin == null || starterKey == null ? null : origin.commandReplies();
         if (origin != null && origin.publishedAt() != null && program.hasCalls) {
             UUID derived = CommandIds.ofInstance(origin.inboxId(), origin.publishedAt(), program.name(), key);
             if (origin.mayBeRepeated()) {
@@ -154,6 +165,10 @@ final class StepsDecision<T> implements Execution<T> {
         return program.write((SagaState<T>) decided, formerNames, json);
     }
 
+    String repliesHeader() {
+        return program.repliesHeader;
+    }
+
     private boolean isStarting() {
         return (input instanceof SagaInput.Start || input instanceof SagaInput.StartedBy) && !hasStarted();
     }
@@ -162,83 +177,20 @@ final class StepsDecision<T> implements Execution<T> {
         return state != null && state.status() != SagaStatus.NOT_STARTED;
     }
 
-    /** A saga's final event replies to the command that started it. For another or unknown key, it names none. */
-    private Object inputOf(StepsInput.Delivered delivered) {
-        SagaInput.Received event = delivered.received();
-        UUID command = delivered.startedBy();
-        return event != null
-                        && command != null
-                        && !sent().include(delivered.cause())
-                        && (sent().include(command)
-                                || CommandKeys.hash(key)
-                                        .equals(delivered.origin().answeredKey())
-                                || decider.isShared(event.event().getClass()))
-                ? new StepsInput.Reply(event, command)
-                : delivered.input();
-    }
-
-    private Decision<SagaState<T>, SagaCall> reply(SagaInput.Received reply, UUID cause, Instant now) {
-        Step<T> step = decider.stepOf(reply.event());
-        if (step == null || (hasStarted() && id == null)) {
-            return decide(reply, now);
-        }
-        if (decider.isShared(reply.event().getClass())) {
-            return sharedReply(reply.event(), cause, now);
-        }
-        var compensation = step.compensation();
-        boolean isConfirmation =
-                compensation != null && reply.event().getClass().equals(compensation.confirmedBy());
-        int round = sent().roundOf(step.name(), cause);
-        if (isConfirmation && round > 0) {
-            return decide(new SagaInput.CompensationSucceeded(key, step.name(), round), now);
-        }
-        // A step that only waits has made no request, so any event with its key is the one that it waits for.
-        if (round >= 0 || (step.action() == null && !isConfirmation) || sent().include(cause)) {
-            return decide(reply, now);
-        }
-        return replyToOther(reply.event());
-    }
-
-    private boolean isOtherKey(@Nullable UUID hash) {
-        return hash != null && !hash.equals(CommandKeys.hash(key));
-    }
-
-    /** Only the participant knows whether an event that it has published for another key was meant as the answer. */
-    private Decision<SagaState<T>, SagaCall> replyToOther(Object event) {
-        if (message != null
-                && (isOtherKey(message.origin().causeKey())
-                        || isOtherKey(message.origin().answeredKey()))
-                && sent().awaitReply(decider, event.getClass())) {
-            return Decision.reject(
-                    ("An instance of saga %s has no %s yet, but this one names the command of an instance with"
-                                    + " another key. Store the id of each command, and answer it with reply(…)")
-                            .formatted(program.name(), event.getClass().getSimpleName()));
-        }
-        ignored("it answers the command of another saga, instance or iteration");
-        return Decision.ignore();
-    }
-
-    /** A participant may answer every command with the same classes, also those for which the saga does not wait. */
-    private Decision<SagaState<T>, SagaCall> sharedReply(Object event, UUID cause, Instant now) {
-        for (Step<T> step : state == null ? List.<Step<T>>of() : decider.steps(state)) {
-            int round = sent().roundOf(step.name(), cause);
-            boolean isRefusal = step.failures().containsKey(event.getClass());
-            var compensation = step.compensation();
-            Class<?> confirmation = compensation == null ? null : compensation.confirmedBy();
-
-            if (round == 0 && (isRefusal || event.getClass().equals(step.completedBy()))) {
-                return decide(new SagaInput.Answered(key, step.name(), event), now);
+    private Decision<SagaState<T>, SagaCall> reply(SagaInput.Received reply, @Nullable UUID cause, Instant now) {
+        var result = new ReplyMatcher(
+                        programs, program, sent(), reply, cause, message == null ? null : message.origin())
+                .match();
+        var decision = switch (result.match()) {
+            case ReplyMatcher.Apply it -> decide(it.input(), now);
+            case ReplyMatcher.Reject it -> Decision.<SagaState<T>, SagaCall>reject(it.reason());
+            case ReplyMatcher.Ignore it -> {
+                Optional.ofNullable(it.reason()).ifPresent(this::ignored);
+                yield Decision.<SagaState<T>, SagaCall>ignore();
             }
-            if (round > 0 && event.getClass().equals(confirmation)) {
-                return decide(new SagaInput.CompensationSucceeded(key, step.name(), round), now);
-            }
-            if (round > 0 && isRefusal && state != null) {
-                int attempt = state.step(step.name()).compensations();
-                String reason = "refused with " + event.getClass().getSimpleName();
-                return decide(new SagaInput.CompensationFailed(key, step.name(), round, attempt, reason, true), now);
-            }
-        }
-        return sent().include(cause) ? Decision.ignore() : replyToOther(event);
+        };
+        Optional.ofNullable(result.warning()).ifPresent(it -> notes.add(History.WARNING + it));
+        return decision;
     }
 
     private SentCommands sent() {

@@ -47,6 +47,7 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
     final boolean hasCalls;
     final KeptEvents keptEvents;
     final StepLinks<T> links;
+    final String repliesHeader;
     private final SagaModel<T> model;
     private final SagaDecider<T> decider;
     private final DataFormat<T> data;
@@ -76,6 +77,7 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
         data = new DataFormat<>(codec, model.type(), model.dataMigrations());
         keptEvents = new KeptEvents(model, data, events);
         links = new StepLinks<>(model, events);
+        repliesHeader = SagaReplies.of(model, events).header();
         format = new StateFormat<>(model, data, keptEvents);
     }
 
@@ -134,6 +136,20 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
                 && (step.action() != null
                         || (step.compensation() != null
                                 && event.getClass().equals(step.compensation().confirmedBy())));
+    }
+
+    Optional<String> keyOfReply(Object event) {
+        try {
+            return decider.stepOf(event) == null
+                    ? Optional.empty()
+                    : Optional.of(decider.toInput(event, 0).key());
+        } catch (RuntimeException reportedByThisSagasOwnDelivery) {
+            return Optional.empty();
+        }
+    }
+
+    String eventName(Class<?> type) {
+        return links.types().name(type);
     }
 
     Step.@Nullable Action<T> action(String step, boolean ofCompensation) {

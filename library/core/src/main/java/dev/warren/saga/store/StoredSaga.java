@@ -68,10 +68,7 @@ public record StoredSaga(
         UUID id = details.commandIds().get(sequence);
         Message addressed = message.withHeaders(details.stamp().headers());
         if (id != null) {
-            return addressed
-                    .withMessageId(id)
-                    .withHeaders(Map.of(
-                            CommandKeys.OF_COMMAND, CommandKeys.hash(key.key()).toString()));
+            return addressed.withMessageId(id).withHeaders(CommandKeys.ofCommand(key.key(), details.repliesHeader()));
         }
         UUID command = details.stamp().startedBy();
         // An instance that has ended publishes nothing else but compensations, which are commands.
@@ -79,9 +76,9 @@ public record StoredSaga(
         if (!isFinal || command == null) {
             return addressed;
         }
-        UUID starter = details.stamp().starterKey();
         return addressed
                 .withHeaders(Map.of(SagaOrigin.ANSWERS, command.toString()))
-                .withHeaders(starter == null ? Map.of() : Map.of(CommandKeys.OF_ANSWERED, starter.toString()));
+                .withHeaders(CommandKeys.ofFinalEvent(
+                        details.stamp().starterKey(), details.stamp().starterReplies()));
     }
 }

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * Finds replies that would not reach their instance. The verifier makes up replies with the key as their subject, so
  * this check judges by the names of the components whether a real participant would do the same.
  */
-final class ReplyMatching {
+final class ReplySubjects {
 
-    private ReplyMatching() {}
+    private ReplySubjects() {}
 
     /** @param given the user's sample replies, which prove where the key is */
     static <T> void check(SagaModel<T> saga, T data, String key, List<Object> given) {
