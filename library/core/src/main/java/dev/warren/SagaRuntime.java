@@ -12,7 +12,6 @@ import dev.warren.messaging.health.Unfinished;
 import dev.warren.messaging.limit.Guard;
 import dev.warren.messaging.outbox.Publisher;
 import dev.warren.messaging.runtime.Engine;
-import dev.warren.messaging.runtime.MessagePath;
 import dev.warren.messaging.supervision.Lifecycle.Phase;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.store.Command;
@@ -34,7 +33,10 @@ import java.sql.SQLException;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +45,7 @@ import org.slf4j.LoggerFactory;
 final class SagaRuntime implements SagaTransactions.Outgoing {
 
     private static final Logger log = LoggerFactory.getLogger(Sagas.class);
+    private static final int COUNT_SECONDS = 2;
 
     final Sagas operations;
     final SagaReleaseCheck release;
@@ -95,30 +98,30 @@ final class SagaRuntime implements SagaTransactions.Outgoing {
                         new Service<>(service.participant(), service.contract(), engine, table, Optional.of(engine)));
     }
 
-    /** Makes the stop report the calls that it leaves. It does not wait for a database that is known to be unavailable. */
-    void reportCallsAtStop(MessagePath path) {
+    /** Makes the stop report the calls that it leaves. */
+    void reportCallsAtStop() {
         if (pendingCalls.arePossible()) {
-            var hasDatabase = new AtomicBoolean();
-            host.lifecycle().add(Phase.APPLICATION, () -> hasDatabase.set(path.databaseTrouble() == null));
-            host.lifecycle().add(Phase.CONNECTIONS, () -> {
-                if (hasDatabase.getAndSet(false)) {
-                    reportWaitingCalls();
-                }
-            });
+            host.lifecycle().add(Phase.CONNECTIONS, this::reportWaitingCalls);
         }
     }
 
-    private void reportWaitingCalls() {
+    /** Counts on another thread, because a pool waits long for an unavailable database. */
+    private void reportWaitingCalls() throws InterruptedException {
+        var count = new FutureTask<>(() -> Sql.transact(host.dependencies().database(), pendingCalls::countWaiting));
+        Thread.startVirtualThread(count);
         try {
-            long calls = Sql.transact(host.dependencies().database(), pendingCalls::countWaiting);
+            long calls = count.get(COUNT_SECONDS, TimeUnit.SECONDS);
             if (calls > 0) {
                 log.warn(
                         "{} calls of sagas are not done, and wait for another instance or the next start. A job that must"
                                 + " finish them calls awaitSagaCalls before it closes Warren",
                         calls);
             }
-        } catch (SQLException e) {
-            log.warn("The calls of sagas that are not done could not be counted: {}", Failures.reason(e));
+        } catch (ExecutionException | TimeoutException e) {
+            log.warn(
+                    "Calls of sagas may be left for the next start. They could not be counted: {}", Failures.reason(e));
+        } finally {
+            count.cancel(true);
         }
     }
 

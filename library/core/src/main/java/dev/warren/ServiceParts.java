@@ -147,7 +147,7 @@ final class ServiceParts {
                             service.requestFormats,
                             service.answers),
                     timeout);
-            sagas.reportCallsAtStop(engine.service().path);
+            sagas.reportCallsAtStop();
             if (service.worksInBackground()) {
                 engine.keepProcessAlive(keepAlive);
             }

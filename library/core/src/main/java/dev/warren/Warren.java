@@ -312,7 +312,7 @@ public final class Warren implements AutoCloseable {
      * Blocks until the service's queue is bound and this instance consumes from it. Events that are published before
      * the queue is bound for the first time do not reach the service.
      *
-     * <p>Warren continues to connect after a timeout, until it is closed. If the exception ends the thread {@code main},
+     * <p>Warren continues to connect after a timeout, until it is closed. If {@code main} calls this and dies of it,
      * Warren no longer keeps the JVM running while it has no connection.
      *
      * @throws IllegalStateException if the timeout expires; the message contains the reason

@@ -21,11 +21,13 @@ import dev.warren.local.TestDatabase;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.Retries;
 import dev.warren.saga.SagaDefinition;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -112,6 +114,34 @@ class SagaJobsIT {
         try (var warnings = new Warnings()) {
             job.close();
             assertThat(warnings.containing("37 calls of sagas are not done")).hasSize(1);
+        }
+    }
+
+    @Test
+    void close_does_not_wait_for_a_pool_to_count_them() throws Exception {
+        var isExhausted = new AtomicBoolean();
+        var gate = new CountDownLatch(1);
+        try (var warnings = new Warnings();
+                var pool = new HikariDataSource() {
+                    @Override
+                    public Connection getConnection() throws SQLException {
+                        if (isExhausted.get() && Thread.currentThread().isVirtual()) {
+                            Workshop.pass(gate);
+                        }
+                        return super.getConnection();
+                    }
+                }) {
+            pool.setDataSource(workshop.database);
+            Warren job = workshop.start(workshop.service()
+                    .database(pool)
+                    .saga(PAYOUT)
+                    .effect(PAY, (it, key) -> {})
+                    .effect(REPAY, (it, key) -> {}));
+            isExhausted.set(true);
+
+            job.close();
+
+            assertThat(warnings.containing("They could not be counted")).isNotEmpty();
         }
     }
 

@@ -22,7 +22,7 @@ public final class CommandKeys {
     /** In a saga's final event, for the command that started its instance. */
     public static final String OF_ANSWERED = "warren-answers-key";
 
-    /** The name of the saga that sends a command, and the events that its steps take, separated by spaces. */
+    /** The name of the saga that sends a command, and the events that it awaits in reply, separated by spaces. */
     public static final String REPLIES = "warren-saga-replies";
 
     /** In a reply or a final event, the {@link #REPLIES} of the command that it answers. */
@@ -49,7 +49,7 @@ public final class CommandKeys {
         return text != null && NAMES.matcher(text).matches() ? text : null;
     }
 
-    public static Map<String, String> ofCommand(String key, @Nullable String replies) {
+    public static Map<String, String> ofCommand(String key, String replies) {
         return headers(OF_COMMAND, hash(key), REPLIES, replies);
     }
 

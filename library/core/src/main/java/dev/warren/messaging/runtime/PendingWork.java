@@ -107,7 +107,7 @@ public record PendingWork(
     private List<String> find(Channel channel) throws IOException, SQLException {
         var pending = new ArrayList<String>();
         try {
-            Sql.transact(infrastructure.database(), otherWork).ifPresent(pending::add);
+            Sql.transact(infrastructure.database(), otherWork).ifPresent(it -> pending.add("those that follow " + it));
             add(pending, unsent(), "in the outbox");
         } catch (SQLException e) {
             // A pool may hand out a connection that the server has closed.

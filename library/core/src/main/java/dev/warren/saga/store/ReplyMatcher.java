@@ -94,7 +94,12 @@ record ReplyMatcher(
         if (match instanceof Apply) {
             return ReplyWarnings.decidedByOther(step, type());
         }
-        return byDefault(step, true) instanceof Apply ? ReplyWarnings.ignoredFinalEvent(step, type()) : null;
+        // A child's own final event has its parent's key, under which the child has no instance.
+        boolean mayBeOwn = sent.state() == null
+                && ReplyWarnings.finalEvents(program.model()).anyMatch(type()::equals);
+        return !mayBeOwn && byDefault(step, true) instanceof Apply
+                ? ReplyWarnings.ignoredFinalEvent(step, type())
+                : null;
     }
 
     private Match matchCommand(Step<?> step, UUID command) {
@@ -141,8 +146,8 @@ record ReplyMatcher(
     }
 
     /**
-     * Returns whether the instance that has sent the command gets the event too. For a saga of another service, only the
-     * class is known. That service reports a reply that lacks its instance's key.
+     * Returns whether the instance that has sent the command gets the event too. For a saga of another service, it is
+     * only known whether the command awaits this class.
      */
     private boolean reachesSender(SagaOrigin message) {
         SagaReplies sender = SagaReplies.parse(message.causeReplies());

@@ -80,7 +80,7 @@ public final class ReplyWarnings {
         });
     }
 
-    private static Stream<Class<?>> finalEvents(SagaModel<?> saga) {
+    static Stream<Class<?>> finalEvents(SagaModel<?> saga) {
         return Stream.concat(Stream.ofNullable(saga.onSuccess()), Stream.ofNullable(saga.onFailure()))
                 .map(SagaModel.Ending::type);
     }

@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param otherTimer when the first timer expires that is not a timeout
  * @param queuedFor the effects for which a call waits
  * @param wasDequeued whether the instance was read because of a row in {@code warren_saga_calls}, which must then go
- * @param commandIds the ids of the commands of the last decision, by the sequence of their events
- * @param repliesHeader for those commands; see {@link SagaReplies}
+ * @param commands those of the last decision, by the sequence of their events
  * @param failed the events that are not stored as dead letters yet
  */
 record RowDetails(
@@ -28,10 +27,12 @@ record RowDetails(
         @Nullable Instant otherTimer,
         Set<String> queuedFor,
         boolean wasDequeued,
-        Map<Long, UUID> commandIds,
-        @Nullable String repliesHeader,
+        Map<Long, SentCommand> commands,
         List<FailedEvent> failed) {
 
+    /** @param replies see {@link SagaReplies} */
+    record SentCommand(UUID id, String replies) {}
+
     public static final RowDetails NONE =
-            new RowDetails(InstanceStamp.NONE, null, "", null, null, Set.of(), false, Map.of(), null, List.of());
+            new RowDetails(InstanceStamp.NONE, null, "", null, null, Set.of(), false, Map.of(), List.of());
 }

@@ -175,8 +175,7 @@ final class SagaChange {
                 state instanceof SagaState<?> steps ? Timers.firstOther(steps) : null,
                 engine.programs().queuedFor(key.saga(), state),
                 isDequeued || earlier.wasDequeued(),
-                run == null ? Map.of() : run.commandIds,
-                run == null ? null : run.repliesHeader(),
+                run == null ? Map.of() : run.commands,
                 run == null || run.failed.isEmpty()
                         ? earlier.failed()
                         : Stream.concat(earlier.failed().stream(), run.failed.stream())

@@ -93,7 +93,6 @@ final class SagaRows {
                 programs.queuedFor(key.saga(), state),
                 false,
                 Map.of(),
-                null,
                 List.of());
         return new StoredSaga(
                 key,

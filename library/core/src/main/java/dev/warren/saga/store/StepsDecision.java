@@ -63,7 +63,7 @@ final class StepsDecision<T> implements Execution<T> {
     private @Nullable SagaOrigin origin;
     private StepsInput.@Nullable Delivered message;
     Map<String, String> headers;
-    final Map<Long, UUID> commandIds = new HashMap<>();
+    final Map<Long, RowDetails.SentCommand> commands = new HashMap<>();
     final List<String> notes = new ArrayList<>();
     final List<FailedEvent> failed = new ArrayList<>();
 
@@ -163,10 +163,6 @@ final class StepsDecision<T> implements Execution<T> {
     @SuppressWarnings("unchecked") // the state of this decision
     Program.Columns write(Object decided) {
         return program.write((SagaState<T>) decided, formerNames, json);
-    }
-
-    String repliesHeader() {
-        return program.repliesHeader;
     }
 
     private boolean isStarting() {
@@ -312,7 +308,9 @@ final class StepsDecision<T> implements Execution<T> {
     @Override
     public void commanded(long sequence, String step, int request) {
         if (id != null) {
-            commandIds.put(sequence, sent().id(step, request));
+            commands.put(
+                    sequence,
+                    new RowDetails.SentCommand(sent().id(step, request), program.repliesHeader(step, request > 0)));
         }
     }
 }

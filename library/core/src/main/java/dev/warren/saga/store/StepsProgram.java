@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -47,12 +48,13 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
     final boolean hasCalls;
     final KeptEvents keptEvents;
     final StepLinks<T> links;
-    final String repliesHeader;
     private final SagaModel<T> model;
     private final SagaDecider<T> decider;
     private final DataFormat<T> data;
     private final StateFormat<T> format;
     private final Map<String, EffectHandler> effects;
+    private final Map<String, String> repliesOfActions = new HashMap<>();
+    private final Map<String, String> repliesOfCompensations = new HashMap<>();
 
     /** @param subjects returns the subject of an event */
     public StepsProgram(
@@ -77,7 +79,12 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
         data = new DataFormat<>(codec, model.type(), model.dataMigrations());
         keptEvents = new KeptEvents(model, data, events);
         links = new StepLinks<>(model, events);
-        repliesHeader = SagaReplies.of(model, events).header();
+        for (Step<T> step : model.steps()) {
+            repliesOfActions.put(
+                    step.name(), SagaReplies.ofAction(model, step, events).header());
+            repliesOfCompensations.put(
+                    step.name(), SagaReplies.ofCompensation(model, step, events).header());
+        }
         format = new StateFormat<>(model, data, keptEvents);
     }
 
@@ -146,6 +153,12 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
         } catch (RuntimeException reportedByThisSagasOwnDelivery) {
             return Optional.empty();
         }
+    }
+
+    /** Returns the {@link SagaReplies} of a step's command. */
+    String repliesHeader(String step, boolean ofCompensation) {
+        return Objects.requireNonNull(
+                (ofCompensation ? repliesOfCompensations : repliesOfActions).get(StepNames.base(step)));
     }
 
     String eventName(Class<?> type) {

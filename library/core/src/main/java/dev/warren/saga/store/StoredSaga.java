@@ -65,10 +65,10 @@ public record StoredSaga(
 
     @Override
     public Message address(long sequence, Message message) {
-        UUID id = details.commandIds().get(sequence);
+        RowDetails.SentCommand sent = details.commands().get(sequence);
         Message addressed = message.withHeaders(details.stamp().headers());
-        if (id != null) {
-            return addressed.withMessageId(id).withHeaders(CommandKeys.ofCommand(key.key(), details.repliesHeader()));
+        if (sent != null) {
+            return addressed.withMessageId(sent.id()).withHeaders(CommandKeys.ofCommand(key.key(), sent.replies()));
         }
         UUID command = details.stamp().startedBy();
         // An instance that has ended publishes nothing else but compensations, which are commands.

@@ -36,13 +36,12 @@ class ReleasedResultsTest {
         /** The same across services. If the event lacks the sender's key, the sender's service has the dead letter. */
         REPLY_FOR_OTHER_SERVICE_IS_NO_DEAD_LETTER((released, current) -> released.isDeadLetterForOtherKey()
                 && current.hasNoEffect()
-                && current.facts().contains(Row.SENDER_IN_OTHER_SERVICE_CONSUMES_IT)),
+                && current.facts().contains(Row.SENDER_IN_OTHER_SERVICE_AWAITS_IT)),
 
         /** The latest release reports this reply, which the one before it dropped. No instance uses it in either. */
         UNUSED_REPLY_IS_A_DEAD_LETTER((released, current) -> released.hasNoEffect()
                 && current.isDeadLetterForOtherKey()
-                && !current.facts().contains(Row.SENDER_GETS_IT)
-                && !current.facts().contains(Row.SENDER_IN_OTHER_SERVICE_CONSUMES_IT)),
+                && !current.facts().contains(Row.SENDER_GETS_IT)),
 
         /** The two releases disagree, and programs rely on each. {@code FINAL_EVENTS_BY_KEY} gives the earlier result. */
         FINAL_EVENT_FOR_OTHER_SAGA_IS_IGNORED(

@@ -17,7 +17,7 @@ record Row(String input, String facts, String result, String history) {
     static final String CALLS = "; calls ";
 
     static final String SENDER_GETS_IT = "the instance that sent its command gets it";
-    static final String SENDER_IN_OTHER_SERVICE_CONSUMES_IT = "another service's saga sent its command and consumes it";
+    static final String SENDER_IN_OTHER_SERVICE_AWAITS_IT = "another service's saga sent its command and awaits it";
     static final String FINAL_EVENT_FOR_SAME_KEY = "it is the final event for another saga with the same key";
     static final String NAMES_NO_OWN_COMMAND = "it names no command of this instance";
 

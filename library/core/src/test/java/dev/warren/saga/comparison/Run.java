@@ -41,6 +41,7 @@ public final class Run {
     private final Map<String, SagaEngine> engines = new HashMap<>();
     private final Map<SagaKey, StoredSaga> instances = new TreeMap<>();
     private final Map<String, SagaKey> senders = new HashMap<>();
+    private final Map<String, Class<?>> commands = new HashMap<>();
     private final Map<String, Integer> numbers = new HashMap<>();
     private final List<Runnable> pending = new ArrayList<>();
     private Instant now = Instant.parse("2027-01-01T00:00:00Z");
@@ -118,6 +119,7 @@ public final class Run {
         boolean isCommand = Facts.COMMANDS.contains(wire.event().getClass()) || wire.event() instanceof Facts.Release;
         if (sender != null && isCommand) {
             senders.put(wire.id(), sender);
+            commands.put(wire.id(), wire.event().getClass());
             if (consumers.isEmpty()) {
                 pending.add(() -> answer(wire, sender));
             }
@@ -219,9 +221,10 @@ public final class Run {
         var facts = new ArrayList<String>();
         if (sender != null && !sender.key().equals(receiver.key())) {
             var saga = sagas.get(sender.saga());
+            Class<?> command = commands.get(answered != null ? wire.answers() : wire.cause());
             if (saga.model().steps().stream().flatMap(Step::replies).anyMatch(type::equals)) {
                 if (!engines.get(sender.saga()).equals(engines.get(receiver.saga()))) {
-                    facts.add(Row.SENDER_IN_OTHER_SERVICE_CONSUMES_IT);
+                    facts.add(awaits(saga, command, type) ? Row.SENDER_IN_OTHER_SERVICE_AWAITS_IT : "");
                 } else if (saga.decider().toInput(wire.event(), 1).key().equals(sender.key())) {
                     facts.add(Row.SENDER_GETS_IT);
                 }
@@ -238,6 +241,14 @@ public final class Run {
             facts.add(Row.NAMES_NO_OWN_COMMAND);
         }
         return facts.toString();
+    }
+
+    private static boolean awaits(SagaDefinition<Data> saga, Class<?> command, Class<?> reply) {
+        return saga.model().steps().stream()
+                .filter(it -> it.replies().anyMatch(reply::equals))
+                .anyMatch(it -> command == Facts.Release.class
+                        ? it.replies().anyMatch(Facts.Released.class::equals) && reply != it.completedBy()
+                        : !(it.action() instanceof Step.Publish<?> action) || action.type() == command);
     }
 
     private static String describe(@Nullable StoredSaga instance) {
