@@ -3,4 +3,5 @@ noun: loyalty
 consumes: [order.confirmed.v1]
 publishes: [loyalty.points-earned.v1]
 database: true
-run: java -jar target/loyalty-1.0-SNAPSHOT.jar
+build: mvn -q package -Dmaven.test.skip=true
+run: java -XX:TieredStopAtLevel=1 -jar target/loyalty-1.0-SNAPSHOT.jar

@@ -3,4 +3,5 @@ noun: shop
 publishes: [shop.order-placed.v1]
 consumes: [shop.order-placed.v1]
 database: true
-run: java -cp 'target/classes:target/lib/*' com.example.shop.Main
+build: mvn -q package -Dmaven.test.skip=true
+run: java -XX:TieredStopAtLevel=1 -cp 'target/shop-1.0-SNAPSHOT.jar:target/lib/*' com.example.shop.Main

@@ -5,4 +5,5 @@ consumes: [shop.reserve.v1, shop.release.v1, shop.ship.v1]
 handlers:
   saga.checkout: [shop.done.v1, shop.refused.v1]
 database: true
-run: java -cp 'target/classes:target/lib/*' com.example.shop.Main
+build: mvn -q package -Dmaven.test.skip=true
+run: java -XX:TieredStopAtLevel=1 -cp 'target/saga-shop-1.0-SNAPSHOT.jar:target/lib/*' com.example.shop.Main

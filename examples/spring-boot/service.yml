@@ -3,4 +3,5 @@ noun: shop
 publishes: [shop.order-placed.v1]
 consumes: [shop.order-placed.v1]
 database: true
-run: java -jar target/spring-shop-1.0-SNAPSHOT.jar
+build: mvn -q package -Dmaven.test.skip=true
+run: java -XX:TieredStopAtLevel=1 -jar target/spring-shop-1.0-SNAPSHOT.jar

@@ -99,7 +99,7 @@ public final class Settings {
                 : Known.of(component).in(configuration);
     }
 
-    private static Object parsed(String written, Type type) {
+    static Object parsed(String written, Type type) {
         if (type == Duration.class) {
             String unit = written.replaceFirst("\\d+", "");
             long times = Long.parseLong(written.substring(0, written.length() - unit.length()));

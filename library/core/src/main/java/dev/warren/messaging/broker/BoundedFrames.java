@@ -6,6 +6,7 @@ import com.rabbitmq.client.WriteListener;
 import com.rabbitmq.client.impl.AMQImpl;
 import com.rabbitmq.client.impl.Frame;
 import com.rabbitmq.client.impl.SocketFrameHandler;
+import dev.warren.messaging.ProcessPause;
 import dev.warren.messaging.broker.Unacknowledged.Place;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
@@ -45,6 +46,8 @@ final class BoundedFrames extends SocketFrameHandler {
     private static final long STREAM_WAITS_MILLIS = 10_000;
 
     /** Methods by class and number, as they begin in a frame (AMQP 0-9-1, 4.2.4). */
+    private static final int TUNE = 10 << 16 | 30;
+
     private static final int CHANNEL_CLOSE = 20 << 16 | 40;
 
     private static final int CHANNEL_CLOSE_OK = 20 << 16 | 41;
@@ -117,6 +120,7 @@ final class BoundedFrames extends SocketFrameHandler {
         int channel = Frames.channel(frame);
         switch (method(frame)) {
             case DELIVER, GET_OK, RETURN -> arriving.put(channel, new Arriving(frame));
+            case TUNE -> ready.add(ProcessPause.longest().isZero() ? frame : withoutHeartbeat(frame));
             case CHANNEL_CLOSE, CHANNEL_CLOSE_OK -> {
                 arriving.remove(channel);
                 unacknowledging.remove(channel);
@@ -138,6 +142,13 @@ final class BoundedFrames extends SocketFrameHandler {
                 }
             }
         }
+    }
+
+    /** The client would choose the shorter of its own interval and the broker's proposal, but the broker accepts any. */
+    private static Frame withoutHeartbeat(Frame tune) {
+        byte[] payload = tune.getPayload().clone();
+        ByteBuffer.wrap(payload).putShort(payload.length - Short.BYTES, (short) 0);
+        return new Frame(AMQP.FRAME_METHOD, 0, payload);
     }
 
     private void announced(Arriving message, Frame header) throws IOException {

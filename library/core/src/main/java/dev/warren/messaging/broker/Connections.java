@@ -12,8 +12,10 @@ import com.rabbitmq.client.impl.ClientVersion;
 import com.rabbitmq.client.impl.FrameHandler;
 import com.rabbitmq.client.impl.SocketFrameHandlerFactory;
 import com.rabbitmq.client.observation.ObservationCollector;
+import dev.warren.messaging.ProcessPause;
 import java.io.IOException;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -93,10 +95,13 @@ public final class Connections {
 
     private static ConnectionFactory withDeadlines(ConnectionFactory factory) {
         var copy = factory.clone();
-        copy.setRequestedHeartbeat(atMost(LONGEST_HEARTBEAT_SECONDS, factory.getRequestedHeartbeat()));
+        Duration pause = ProcessPause.longest();
+        copy.setRequestedHeartbeat(
+                atMost(LONGEST_HEARTBEAT_SECONDS, factory.getRequestedHeartbeat()) + (int) pause.toSeconds());
         copy.setConnectionTimeout(atMost(LONGEST_CONNECT_MILLIS, factory.getConnectionTimeout()));
         copy.setHandshakeTimeout(atMost(LONGEST_REPLY_MILLIS, factory.getHandshakeTimeout()));
-        copy.setChannelRpcTimeout(atMost(LONGEST_REPLY_MILLIS, factory.getChannelRpcTimeout()));
+        copy.setChannelRpcTimeout(
+                atMost(LONGEST_REPLY_MILLIS, factory.getChannelRpcTimeout()) + (int) pause.toMillis());
         // Without the capabilities, the broker reports no alarm, and a blocked connection looks like a dead one.
         var properties = new HashMap<>(factory.getClientProperties());
         properties.put("capabilities", AMQConnection.defaultClientProperties().get("capabilities"));

@@ -3,6 +3,7 @@ package dev.warren.messaging.check;
 import dev.warren.messaging.broker.ManagementApi;
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.log.ProblemLog;
+import dev.warren.messaging.topology.ServiceNeeds;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -41,14 +42,18 @@ public final class StartupCheck {
         if (deployment.configuration().migrations().only()) {
             return;
         }
+        ServiceNeeds.report(deployment.service());
         var findings = new Findings();
         findings.run("the broker", TIMEOUT, it -> BrokerCheck.run(deployment, /* onlyOwnQueues= */ true, it));
         var denied = findings.lines().stream()
                 .filter(it -> it.startsWith(BrokerCheck.PERMISSION))
                 .toList();
         if (!denied.isEmpty()) {
-            throw new IllegalStateException(
-                    "%s cannot start: %s".formatted(deployment.service().name(), String.join("\n", denied)));
+            String launcher = System.getenv(ServiceNeeds.FILE) == null
+                    ? ""
+                    : "Its permissions come from service.yml, and ./warren status shows the lines that this file lacks.\n";
+            throw new IllegalStateException("%s cannot start: %s%s"
+                    .formatted(deployment.service().name(), launcher, String.join("\n", denied)));
         }
     }
 

@@ -3,6 +3,7 @@ package dev.warren.messaging.database;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.postgresql.core.TransactionState.IDLE;
 
+import dev.warren.messaging.ProcessPause;
 import dev.warren.messaging.database.Forwarding.Call;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -19,6 +20,11 @@ import org.postgresql.core.BaseConnection;
  */
 @API(status = INTERNAL)
 public record Timeouts(Duration statement, Duration lock, Duration idleInTransaction) {
+
+    /** A process that may stand still keeps its transactions for that long too. Zero means no limit. */
+    public Timeouts {
+        idleInTransaction = idleInTransaction.isZero() ? idleInTransaction : ProcessPause.addedTo(idleInTransaction);
+    }
 
     /** Sets them once, on a connection that has a session of its own and is in auto-commit mode. */
     public void setForSession(Connection connection) throws SQLException {

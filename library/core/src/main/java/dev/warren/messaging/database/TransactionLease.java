@@ -1,5 +1,6 @@
 package dev.warren.messaging.database;
 
+import dev.warren.messaging.ProcessPause;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -27,7 +28,7 @@ public final class TransactionLease {
     private static final Logger log = LoggerFactory.getLogger(TransactionLease.class);
 
     private static final String SETTING = "idle_in_transaction_session_timeout";
-    private static final Duration LENGTH = Duration.ofSeconds(20);
+    private static final Duration LENGTH = ProcessPause.addedTo(Duration.ofSeconds(20));
     private static final Duration RENEWED_AFTER = Duration.ofSeconds(5);
 
     /** A session with a timeout of its own up to this length needs no lease. */
@@ -40,8 +41,8 @@ public final class TransactionLease {
     private static final String COLUMN = ", (select set_config('" + SETTING + "', " + VALUE + ", true)) as lease";
 
     private static final String RENEW = "/* Warren keeps this transaction alive */";
-    private static final String HAND_BACK =
-            "select set_config('" + SETTING + "', '%s', true) where current_setting('" + SETTING + "') = " + VALUE;
+    private static final String HAND_BACK = "select set_config('" + SETTING + "', '%s', true) where current_setting('"
+            + SETTING + "')::interval = " + VALUE;
 
     private static final TransactionLease NONE = new TransactionLease(null, Duration.ZERO);
     private static final Map<PgConnection, Duration> ownTimeouts = new ConcurrentHashMap<>();

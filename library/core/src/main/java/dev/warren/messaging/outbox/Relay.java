@@ -8,6 +8,7 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.MessagingConfiguration.OutboxConfiguration;
+import dev.warren.messaging.ProcessPause;
 import dev.warren.messaging.broker.Backoff;
 import dev.warren.messaging.broker.BrokerTrouble;
 import dev.warren.messaging.broker.Connections;
@@ -65,6 +66,7 @@ public final class Relay extends Outgoing implements AutoCloseable {
 
     private record Lane(Channel channel, Flight flight) {}
 
+    private final Duration pause = ProcessPause.longest();
     private final Link link;
     private final Predicate<Message> journalled;
     private final OutboxConfiguration settings;
@@ -335,7 +337,7 @@ public final class Relay extends Outgoing implements AutoCloseable {
             if (link.wasBlockedWithin(settings.confirmTimeout())) {
                 lane.flight().excuse();
             }
-            lane.flight().failIfOlderThan(settings.confirmTimeout());
+            lane.flight().failIfOlderThan(settings.confirmTimeout().plus(pause));
         }
     }
 

@@ -2,6 +2,7 @@ package dev.warren.messaging.runtime;
 
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.MessagingConfiguration;
+import dev.warren.messaging.ProcessPause;
 import dev.warren.messaging.Settings;
 import dev.warren.messaging.broker.Connections;
 import dev.warren.messaging.broker.Link;
@@ -58,6 +59,8 @@ public final class Engine {
      */
     public Engine(Settings.Source source, Dependencies given) {
         Connections.requireClient();
+        // Refuses an invalid value before a static field reads it.
+        var unused = ProcessPause.longest();
         settings = EngineSettings.read(source);
         dependencies = given.in(new Schema(settings.messaging().schema()));
         progress = new ProgressMonitor(settings.health().stallThreshold());

@@ -6,6 +6,7 @@ import dev.warren.local.Together;
 import dev.warren.system.launcher.CacheWriter;
 import dev.warren.system.launcher.ContainerBroker;
 import dev.warren.system.launcher.ForeignBroker;
+import dev.warren.system.launcher.Handover;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.Instance;
 import dev.warren.system.launcher.LaunchSettings;
@@ -58,6 +59,8 @@ public final class Down implements Callable<Integer> {
             State state = file.read();
             stopAll(state);
             LaunchSettings.delete(home);
+            state.all().stream().filter(parts.services()::isOutside).forEach(this::reportIfStillRunning);
+            Folders.delete(home.ide());
             if (forget) {
                 Optional<String> keptQueues = keptQueues(state);
                 deleteData(home);
@@ -67,6 +70,12 @@ public final class Down implements Callable<Integer> {
         } finally {
             turn.close();
         }
+    }
+
+    private void reportIfStillRunning(Service service) {
+        new Handover(home, service)
+                .process()
+                .ifPresent(it -> System.out.printf("%s still runs in your IDE, as %s.%n", service.label(), it));
     }
 
     /** After an earlier {@code down}, only a local node's data shows which broker was used. */

@@ -2,17 +2,21 @@ package dev.warren.system.commands;
 
 import dev.warren.local.LocalException;
 import dev.warren.local.Together;
+import dev.warren.system.launcher.Debugger;
+import dev.warren.system.launcher.Handover;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.Instance;
 import dev.warren.system.launcher.LaunchSettings;
 import dev.warren.system.launcher.Parts;
 import dev.warren.system.launcher.Scale;
 import dev.warren.system.launcher.Service;
+import dev.warren.system.launcher.StartOptions;
 import dev.warren.system.launcher.Startup;
 import dev.warren.system.launcher.State;
 import dev.warren.system.launcher.StateFile;
 import dev.warren.system.launcher.Steps;
 import dev.warren.system.launcher.Undo;
+import dev.warren.system.topology.DescribedService;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +24,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Brings the running system to the state that {@code up} or {@code restart} asks for. */
 final class Launch {
@@ -67,16 +72,39 @@ final class Launch {
         if (state.startedBroker() != null) {
             System.out.println("Starting the missing components: " + String.join(", ", missing));
         }
-        return start(wanted, fresh);
+        return start(wanted, fresh, StartOptions.NONE);
     }
 
-    /** Returns the exit code. */
-    int restart(List<Instance> instances) {
+    /**
+     * Returns the exit code.
+     *
+     * @param debugger the user's own JDWP option, or null
+     */
+    int restart(List<Instance> instances, boolean isDebugged, @Nullable Debugger debugger) {
         requireSameServers();
+        Set<Service> edited = instances.stream()
+                .filter(it -> state.started(it).isPresent() && parts.services().isOutdated(it, state))
+                .map(Instance::service)
+                .collect(Collectors.toSet());
+        stopWithReconfigured(instances);
+        instances.forEach(it -> new Handover(home, it.service()).delete());
+        return start(Scale.of(state), false, new StartOptions(edited, isDebugged ? instances : List.of(), debugger));
+    }
+
+    /** Stops all instances of a service, so that an IDE can run it. Returns the exit code. */
+    int handOver(Service service) {
+        requireSameServers();
+        stopWithReconfigured(state.instances().stream()
+                .filter(it -> it.service().equals(service))
+                .toList());
+        parts.services().handOver(service, state);
+        return start(Scale.of(state), false, StartOptions.NONE);
+    }
+
+    private void stopWithReconfigured(List<Instance> instances) {
         Set<Instance> all = reconfigured();
         all.addAll(instances.stream().filter(state::runs).toList());
         stop(all);
-        return start(Scale.of(state), false);
     }
 
     private List<Instance> running() {
@@ -133,7 +161,7 @@ final class Launch {
         steps.step("stopping", () -> {
             var killed = new ConcurrentSkipListSet<String>();
             Together.run(instances.stream().map(instance -> () -> {
-                if (!parts.services().stop(state.run(instance))) {
+                if (!parts.services().stopForRestart(instance, state)) {
                     killed.add(instance.label());
                 }
             }));
@@ -142,11 +170,11 @@ final class Launch {
         });
     }
 
-    private int start(Scale wanted, boolean fresh) {
+    private int start(Scale wanted, boolean fresh, StartOptions options) {
         State before = state.with(earlierGuests);
         Undo undo = Undo.armed(() -> restore(before));
         try {
-            state = new Startup(parts, file, steps, undo, wanted, state).run(fresh);
+            state = new Startup(parts, file, steps, undo, wanted, state, options).run(fresh);
             undo.keepAll();
             return finish("Warren is up.");
         } catch (RuntimeException e) {
@@ -180,7 +208,22 @@ final class Launch {
         overridden.forEach(name -> System.out.printf("%s has no effect, because ./warren up sets it itself.%n", name));
         outdated.forEach(service -> System.out.printf(
                 "The code of %s has changed since it was started. To use it, %srun ./warren restart %s%n",
-                service.label(), service.isGuest() ? "build it if necessary, and " : "", service.label()));
+                service.label(), needsOwnBuild(service) ? "build it if necessary, and " : "", service.label()));
+        state.all().stream().filter(parts.services()::isOutside).forEach(this::updateHandover);
         return 0;
+    }
+
+    private static boolean needsOwnBuild(Service service) {
+        return service.isGuest()
+                && DescribedService.buildCommand(service.described().folder()).isEmpty();
+    }
+
+    private void updateHandover(Service service) {
+        boolean hasChanged = parts.services().handOver(service, state);
+        System.out.printf(
+                "%n%s is left to your IDE%s. Run its main class with this VM option:%n  %s%n./warren restart %1$s takes it back.%n",
+                service.label(),
+                hasChanged ? ", and its settings have changed" : "",
+                new Handover(home, service).option());
     }
 }

@@ -45,6 +45,9 @@ public final class NewCommand extends WritingCommand {
         Path target = folder.toAbsolutePath().normalize();
         write(Home.here().project().resolve("examples"), from, target);
         out().println("Created " + target + ". Its README explains how to start the service.");
+        if (DescribedService.buildCommand(target).isPresent()) {
+            out().println("Next: ./warren up --with " + folder);
+        }
         return 0;
     }
 

@@ -1,12 +1,15 @@
 package dev.warren.system.commands;
 
 import dev.warren.local.LocalException;
+import dev.warren.system.launcher.Debugger;
 import dev.warren.system.launcher.Guests;
+import dev.warren.system.launcher.Handover;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.Instance;
 import dev.warren.system.launcher.OneAtATime;
 import dev.warren.system.launcher.Parts;
 import dev.warren.system.launcher.Service;
+import dev.warren.system.launcher.ServiceBuild;
 import dev.warren.system.launcher.State;
 import dev.warren.system.launcher.StateFile;
 import dev.warren.system.launcher.Steps;
@@ -16,13 +19,17 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Stops services gracefully, and starts them again. The servers keep running. */
 @Command(
         name = "restart",
-        description = "Restart the services with their latest build and the settings that they have. The shop's"
-                + " services are built first, but a custom service is not.")
+        description = "Build the services, and restart them with the settings that they have. A custom service is"
+                + " built only if its service.yml has the key build.")
 public final class Restart implements Callable<Integer> {
 
     @Parameters(
@@ -32,8 +39,23 @@ public final class Restart implements Callable<Integer> {
                     + " services.")
     private @Nullable String name;
 
+    @Option(names = "--debug", description = "Let a debugger attach to the service, and print its address on loopback.")
+    private boolean debug;
+
+    @Option(
+            names = "--ide",
+            description = "Stop the service, and print the VM option with which your IDE can run it. A restart"
+                    + " without this option takes it back.")
+    private boolean ide;
+
+    @Spec
+    private CommandSpec spec;
+
     @Override
     public Integer call() {
+        if ((debug || ide) && (name == null || debug == ide)) {
+            throw new ParameterException(spec.commandLine(), "Give one SERVICE, and either --debug or --ide.");
+        }
         Home home = Home.here();
         OneAtATime turn = OneAtATime.in(home);
         try {
@@ -43,17 +65,41 @@ public final class Restart implements Callable<Integer> {
                 throw new LocalException("NOT_RUNNING", "Warren is not running. Start it with ./warren up");
             }
             before.trustHere(home);
-            // A new build of a custom service may consume or publish other events.
-            List<Path> folders = selected(before).stream()
-                    .map(Instance::service)
+            var steps = new Steps();
+            List<Service> services =
+                    selected(before).stream().map(Instance::service).distinct().toList();
+            List<Path> folders = services.stream()
                     .filter(Service::isGuest)
                     .map(it -> it.described().folder())
-                    .distinct()
                     .toList();
+            if (debug || ide) {
+                requireJava(services.getFirst());
+            }
+            if (!ide) {
+                services.forEach(it -> new Handover(home, it).requireStopped());
+                folders.forEach(new ServiceBuild(home, steps, System.getenv())::run);
+            }
+            // A new build of a custom service may consume or publish other events.
             List<Service> guests = Guests.of(before.guests(), folders);
-            return new Launch(home, before, guests, new Steps()).restart(selected(before.with(guests)));
+            List<Instance> instances = selected(before.with(guests));
+            var launch = new Launch(home, before, guests, steps);
+            // The script has taken the option out of JAVA_TOOL_OPTIONS.
+            String agent = System.getProperty("warren.debugger", "");
+            return ide
+                    ? launch.handOver(instances.getFirst().service())
+                    : launch.restart(
+                            instances, debug || !agent.isEmpty(), agent.isEmpty() ? null : new Debugger(agent));
         } finally {
             turn.close();
+        }
+    }
+
+    private static void requireJava(Service service) {
+        if (!service.described().isJava()) {
+            throw new LocalException(
+                    "NOT_JAVA",
+                    "--debug and --ide need a Java service, but %s runs %s. Add your debugger's option to that command in service.yml."
+                            .formatted(service.label(), service.described().run()));
         }
     }
 

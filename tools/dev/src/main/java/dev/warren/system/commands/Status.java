@@ -5,11 +5,13 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.warren.local.RunningProcess;
 import dev.warren.system.launcher.BrokerPart;
+import dev.warren.system.launcher.Handover;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.Instance;
 import dev.warren.system.launcher.Parts;
 import dev.warren.system.launcher.Scale;
 import dev.warren.system.launcher.Service;
+import dev.warren.system.launcher.StaleDescription;
 import dev.warren.system.launcher.State;
 import dev.warren.system.launcher.StateFile;
 import dev.warren.system.launcher.StripePart;
@@ -54,7 +56,11 @@ public final class Status extends WritingCommand {
         Map<String, String> registered = registered();
         boolean running = missing.isEmpty();
         for (Instance instance : Scale.of(state).instances()) {
-            ObjectNode service = service(instance, registered);
+            boolean isOutside = parts.services().isOutside(instance.service());
+            if (isOutside && instance.number() > 1) {
+                continue;
+            }
+            ObjectNode service = service(instance, isOutside, registered);
             services.add(service);
             running &= service.path("ready").asBoolean();
         }
@@ -93,12 +99,12 @@ public final class Status extends WritingCommand {
                 .orElse(Map.of());
     }
 
-    private ObjectNode service(Instance instance, Map<String, String> registered) {
+    private ObjectNode service(Instance instance, boolean isOutside, Map<String, String> registered) {
         boolean alive = state.runs(instance);
         Service service = instance.service();
         int port = state.started(instance).map(State.ServiceRun::port).orElse(service.port());
         Edge edge = parts.services().edge(port, state);
-        boolean ready = alive && edge.isReady();
+        boolean ready = (alive || isOutside) && edge.isReady();
         String known = registered.getOrDefault(service.at(port), "GONE");
         boolean isOfEngine = service.described().isOfEngine();
         var detail = new StringBuilder(state.url(port))
@@ -107,7 +113,7 @@ public final class Status extends WritingCommand {
                 .put("name", instance.label())
                 .put("service", service.label())
                 .put("url", state.url(port))
-                .put("state", alive ? "UP" : "DOWN")
+                .put("state", isOutside ? "OUTSIDE" : alive ? "UP" : "DOWN")
                 .put("ready", ready)
                 .put("registered", known);
         if (alive) {
@@ -123,12 +129,27 @@ public final class Status extends WritingCommand {
                 detail.append(", %s MiB heap".formatted(bytes / (1024 * 1024)));
             });
         }
+        String debugger = alive ? state.run(instance).debugger() : null;
+        if (debugger != null) {
+            node.put("debugger", debugger);
+            detail.append(", debugger at ").append(debugger);
+        }
+        if (isOutside) {
+            var handover = new Handover(home, service);
+            detail.append(handover.process()
+                    .map(it -> "  runs outside the launcher, %sas %s".formatted(ready ? "" : "not ready, ", it))
+                    .orElse("  not started; run its main class with the VM option " + handover.option()));
+        }
         row(instance.label(), alive && !ready ? "not ready" : node.path("state").asText(), detail.toString());
         ArrayNode troubles = node.putArray("troubles");
         for (String trouble : alive && isOfEngine ? edge.troubles() : List.<String>of()) {
             troubles.add(trouble);
             row("", "!", trouble);
         }
+        new StaleDescription(home, service).advice().ifPresent(advice -> {
+            node.put("staleDescription", advice);
+            row("", "!", advice);
+        });
         return node.put("log", home.log(instance.label()).toString());
     }
 

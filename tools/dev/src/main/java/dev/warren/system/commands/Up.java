@@ -1,6 +1,7 @@
 package dev.warren.system.commands;
 
 import dev.warren.local.Certificates;
+import dev.warren.local.Folders;
 import dev.warren.local.LocalException;
 import dev.warren.local.PrivateFile;
 import dev.warren.system.launcher.Guests;
@@ -9,6 +10,7 @@ import dev.warren.system.launcher.OneAtATime;
 import dev.warren.system.launcher.Parts;
 import dev.warren.system.launcher.Scale;
 import dev.warren.system.launcher.Service;
+import dev.warren.system.launcher.ServiceBuild;
 import dev.warren.system.launcher.State;
 import dev.warren.system.launcher.StateFile;
 import dev.warren.system.launcher.Steps;
@@ -73,7 +75,7 @@ public final class Up implements Callable<Integer> {
     @Option(
             names = "--with",
             paramLabel = "FOLDER",
-            description = "Also start the custom service in this folder, on the next port after the other"
+            description = "Also build and start the custom service in this folder, on the next port after the other"
                     + " services. Can be repeated. The service is part of the system until ./warren"
                     + " down.")
     private List<Path> with = List.of();
@@ -111,6 +113,10 @@ public final class Up implements Callable<Integer> {
                 throw new LocalException(
                         "RUNS_WITHOUT_TLS", "Warren is already running without --tls. Run ./warren down first.");
             }
+            if (!parts.anythingRuns(before)) {
+                Folders.delete(home.ide());
+            }
+            buildUnlessRunning(before);
             List<Service> guests = Guests.of(before.guests(), with);
             new Certification(home, steps).prepare(before.tls(), parts.anythingRuns(before));
             before.trustHere(home);
@@ -119,6 +125,18 @@ public final class Up implements Callable<Integer> {
         } finally {
             turn.close();
         }
+    }
+
+    private void buildUnlessRunning(State before) {
+        List<Path> running = before.instances().stream()
+                .filter(it -> before.runs(it) || parts.services().isOutside(it.service()))
+                .map(it -> it.service().described().folder())
+                .toList();
+        with.stream()
+                .map(it -> it.toAbsolutePath().normalize())
+                .filter(it -> !running.contains(it))
+                .distinct()
+                .forEach(new ServiceBuild(home, steps, System.getenv())::run);
     }
 
     private void empty(State before) {

@@ -89,6 +89,16 @@ public record Home(Path project) {
         return local().resolve("running");
     }
 
+    /** Where a service that uses the library writes which events it consumes and publishes. */
+    Path needs(Service service) {
+        return running().resolve(service.label() + ".needs");
+    }
+
+    /** The settings of the services that run in an IDE. */
+    public Path ide() {
+        return local().resolve("ide");
+    }
+
     /** The jar of these commands, which also holds the mail sink and the fake Stripe server. */
     BuiltJar tools() {
         return new BuiltJar(project, running(), "tools/dev");

@@ -39,6 +39,13 @@ public record LaunchSettings(Map<String, String> values) {
         return new LaunchSettings(values);
     }
 
+    /** Returns the variables that are settings of this service. They include no administrator's credentials. */
+    static Map<String, String> readBy(Service service, Map<String, String> environment) {
+        var values = new HashMap<>(environment);
+        values.keySet().removeIf(name -> !isRead(name, service) || name.matches("WARREN_(AMQP|JDBC)_.*"));
+        return values;
+    }
+
     private static boolean isRead(String name, Service service) {
         return OF_ALL_SERVICES.matcher(name).matches()
                 || prefixes(service)

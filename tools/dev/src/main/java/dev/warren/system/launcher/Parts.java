@@ -48,7 +48,7 @@ public record Parts(Home home, BrokerPart broker, DatabasePart database, MailPar
             missing.add(StripePart.NAME);
         }
         scale.instances().stream()
-                .filter(instance -> !state.runs(instance))
+                .filter(instance -> !state.runs(instance) && !services.isOutside(instance.service()))
                 .map(Instance::label)
                 .forEach(missing::add);
         return missing;

@@ -81,6 +81,9 @@ public final class Running {
     }
 
     private String url(Service service) {
+        if (new Handover(home, service).exists()) {
+            return state.url(service.port());
+        }
         return state.url(state.running(service)
                 .orElseThrow(() -> notRunning(service.label()))
                 .port());
@@ -143,7 +146,8 @@ public final class Running {
         var edges = new LinkedHashMap<String, Edge>();
         for (Instance instance : state.instances()) {
             State.ServiceRun run = state.run(instance);
-            if (instance.service().described().isOfEngine()) {
+            boolean isReplaced = !instance.isFirst() && new Handover(home, instance.service()).exists();
+            if (instance.service().described().isOfEngine() && !isReplaced) {
                 edges.put(instance.service().at(run.port()), edge(state.url(run.port())));
             }
         }

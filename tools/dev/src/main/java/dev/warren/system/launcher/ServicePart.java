@@ -3,13 +3,14 @@ package dev.warren.system.launcher;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.local.Await;
 import dev.warren.local.BuiltJar;
+import dev.warren.local.Folders;
 import dev.warren.local.Jvm;
 import dev.warren.local.LocalException;
 import dev.warren.local.Ports;
+import dev.warren.local.PrivateFile;
 import dev.warren.local.RunningProcess;
 import dev.warren.local.StartupArchive;
 import dev.warren.local.StartupWait;
-import dev.warren.local.stripe.StripeStandIn;
 import dev.warren.system.launcher.State.ServiceRun;
 import dev.warren.system.load.Edge;
 import java.io.IOException;
@@ -55,36 +56,60 @@ public final class ServicePart {
             "-Xms56m", "-Xmn42m", "-XX:-ShrinkHeapInSteps", "-XX:MinHeapFreeRatio=10", "-XX:MaxHeapFreeRatio=20");
 
     private final Home home;
-    private final DatabasePart databases;
+    private final ServiceEnvironment environments;
     private final Map<String, String> variables;
 
     ServicePart(Home home, DatabasePart databases, Map<String, String> variables) {
         this.home = home;
-        this.databases = databases;
+        this.environments = new ServiceEnvironment(home, databases);
         this.variables = variables;
     }
 
     /** Starts the process and returns at once; on the port that the instance had before, if it is not the first and that is free. */
-    ServiceRun start(Instance instance, State state) {
+    ServiceRun start(Instance instance, State state, StartOptions options) {
         Service service = instance.service();
         int port = instance.isFirst() ? service.port() : freePort(state.started(instance));
         long now = System.currentTimeMillis();
         var environment = new HashMap<>(variables);
-        environment.putAll(environment(service, port, state));
+        environment.putAll(environments.of(service, port, state));
+        Optional<Debugger> debugger = options.debugger(instance);
+        debugger.ifPresent(
+                it -> environment.merge("JAVA_TOOL_OPTIONS", it.jvmOptions(), (own, added) -> own + " " + added));
+        Folders.delete(home.needs(service));
+        PrivateFile.createFolders(home.running());
         RunningProcess process = Detached.start(
-                program(instance, state),
+                program(
+                        instance,
+                        state,
+                        debugger.isPresent() || options.edited().contains(service)),
                 service.described().isOfEngine()
                         ? Path.of(".")
                         : service.described().folder(),
                 environment,
                 home.log(instance.label()));
-        return new ServiceRun(port, process, now);
+        return new ServiceRun(
+                port, process, now, debugger.map(Debugger::address).orElse(null));
+    }
+
+    /**
+     * Writes what a process that the launcher does not start needs to run as this service.
+     *
+     * @return whether that has changed
+     */
+    public boolean handOver(Service service, State state) {
+        var environment = new HashMap<>(LaunchSettings.readBy(service, variables));
+        environment.putAll(environments.of(service, service.port(), state));
+        var options = new ArrayList<>(List.of(Debugger.LONG_PAUSES));
+        if (state.tls() && service.described().isOfEngine()) {
+            options.add("-XX:VMOptionsFile=" + home.certificates().jvmOptions());
+        }
+        return new Handover(home, service).write(environment, options);
     }
 
     /** Returns those of the variables that have no effect on the instance, because the launcher sets them itself. */
     public List<String> overridden(Instance instance, State state, Map<String, String> given) {
         Map<String, String> own =
-                environment(instance.service(), state.run(instance).port(), state);
+                environments.of(instance.service(), state.run(instance).port(), state);
         return given.keySet().stream()
                 .filter(name -> own.containsKey(name) && !own.get(name).equals(given.get(name)))
                 .sorted()
@@ -97,7 +122,8 @@ public final class ServicePart {
         return startedAt > 0 && CodeChanges.since(Instant.ofEpochMilli(startedAt), instance.service());
     }
 
-    private List<String> program(Instance instance, State state) {
+    /** @param isForDevelopment whether a fast start matters more than throughput, and a recording would be wasted */
+    private List<String> program(Instance instance, State state, boolean isForDevelopment) {
         Service service = instance.service();
         String command = service.described().run();
         if (command != null) {
@@ -107,10 +133,13 @@ public final class ServicePart {
         Path jar = program.copied();
         Path log = home.log(instance.label());
         var flags = new ArrayList<>(jvmFlags());
-        flags.addAll(
-                AotCache.isAvailable()
-                        ? AotCache.of(program).flags(instance.isFirst())
-                        : StartupArchive.flags(program, instance.isFirst()));
+        if (isForDevelopment) {
+            flags.addAll(Jvm.SHORT_LIVED);
+        } else if (AotCache.isAvailable()) {
+            flags.addAll(AotCache.of(program).flags(instance.isFirst()));
+        } else {
+            flags.addAll(StartupArchive.flags(program, instance.isFirst()));
+        }
         flags.addAll(RotatingLog.flags(log));
         flags.add("-XX:ErrorFile=" + log + ".crash");
         if (state.tls()) {
@@ -160,67 +189,25 @@ public final class ServicePart {
         return before.map(ServiceRun::port).filter(Ports::isFree).orElseGet(Ports::anyFree);
     }
 
-    private Map<String, String> environment(Service service, int port, State state) {
-        Map<String, String> environment = new HashMap<>();
-        if (service.described().hasDatabase()) {
-            environment.putAll(databases.environmentOf(service));
-        }
-        environment.putAll(BrokerPart.environment(
-                state.broker().addresses(),
-                state.broker().managementUrls(),
-                state.broker().vhost(),
-                service.label(),
-                home.secret(service.label())));
-        environment.put("MICRONAUT_SERVER_HOST", "127.0.0.1");
-        environment.put("MICRONAUT_SERVER_PORT", Integer.toString(port));
-        // Seconds; who hears nothing for two of them takes another node. The client's own choice is a minute.
-        environment.put("RABBITMQ_REQUESTED_HEARTBEAT", "5");
-        // For people, and for ./warren logs.
-        environment.put("EDGE_LOG_FORMAT", "text");
-        environment.put("WARREN_SETTINGS_FILE", home.settings(false).toString());
-        if (new StripePart(home).isWanted()) {
-            environment.putAll(StripeStandIn.environment(StripePart.URL));
-        }
-        if (state.secured()) {
-            environment.put("MICRONAUT_SECURITY_ENABLED", "true");
-            environment.put(
-                    "EDGE_SECURITY_SECRET_FILE",
-                    new LocalTokens(home).secretFile().toString());
-            if (!service.described().isOfEngine() && System.getenv("TOKEN") == null) {
-                environment.put("TOKEN", new LocalTokens(home).registrant(service.label()));
-            }
-        }
-        environment.put("NOTIFICATIONS_SMTP_HOST", "127.0.0.1");
-        environment.put("NOTIFICATIONS_SMTP_PORT", Integer.toString(state.mail().smtpPort()));
-        if (state.tls()) {
-            environment.put(
-                    "RABBITMQ_URI",
-                    "amqps://" + state.broker().host() + ":" + state.broker().port());
-            environment.computeIfPresent("BROKER_URI", (name, uri) -> uri.replaceFirst("amqp", "amqps"));
-            environment.put("MICRONAUT_SERVER_SSL_ENABLED", "true");
-            environment.put(
-                    "MICRONAUT_CERTIFICATE_FILE_SERVER_PATH",
-                    home.certificates().server().toString());
-            environment.put("NOTIFICATIONS_SMTP_TLS", "implicit");
-        }
-        return environment;
-    }
-
     /**
      * Blocks until an instance says that it is ready.
      *
+     * @param isNew whether this command has started it
      * @param told what keeps it from that, as soon as it says so for some seconds
      * @throws LocalException {@code SERVICE_NOT_READY} with the end of a log, at once when the process of any instance ended
      */
-    void awaitReady(Instance instance, State state, Consumer<String> told) {
+    void awaitReady(Instance instance, State state, boolean isNew, Consumer<String> told) {
         Edge edge = edge(state.run(instance).port(), state);
         var wait = StartupWait.of(state.run(instance).process());
         String trouble = "";
-        while (!Await.until(LASTING, () -> ended(state).isPresent() || edge.isReady())) {
+        var description = new StaleDescription(home, instance.service());
+        while (!Await.until(
+                LASTING, () -> ended(state).isPresent() || (isNew && description.isRefused()) || edge.isReady())) {
             String now = instance.service().described().isOfEngine()
                     ? trouble(edge)
                     : ": " + state.url(state.run(instance).port()) + "/health/readiness does not return 200";
-            if (wait.isOver()) {
+            // A debugger may hold it for any time.
+            if (wait.isOver() && state.run(instance).debugger() == null) {
                 throw notReady(instance, "was not ready within " + wait.seconds() + " s" + now);
             }
             if (!now.isEmpty() && !now.equals(trouble)) {
@@ -228,13 +215,28 @@ public final class ServicePart {
             }
             trouble = now;
         }
-        ended(state).ifPresent(it -> {
-            throw notReady(it, "exited during startup");
-        });
+        Optional<Instance> ended = ended(state);
+        if (ended.isPresent()) {
+            new StaleDescription(home, ended.get().service()).failIfRefused();
+            throw notReady(ended.get(), "exited during startup");
+        }
+        if (isNew) {
+            description.failIfRefused();
+            description.advice().ifPresent(told);
+        }
     }
 
-    private static Optional<Instance> ended(State state) {
-        return state.instances().stream().filter(it -> !state.runs(it)).findFirst();
+    private Optional<Instance> ended(State state) {
+        return launched(state).filter(it -> !state.runs(it)).findFirst();
+    }
+
+    private Stream<Instance> launched(State state) {
+        return state.instances().stream().filter(it -> !isOutside(it.service()));
+    }
+
+    /** Returns whether the service was handed over to an IDE. */
+    public boolean isOutside(Service service) {
+        return new Handover(home, service).exists();
     }
 
     private LocalException notReady(Instance instance, String fate) {
@@ -266,7 +268,7 @@ public final class ServicePart {
 
     /** Blocks until every instance that stands on the engine lists every other. */
     void awaitAcquaintance(State state) {
-        Map<String, ServiceRun> runs = state.instances().stream()
+        Map<String, ServiceRun> runs = launched(state)
                 .filter(instance -> instance.service().described().isOfEngine())
                 .collect(Collectors.toMap(
                         instance -> instance.service().at(state.run(instance).port()), state::run));
@@ -315,6 +317,13 @@ public final class ServicePart {
     /** Blocks until the process is gone; whether it ended by itself. */
     public boolean stop(ServiceRun run) {
         return run.process().stop(AotCache.isRecording(run.process()) ? STOP.plus(WRITE_RECORDING) : STOP);
+    }
+
+    /** Like {@link #stop}, but does not wait for a recording, because the next start would discard it. */
+    public boolean stopForRestart(Instance instance, State state) {
+        boolean hasShutDown = shutDown(instance, state);
+        state.run(instance).process().stop(Duration.ZERO);
+        return hasShutDown;
     }
 
     /** Like {@link #stop}, but leaves a JVM behind that is only writing its recording. */

@@ -17,6 +17,7 @@ public final class Startup {
     private final Steps steps;
     private final Undo undo;
     private final Scale scale;
+    private final StartOptions options;
     private final State before;
 
     /** Completes when the services may start. They retry their connections, so a local node may still be booting. */
@@ -24,12 +25,14 @@ public final class Startup {
 
     private volatile State state;
 
-    public Startup(Parts parts, StateFile file, Steps steps, Undo undo, Scale scale, State before) {
+    public Startup(
+            Parts parts, StateFile file, Steps steps, Undo undo, Scale scale, State before, StartOptions options) {
         this.parts = parts;
         this.file = file;
         this.steps = steps;
         this.undo = undo;
         this.scale = scale;
+        this.options = options;
         this.before = before;
         this.state = before;
     }
@@ -37,9 +40,11 @@ public final class Startup {
     /** @param forgetful whether a broker that is not ours must forget what it holds of earlier runs */
     public State run(boolean forgetful) {
         boolean mailIsMissing = before.startedMail() == null || !parts.mail().isRunning(before.mail());
-        List<Instance> missing = scale.instances().stream()
-                .filter(instance -> !before.runs(instance))
+        List<Instance> launched = scale.instances().stream()
+                .filter(instance -> !parts.services().isOutside(instance.service()))
                 .toList();
+        List<Instance> missing =
+                launched.stream().filter(instance -> !before.runs(instance)).toList();
         // Refused before anything is started: the common mistakes cost no time and leave nothing to undo.
         Map<Integer, String> needed = new TreeMap<>(mailIsMissing ? MailPart.ports() : Map.of());
         missing.stream()
@@ -84,7 +89,8 @@ public final class Startup {
             join(services);
             // A custom service may not retry its connection to the broker.
             missing.stream().filter(it -> it.service().isGuest()).forEach(this::start);
-            scale.instances().forEach(instance -> steps.step(instance.label(), () -> ready(instance, registration)));
+            missing.forEach(this::announceDebugger);
+            launched.forEach(instance -> steps.step(instance.label(), () -> ready(instance, registration)));
         }
         steps.step("registry", this::acquainted);
         return state;
@@ -165,13 +171,25 @@ public final class Startup {
     }
 
     private void start(Instance instance) {
-        State.ServiceRun run = undo.starting(() -> parts.services().start(instance, state), parts.services()::stop);
+        State.ServiceRun run =
+                undo.starting(() -> parts.services().start(instance, state, options), parts.services()::stop);
         reached(it -> it.with(instance, run));
     }
 
+    /** Before the wait, because the instance may wait for its debugger. */
+    private void announceDebugger(Instance instance) {
+        String address = state.run(instance).debugger();
+        if (address != null) {
+            steps.note("A debugger can attach to %s at %s"
+                    .formatted(instance.label(), address.replaceFirst(":0$", ", on the port in its log")));
+        }
+    }
+
     private String ready(Instance instance, GuestRegistration registration) {
-        parts.services().awaitReady(instance, state, steps::note);
-        boolean mayRegister = !instance.service().described().isOfEngine() && !before.runs(instance);
+        parts.services().awaitReady(instance, state, !before.runs(instance), steps::note);
+        boolean mayRegister = !instance.service().described().isOfEngine()
+                && !before.runs(instance)
+                && !parts.services().isOutside(Service.ORDER);
         boolean isUnregistered = mayRegister && !parts.services().awaitRegistration(instance, state, registration);
         return "ready, " + state.url(state.run(instance).port())
                 + (isUnregistered ? " (not registered, so the gateway does not route to it)" : "");

@@ -119,9 +119,21 @@ public record State(
 
     public record Mail(int smtpPort, String url, RunningProcess process) {}
 
-    /** @param startedAt in epoch milliseconds; 0 if an earlier release started the process */
+    /**
+     * @param startedAt in epoch milliseconds; 0 if an earlier release started the process
+     * @param debugger the address to which a debugger can attach, or null
+     */
     @JsonIgnoreProperties(ignoreUnknown = true)
-    public record ServiceRun(int port, RunningProcess process, long startedAt) {}
+    public record ServiceRun(
+            int port,
+            RunningProcess process,
+            long startedAt,
+            @Nullable String debugger) {
+
+        public ServiceRun(int port, RunningProcess process, long startedAt) {
+            this(port, process, startedAt, null);
+        }
+    }
 
     State with(Broker newBroker) {
         return new State(newBroker, startedDatabase, startedMail, services, guests, secured, tls);

@@ -9,17 +9,13 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.warren.local.LocalException;
 import dev.warren.messaging.Participant;
 import dev.warren.system.text.TextFile;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -55,6 +51,7 @@ public record DescribedService(
     private static final Pattern TYPE = Pattern.compile("[a-z][a-z0-9-]*(\\.[a-z0-9-]+)+\\.v[1-9][0-9]*");
 
     private static final Pattern HANDLER = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,119}");
+    private static final Pattern JAVA = Pattern.compile("(^|[\\s/])java\\s");
     private static final Pattern COMMAND = Pattern.compile("(?s).*\\S.*");
 
     private static final ObjectMapper YAML =
@@ -122,6 +119,28 @@ public record DescribedService(
                                 .formatted(folder, FILE, Words.EXAMPLE)));
     }
 
+    /**
+     * Returns the command under the key {@code build}, which can be read before anything is built.
+     *
+     * @throws LocalException {@code BAD_DESCRIPTION}
+     */
+    public static Optional<String> buildCommand(Path folder) {
+        Path file = folder.resolve(FILE);
+        return Files.exists(file)
+                ? Optional.ofNullable(Words.in(file).build()).filter(it -> !it.isBlank())
+                : Optional.empty();
+    }
+
+    /** Returns whether it probably runs in a JVM. Its command may be a script. */
+    @JsonIgnore
+    public boolean isJava() {
+        return run == null
+                || JAVA.matcher(run).find()
+                || Stream.of("pom.xml", "build.gradle", "build.gradle.kts")
+                        .map(folder::resolve)
+                        .anyMatch(Files::exists);
+    }
+
     private static String pom(Path folder) {
         Path pom = folder.resolve("pom.xml");
         try {
@@ -131,24 +150,13 @@ public record DescribedService(
         }
     }
 
-    /** The program's classes with the libraries beside them: it may mention what is none of ours. */
-    private static URL[] classPath(Path folder) throws IOException {
-        var classPath = new ArrayList<URL>();
-        classPath.add(folder.resolve("target/classes").toUri().toURL());
-        File[] libraries = folder.resolve("target/lib").toFile().listFiles();
-        for (File library : libraries == null ? new File[0] : libraries) {
-            classPath.add(library.toURI().toURL());
-        }
-        return classPath.toArray(URL[]::new);
-    }
-
     /** The participant of the program in a folder, if it is a service that was compiled. */
     private static Optional<Participant> constant(Path folder) {
         Matcher main = MAIN_CLASS.matcher(pom(folder));
         if (!main.find()) {
             return Optional.empty();
         }
-        try (var loader = new URLClassLoader(classPath(folder), DescribedService.class.getClassLoader())) {
+        try (var loader = new ServiceClasses(folder)) {
             for (Field field : Class.forName(main.group(1), false, loader).getDeclaredFields()) {
                 if (field.getType().equals(Participant.class) && Modifier.isStatic(field.getModifiers())) {
                     field.setAccessible(true);
@@ -175,9 +183,10 @@ public record DescribedService(
             Set<String> publishes,
             Set<String> answers,
             boolean database,
+            @Nullable String build,
             @Nullable String run) {
 
-        static final Words NONE = new Words(null, null, Set.of(), Map.of(), Set.of(), Set.of(), false, null);
+        static final Words NONE = new Words(null, null, Set.of(), Map.of(), Set.of(), Set.of(), false, null, null);
 
         static final String EXAMPLE = """
                 name: points-service

@@ -101,7 +101,7 @@ class DescribedServiceTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            name: stock, noun: item, run: ./stock, hear: a.b.v1       | supports the keys name, noun, consumes, handlers, publishes, answers, database, run but contains the unknown key hear
+            name: stock, noun: item, run: ./stock, hear: a.b.v1       | supports the keys name, noun, consumes, handlers, publishes, answers, database, build, run but contains the unknown key hear
             name: Stock, noun: item, run: ./stock                     | must specify a name such as points-service but has Stock
             name: stock, run: ./stock                                 | must specify an event prefix (the key noun) such as points but has null
             name: stock, noun: item, run: ./stock, consumes: confirmed   | must specify event types such as order.confirmed.v1 but has confirmed

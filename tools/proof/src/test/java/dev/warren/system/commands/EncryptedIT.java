@@ -76,6 +76,9 @@ class EncryptedIT {
                         () -> UntrustedPeerException.wrong(catchThrowable(broker::newConnection)),
                         wrong -> wrong.filter(it -> it.startsWith("rejected this service's client certificate"))
                                 .isPresent());
+
+        // On this system, because another start would take a minute.
+        new DevelopmentLoop(project).check();
     }
 
     /** A client without a certificate of its own. */

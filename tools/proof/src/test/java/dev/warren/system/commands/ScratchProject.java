@@ -69,6 +69,14 @@ final class ScratchProject implements BeforeEachCallback, AfterEachCallback {
         return warren(Map.of(), arguments);
     }
 
+    /** Runs a command that must fail, and returns its output. */
+    String attempt(String... arguments) throws IOException, InterruptedException {
+        Process process = Script.warren(folder, arguments).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isNotZero();
+        return output;
+    }
+
     String warren(Map<String, String> environment, String... arguments) throws IOException, InterruptedException {
         ProcessBuilder builder = Script.warren(folder, arguments);
         if (arguments[0].equals("up")) {

@@ -1,0 +1,40 @@
+package dev.warren.system.launcher;
+
+import dev.warren.local.Ports;
+import dev.warren.messaging.ProcessPause;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** @param agent the JVM option that loads the JDWP agent */
+public record Debugger(String agent) {
+
+    /** By default, the broker takes a message back after 30 minutes anyway. */
+    static final String LONG_PAUSES = "-D" + ProcessPause.PROPERTY + "=30m";
+
+    /** The default of most IDEs. */
+    private static final int FIRST_PORT = 5005;
+
+    private static final Pattern ADDRESS = Pattern.compile("address=([^,]+)");
+
+    /** A service keeps its port, so that an IDE's configuration stays valid. */
+    static Debugger onLoopback(Instance instance) {
+        int usual = FIRST_PORT + instance.service().place();
+        int port = instance.isFirst() && Ports.isFree(usual) ? usual : Ports.anyFree();
+        return new Debugger("-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:" + port);
+    }
+
+    /** Returns whether several JVMs can have this option. */
+    boolean choosesFreePort() {
+        return address().endsWith(":0");
+    }
+
+    String address() {
+        Matcher found = ADDRESS.matcher(agent);
+        String address = found.find() ? found.group(1) : "0";
+        return address.contains(":") ? address : "127.0.0.1:" + address;
+    }
+
+    String jvmOptions() {
+        return agent + " " + LONG_PAUSES;
+    }
+}
