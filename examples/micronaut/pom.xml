@@ -66,6 +66,11 @@
         </dependency>
 
         <dependency>
+            <!-- Only for warren.console.spans. -->
+            <groupId>io.opentelemetry</groupId>
+            <artifactId>opentelemetry-sdk-trace</artifactId>
+        </dependency>
+        <dependency>
             <groupId>dev.warren</groupId>
             <artifactId>warren-testkit</artifactId>
             <version>${warren.version}</version>

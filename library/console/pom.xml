@@ -22,6 +22,18 @@
             <artifactId>warren-messaging</artifactId>
         </dependency>
 
+        <dependency>
+            <groupId>io.opentelemetry</groupId>
+            <artifactId>opentelemetry-sdk-trace</artifactId>
+            <optional>true</optional>
+        </dependency>
+
+        <dependency>
+            <groupId>org.jetbrains</groupId>
+            <artifactId>annotations</artifactId>
+            <scope>provided</scope>
+        </dependency>
+
         <!-- The Micronaut adapter is active only in an application that has the starter. The Spring Boot starter has its own adapter. -->
         <dependency>
             <groupId>dev.warren</groupId>

@@ -1926,6 +1926,7 @@ components:
               documents:
                 openapi: /openapi
               paused: false
+            deadLetters: 0
     registry.left.v1:
       name: registry.left.v1
       title: Left
@@ -3338,6 +3339,10 @@ components:
             type: string
             minLength: 1
             maxLength: 500
+        deadLetters:
+          type: integer
+          description: "The number of the service's parked dead letters, up to 10,000. If absent, it is unknown."
+          minimum: 0
         profile:
           type: object
           description: "The readiness and capabilities of the instance. If absent, the instance counts as ready."
@@ -3372,7 +3377,7 @@ components:
                 type: string
             documents:
               type: object
-              description: "Links to API descriptions, under the keys openapi and asyncapi."
+              description: "Links to API descriptions, under the keys openapi and asyncapi. The key console holds the path of the instance's console."
               additionalProperties:
                 type: string
             paused:

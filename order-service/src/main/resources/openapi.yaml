@@ -1056,7 +1056,7 @@ paths:
         - Documents
   /orders:
     get:
-      summary: "Lists the orders that the caller may see, optionally filtered by user or status."
+      summary: "Lists the orders that the caller may see, optionally filtered by user, status, days or fulfillment."
       operationId: orders
       parameters:
         - $ref: "#/components/parameters/userId"
@@ -1071,7 +1071,7 @@ paths:
             type: string
         - name: zone
           in: query
-          description: "the time zone of a date in `q`, such as `Europe/Berlin`; UTC if omitted"
+          description: "the time zone of `from`, `to` and a date in `q`, such as `Europe/Berlin`; UTC if omitted"
           schema:
             type: string
         - name: waiting
@@ -1079,6 +1079,23 @@ paths:
           description: only orders that have been waiting longer than usual for this cause
           schema:
             $ref: "#/components/schemas/Wait"
+        - name: from
+          in: query
+          description: only orders that were placed on this day or later
+          schema:
+            type: string
+            format: date
+        - name: to
+          in: query
+          description: only orders that were placed on this day or earlier
+          schema:
+            type: string
+            format: date
+        - name: fulfilled
+          in: query
+          description: "only orders that have a `fulfilledAt`, or only those without. The orders that are still to be shipped are `status=CONFIRMED&fulfilled=false`"
+          schema:
+            type: boolean
         - $ref: "#/components/parameters/limit"
         - $ref: "#/components/parameters/cursor"
       responses:
@@ -1119,7 +1136,7 @@ paths:
         - Orders
     post:
       summary: "Places an order, which is then processed asynchronously."
-      description: "Places an order, which is then processed asynchronously. Requests with the same idempotency key place at most one order."
+      description: "Places an order, which is then processed asynchronously. Requests with the same idempotency key place at most one order. The example's `userId` is made up: first register a user with `POST /users`, and use that id. Otherwise the order is cancelled with the reason `UNKNOWN_USER`."
       operationId: placeOrder
       parameters:
         - $ref: "#/components/parameters/Idempotency-Key"
@@ -1132,6 +1149,11 @@ paths:
       responses:
         "202":
           description: The order is stored durably and will be processed.
+          headers:
+            Idempotent-Replayed:
+              $ref: "#/components/headers/Idempotent-Replayed"
+            Location:
+              $ref: "#/components/headers/Location"
           content:
             application/json:
               schema:
@@ -1311,12 +1333,18 @@ paths:
       responses:
         "200":
           description: The current state of the resource. The ETag header holds its version.
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/OrderView"
         "304":
           description: The resource has not changed since the version in If-None-Match.
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -1601,12 +1629,18 @@ paths:
       responses:
         "200":
           description: The current state of the resource. The ETag header holds its version.
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/PaymentSummary"
         "304":
           description: The resource has not changed since the version in If-None-Match.
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -1818,6 +1852,9 @@ paths:
       responses:
         "202":
           description: The retry is accepted. Poll the URL in the Location header for the result.
+          headers:
+            Location:
+              $ref: "#/components/headers/Location"
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -2490,6 +2527,11 @@ paths:
       summary: Lists the users that the caller may see.
       operationId: users
       parameters:
+        - name: email
+          in: query
+          description: "only the users with this whole email address, whatever its case. Several users can share one"
+          schema:
+            type: string
         - $ref: "#/components/parameters/limit"
         - $ref: "#/components/parameters/cursor"
       responses:
@@ -2541,6 +2583,13 @@ paths:
       responses:
         "201":
           description: The user is registered.
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Idempotent-Replayed:
+              $ref: "#/components/headers/Idempotent-Replayed"
+            Location:
+              $ref: "#/components/headers/Location"
           content:
             application/json:
               schema:
@@ -2590,12 +2639,18 @@ paths:
       responses:
         "200":
           description: The current state of the resource. The ETag header holds its version.
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/UserView"
         "304":
           description: The resource has not changed since the version in If-None-Match.
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -2694,6 +2749,9 @@ paths:
       responses:
         "200":
           description: The updated user.
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
           content:
             application/json:
               schema:
@@ -2760,6 +2818,9 @@ paths:
       responses:
         "200":
           description: The updated user.
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
           content:
             application/json:
               schema:
@@ -3051,6 +3112,21 @@ components:
         pattern: "^(\\*|(W/)?\"[!#-~]*\"( *, *(W/)?\"[!#-~]*\")*)$"
         examples:
           - '"3"'
+  headers:
+    ETag:
+      description: "The version of the resource, for If-Match and If-None-Match."
+      schema:
+        type: string
+    Idempotent-Replayed:
+      description: Present if an earlier request with the same idempotency key has created the resource.
+      schema:
+        type: string
+        enum:
+          - "true"
+    Location:
+      description: The path of the resource.
+      schema:
+        type: string
   responses:
     BadRequest:
       description: The request has an invalid or unknown parameter or field. `field` and `errors` identify it.
@@ -3840,6 +3916,7 @@ components:
       properties:
         userId:
           type: string
+          description: "the id of a registered user, as returned by `POST /users`; the example's id is made up"
           format: uuid
           pattern: "^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$"
         items:

@@ -32,9 +32,15 @@ function signIn(event) {
   useToken(new FormData(event.target).get("token"));
 }
 
-export const accountButton = (session) =>
+/** Returns the links to the tools that ./warren up has started, or none. */
+export const toolLinks = ({links}, kind) => (!links?.broker ? [] : [["RabbitMQ", links.broker], ["Mailbox", links.mailbox], ["API reference", "openapi/view"]]
+  .filter(([, href]) => href).map(([label, href]) => h("a", {class: kind, href, target: "_blank"}, label)));
+
+export const accountButton = (session) => [
+  h("div", {class: "tools"}, toolLinks(session)),
   h("button", {type: "button", title: "Account and settings", onclick: () => showSettings(session)},
-    icon("user"), h("span", {class: "label"}, words(session.role.toUpperCase()), detail("Account and settings")));
+    icon("user"), h("span", {class: "label"}, words(session.role.toUpperCase()), detail("Account and settings"))),
+];
 
 function showSettings({user, role, secured}) {
   const chosen = localStorage.getItem(THEME) ?? "";

@@ -20,12 +20,12 @@ export class Problem extends Error {
 const resolve = (path) => new URL(path.replace(/^\//, ""), document.baseURI);
 
 /** Returns the response as soon as it begins. Throws a Problem, or an AbortError if the signal aborts the call. */
-export async function request(method, path, {body, headers, signal} = {}) {
+export async function request(method, path, {body, headers, signal, isAnonymous} = {}) {
   let response;
   try {
     response = await fetch(resolve(path), {
       method, signal, cache: "no-store", body: JSON.stringify(body),
-      headers: {...headers, ...(token() && {Authorization: `Bearer ${token()}`}), ...(body && {"Content-Type": "application/json"})},
+      headers: {...headers, ...(token() && !isAnonymous && {Authorization: `Bearer ${token()}`}), ...(body && {"Content-Type": "application/json"})},
     });
   } catch (error) {
     if (error.name === "AbortError") throw error;
@@ -49,9 +49,10 @@ async function call(method, path, options) {
 export const api = {
   get: (path, timeoutMillis = READ_TIMEOUT_MILLIS) => call("GET", path, {signal: AbortSignal.timeout(timeoutMillis)}),
   post: (path, body, headers) => call("POST", path, {body, headers}),
-  put: (path, body) => call("PUT", path, {body}),
+  put: (path, body, headers) => call("PUT", path, {body, headers}),
+  patch: (path, body, headers) => call("PATCH", path, {body, headers}),
   delete: (path) => call("DELETE", path),
 };
 
 /** Reads from a service whose outage must not hide the rest of a view. Returns {data} or {problem}. */
-export const tryGet = (path) => api.get(path, 5000).then((data) => ({data}), (problem) => ({problem}));
+export const tryGet = (path, options) => call("GET", path, {...options, signal: AbortSignal.timeout(5000)}).then((data) => ({data}), (problem) => ({problem}));

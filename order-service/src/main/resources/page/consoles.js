@@ -17,10 +17,10 @@ const newestFirst = (a, b) => ownId(b).localeCompare(ownId(a));
 const merged = (pages, list) => pages.flatMap((page) => page[list].map((it) => owned(page.service, it))).sort(newestFirst);
 
 /** Only an instance of an earlier release lacks the routes that are called for all services. */
-const explained = ({status, message}) => (status === 404 ? "It runs an earlier release. Upgrade it, or use the dead-letters command." : message);
+export const explained = ({status, message}) => (status === 404 ? "It runs an earlier release. Upgrade it, or use the dead-letters command." : message);
 
 /** @param serviceNames returns a promise of the services that have a console */
-export function allConsoles(api, serviceNames, timeoutMillis) {
+export function allConsoles(api, serviceNames) {
   /** Calls `act(source, id, service)` for the service that an id or a key names. */
   function at(id, act) {
     const [service, own] = id.split("/");
@@ -30,7 +30,7 @@ export function allConsoles(api, serviceNames, timeoutMillis) {
   /** Returns the response of each service, with its name, and warnings that include the services that failed. */
   async function fromAll(read) {
     const names = await serviceNames();
-    const results = await Promise.allSettled(names.map(async (service) => ({...await read(consoleOf(api, service, timeoutMillis)), service})));
+    const results = await Promise.allSettled(names.map(async (service) => ({...await read(consoleOf(api, service)), service})));
     if (results.every((it) => it.reason)) throw results[0]?.reason ?? new Error("The service registry cannot be read.");
     return {
       pages: results.flatMap((it) => it.value ?? []),
@@ -72,10 +72,6 @@ export function allConsoles(api, serviceNames, timeoutMillis) {
     },
     deadLetters: {
       groups,
-      async search(text) {
-        const {pages, warnings} = await fromAll((source) => source.deadLetters.search(text));
-        return {items: merged(pages, "items"), warnings};
-      },
       list: ({group, status, cursor}) => (group ? inGroup(group, cursor) : withStatus(status, cursor)),
       ...Object.fromEntries(["find", "redriveGroup", "progress"].map((it) => [it, forwardOwned(it)])),
       ...Object.fromEntries(["forecast", "redrive", "edit", "discard", "restore", "forecastGroup", "selection", "discardGroup"].map((it) => [it, forward(it)])),

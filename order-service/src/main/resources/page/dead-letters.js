@@ -9,11 +9,8 @@ import {link} from "./console/shell.js";
 import {allConsoles} from "./consoles.js";
 import {finder} from "./finder.js";
 
-/** A service that does not answer must not hold up the rest of an order's page. */
-const ORDER_TIMEOUT_MILLIS = 5000;
-
-const source = (status, timeoutMillis) =>
-  allConsoles(api, async () => (await status.known()).services.filter((it) => !it.foreign).map((it) => it.name), timeoutMillis);
+const source = (status) =>
+  allConsoles(api, async () => (await status.known()).services.filter((it) => !it.foreign).map((it) => it.name));
 
 const searchForm = (text) => () =>
   finder("Order ID, subject or message ID", text, (q) => (location.hash = q ? link("search", {q}) : link("dead-letters")));
@@ -23,7 +20,7 @@ function withAddedServices(letters, status) {
   async function groups(cursor) {
     const page = await letters.groups(cursor);
     const added = status.latest().services.filter((it) => it.foreign && it.instances.length > 0).map((it) => it.name);
-    const missing = added.length > 0 ? [`This list does not cover ${added.join(", ")}. Run ./warren dead-letters list.`] : [];
+    const missing = added.length > 0 ? [`This list does not cover ${added.join(", ")}. Services shows where to repair their dead letters.`] : [];
     return {...page, warnings: [...page.warnings, ...missing]};
   }
   return {...letters, groups};
@@ -47,11 +44,7 @@ export const messageSearchView = ({parameters, status}) => searchView(source(sta
   message: ({id, type, messageId}) => [type ?? "no type", detail([`${id.split("/")[0]} · `, mono(messageId ?? id.split("/")[1])])],
 });
 
-/** Returns the {items, warnings} of an order's dead letters. Its id is the correlation id of all its events. */
-export const lettersOfOrder = (status, id) =>
-  source(status, ORDER_TIMEOUT_MILLIS).deadLetters.search(id).catch((problem) => ({items: [], warnings: [problem.message]}));
-
-export function lettersCard({items: deadLetters, warnings}) {
+export function lettersCard({letters: deadLetters, warnings}) {
   const parked = deadLetters.filter((it) => it.status === "PARKED").length;
   return deadLetters.length + warnings.length > 0 && h("div", {id: "order-letters"}, card("Dead letters", [
     warnings.map((warning) => h("div", {class: "padded"}, notice("warn", warning))),

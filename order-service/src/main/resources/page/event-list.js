@@ -1,27 +1,22 @@
 // The card that lists the events of the live feed.
-import {tryGet} from "./api.js";
 import {isChoosingFrom} from "./choosing.js";
-import {inform} from "./console/dialog.js";
 import {h} from "./console/dom.js";
 import {plural} from "./console/format.js";
 import {refresh} from "./console/live.js";
-import {button, card, code, detail, empty, facts, mono} from "./console/parts.js";
+import {button, card, detail, empty, mono} from "./console/parts.js";
 import {link} from "./console/shell.js";
+import {consumerList, publisherOf, showEvent} from "./event-dialog.js";
 import {orderOf} from "./event-log.js";
 import {finder} from "./finder.js";
 import {eventInWords} from "./order-words.js";
 import {clock, shortId} from "./words.js";
 
-const publisherOf = (event) => event.source.replace(/^\//, "");
 const briefly = (service) => service.replace(/-service$/, "");
 
 export function eventList(log, session) {
   let shown = log.read();
   let isPaused = false;
-  let consumers = null;
-
-  /** Returns null if they are unknown, as they are to customers. */
-  const consumersOf = ({type}) => consumers && (Object.hasOwn(consumers, type) ? consumers[type] : []);
+  const consumers = consumerList(session);
 
   function limitTo(text) {
     log.limitTo(text);
@@ -42,21 +37,18 @@ export function eventList(log, session) {
       target.closest("dialog").close();
       limitTo(order);
     };
-    inform(event.type, h("div", {class: "event"},
-      facts([
-        ["Publisher", publisherOf(event)],
-        ["Consumers", consumersOf(event) && (consumersOf(event).join(", ") || "No running service")],
-        ["Order", order && h("a", {href: link(`orders/${encodeURIComponent(order)}`)}, mono(order))],
-      ]),
-      code("The event as JSON", JSON.stringify(event, null, 2)),
-      order && button("List only this order", onlyThisOrder)), true);
+    showEvent({
+      type: event.type, publisher: publisherOf(event), consumers: consumers.of(event.type), json: JSON.stringify(event),
+      more: [["Order", order && h("a", {href: link(`orders/${encodeURIComponent(order)}`)}, mono(order))]],
+      action: order && button("List only this order", onlyThisOrder),
+    });
   }
 
   function row({event, key}) {
-    const to = consumersOf(event)?.map(briefly);
+    const to = consumers.of(event.type)?.map(briefly).join(", ");
     return h("li", {"data-key": key, class: eventInWords(event.type).tone}, h("button", {type: "button", onclick: () => show(event)},
       h("strong", null, event.type), mono(shortId(orderOf(event))),
-      detail([briefly(publisherOf(event)), to && ` → ${to.join(", ") || "no consumer"}`]), detail(event.time && clock(event.time))));
+      detail([briefly(publisherOf(event)), to && ` → ${to}`]), detail(event.time && clock(event.time))));
   }
 
   function legend() {
@@ -71,9 +63,7 @@ export function eventList(log, session) {
     : empty("No events yet", "Events appear here as orders move.", "pulse"));
 
   return {
-    async load() {
-      if (session.isStaff) consumers = (await tryGet("/page/api/consumers")).data ?? consumers;
-    },
+    load: consumers.load,
     card() {
       if (!isPaused && !isChoosingFrom(".events")) shown = log.read();
       return h("div", {id: "events"}, card("Events", [

@@ -13,7 +13,7 @@ export const NODES = {
   CANCELLED: {title: "Cancelled", list: "Cancelled", tone: "bad"},
   RELEASE: {title: "Credit release", list: "Waiting for a credit release", tone: "warn", waitsFor: "user-service"},
   REFUND: {title: "Refund", list: "Waiting for a refund", tone: "warn", waitsFor: "payment-service"},
-  SETTLED: {title: "Settled", list: "Cancelled and settled", tone: ""},
+  SETTLED: {title: "Nothing owed", list: "Cancelled and settled", tone: ""},
 };
 
 /** The transitions and their labels. An edge from a node to itself is news that does not move the order. */

@@ -4,8 +4,9 @@ import {isChoosingFrom} from "./choosing.js";
 import {h} from "./console/dom.js";
 import {duration, number, rate} from "./console/format.js";
 import {refresh} from "./console/live.js";
-import {badge, button, card, detail, empty, figure, heading, mono} from "./console/parts.js";
+import {badge, button, card, detail, empty, figure, heading, mono, time} from "./console/parts.js";
 import {link} from "./console/shell.js";
+import {customerNames} from "./customer-names.js";
 import {dots} from "./dots.js";
 import {eventList} from "./event-list.js";
 import {sagaMap} from "./map.js";
@@ -32,6 +33,7 @@ const maySimulate = ({isOperator, simulated}) => isOperator && simulated;
 
 export function liveView({session, feed, counted, log, status}) {
   const events = eventList(log, session);
+  const customers = customerNames();
   const samples = maySimulate(session) && sampleOrders();
   const tour = maySimulate(session) && guidedTour();
   let inProgress = [];
@@ -56,6 +58,7 @@ export function liveView({session, feed, counted, log, status}) {
       ]);
       inProgress = [...inProgress, counts.total].slice(-KEPT_READINGS);
       latest = isChoosingFrom(".latest") ? latest.map((order) => items.find((it) => it.id === order.id) ?? order) : items;
+      if (session.isStaff) await customers.load(latest.map((it) => it.userId));
       return counts;
     },
     render: ({stages}) => [
@@ -64,11 +67,11 @@ export function liveView({session, feed, counted, log, status}) {
         status: h("span", {id: "connection"}, badge(...CONNECTION[feed.state().name])),
         actions: samples && samples.controls(),
       }),
-      figures(counted, inProgress),
+      figures(counted, inProgress, totals),
       h("div", {class: `live ${tour && tour.isRunning() ? "touring" : ""}`},
         h("div", {class: "stack"},
           card("Order saga", [sagaMap(counted, {stages, totals, paused: status.latest().paused}), legend(counted)], button(isPaused ? "Play animation" : "Pause animation", togglePause)),
-          h("div", {class: "last"}, card("Latest orders", latestOrders(latest, session), h("a", {href: link("orders")}, "All orders")))),
+          h("div", {class: "last"}, card("Latest orders", latestOrders(latest, customers, session), h("a", {href: link("orders")}, "All orders")))),
         h("div", {class: "stack"}, tour && h("div", {class: "tour-place"}, tour.card()), events.card())),
     ],
   };
@@ -79,14 +82,19 @@ function togglePause() {
   refresh();
 }
 
-function figures(counted, inProgress) {
+function figures(counted, inProgress, totals) {
   const median = counted.latency(0.5);
-  return h("div", {class: "figures"},
-    figure("Placed", rate(counted.rate("PLACED")), "per second", counted.arrivals("PLACED")),
-    figure("Median time", median === null ? "–" : duration(median),
-      median === null ? "no recent orders" : `p99 ${duration(counted.latency(0.99))}`, counted.medians(), "info"),
-    figure("In progress", number(inProgress.at(-1)), inProgress.at(-1) === 1 ? "order" : "orders", inProgress, "warn"),
-    figure("Cancelled", rate(counted.rate("CANCELLED")), "per second", counted.arrivals("CANCELLED"), "bad"));
+  const open = figure("In progress", number(inProgress.at(-1)), inProgress.at(-1) === 1 ? "order" : "orders", inProgress, "warn");
+  const today = (label, count, tone) => figure(label, number(count || 0), "today", [], tone);
+  const isIdle = median === null || counted.rate("PLACED") + counted.rate("CANCELLED") === 0;
+  return h("div", {class: "figures"}, isIdle
+    ? [today("Placed", totals.PLACED), today("Confirmed", totals.CONFIRMED + totals.FULFILLED, "info"), open, today("Cancelled", totals.CANCELLED, "bad")]
+    : [
+      figure("Placed", rate(counted.rate("PLACED")), "per second", counted.arrivals("PLACED")),
+      figure("Median time", duration(median), `p99 ${duration(counted.latency(0.99))}`, counted.medians(), "info"),
+      open,
+      figure("Cancelled", rate(counted.rate("CANCELLED")), "per second", counted.arrivals("CANCELLED"), "bad"),
+    ]);
 }
 
 function legend(counted) {
@@ -95,8 +103,11 @@ function legend(counted) {
     !isPaused && (sampled === 1 ? "Each dot is an order in slow motion." : `The dots show 1 order in ${sampled}, in slow motion.`));
 }
 
-function latestOrders(orders, session) {
+function latestOrders(orders, customers, session) {
   if (orders.length === 0) return empty("No orders yet", maySimulate(session) ? "Place some sample orders, or start the tour." : "New orders appear here.", "box");
   return h("ul", {class: "latest"}, orders.map((order) => h("li", {"data-key": order.id},
-    h("a", {href: link(`orders/${order.id}`)}, h("div", null, mono(shortId(order.id)), detail(money(order.total))), stageBadge(order)))));
+    h("a", {href: link(`orders/${order.id}`)},
+      h("div", null, customers.get(order.userId)?.name ?? mono(shortId(order.id)),
+        detail([money(order.total), " · ", time(order.placedAt), customers.get(order.userId) && [" · ", mono(shortId(order.id))]])),
+      stageBadge(order)))));
 }

@@ -4,6 +4,7 @@ import {blank, partCard} from "./cards.js";
 import {ask, field, inform} from "./console/dialog.js";
 import {h} from "./console/dom.js";
 import {badge, button, detail, facts, notice, time} from "./console/parts.js";
+import {link} from "./console/shell.js";
 import {because, clock, money, sentence, shortId} from "./words.js";
 
 const EMAIL_STATES = {
@@ -14,8 +15,10 @@ const EMAIL_STATES = {
   SKIPPED: ["Skipped", ""],
 };
 
-export const customerCard = (user) => partCard("Customer", user, ({name, email, credit}) => facts([
-  ["Name", name],
+export const customerLink = ({id, name}) => h("a", {href: link(`customers/${id}`)}, name);
+
+export const customerCard = (user) => partCard("Customer", user, ({id, name, email, credit}) => facts([
+  ["Name", customerLink({id, name})],
   ["Email", email],
   ["Available credit", Number(credit.limit.amount) === 0 ? null : [money(credit.available), detail(`of ${money(credit.limit)}`)]],
 ]));
@@ -43,6 +46,7 @@ const read = (id) => api.get(`/notifications/${id}/text`).then(
   ({subject, text}) => inform(subject, h("p", {class: "prose"}, text)),
   (problem) => inform("The email cannot be shown", notice("bad", problem.message)));
 
+/** Without an order, no note can be added. */
 export function notesCard(notes, order) {
   const add = () => ask({
     title: "Add a note to this order",
@@ -52,7 +56,7 @@ export function notesCard(notes, order) {
     perform: ({text}) => api.post(`/users/${order.userId}/notes`, {orderId: order.id, text}),
   });
   const note = ({text, byWhom, at, orderId}) => h("li", null, h("div", null, h("p", {class: "prose"}, text),
-    detail(`${byWhom} · ${clock(at)}${orderId === order.id ? "" : ` · order ${shortId(orderId)}`}`)));
+    detail([`${byWhom} · ${clock(at)}`, orderId !== order?.id && [" · ", h("a", {href: link(`orders/${orderId}`)}, `order ${shortId(orderId)}`)]])));
   return partCard("Notes", notes, ({items}) => (items.length ? h("ul", {class: "rows"}, items.map(note)) : blank("No notes about this customer.")),
-    button("Add note", add));
+    order && button("Add note", add));
 }

@@ -5,6 +5,8 @@ import {blank, partCard} from "./cards.js";
 import {ask, field} from "./console/dialog.js";
 import {h} from "./console/dom.js";
 import {badge, button, detail, mono} from "./console/parts.js";
+import {stepOfRefund} from "./order-steps.js";
+import {cancelledBecause} from "./order-words.js";
 import {because, clock, money, parseAmount, sentence} from "./words.js";
 
 const PAYMENTS = {
@@ -37,15 +39,19 @@ const CUSTOMER_ACTIONS = {AUTHENTICATE: "authenticate", CHOOSE_ANOTHER_METHOD: "
 
 export const paymentBadge = ({status}) => badge(...PAYMENTS[status] ?? [status]);
 
-export const paymentCard = (payments, order, {isOperator}) => partCard("Payment", payments, ({items: [payment]}) => {
+export const paymentCard = (payments, order, steps, {isOperator}) => partCard("Payment", payments, ({items: [payment]}) => {
   if (!payment) return blank(Number(order.total.amount) === 0 ? "A free order needs no payment." : "No payment has been requested.");
   const buttons = isOperator ? actions(payment, order) : [];
   const left = balance(payment);
   return h("ul", {id: "order-payment", class: "rows"},
     line("Payment", payment.amount, paymentBadge(payment), explanation(payment), payment.captureReference),
-    payment.refunds.map(({amount, status, reference}) => {
-      const [state, tone, text] = REFUNDS[status] ?? [status];
-      return line("Refund", amount, badge(state, tone), text, reference);
+    payment.refunds.map((refund) => {
+      const [state, tone, text] = REFUNDS[refund.status] ?? [refund.status];
+      const step = stepOfRefund(refund, payment.refunds, steps);
+      // No event marks the start of a refund, but it is the payment's last change.
+      const at = step?.at ?? (refund === payment.refunds.at(-1) && payment.disputes.length === 0 && payment.updatedAt);
+      const reason = step?.type.startsWith("payment.refunded.") && order.reason && `Cancelled: ${cancelledBecause(order)}`;
+      return line("Refund", refund.amount, badge(state, tone), [at && clock(at), reason, text].filter(Boolean).join(" · "), refund.reference);
     }),
     payment.disputes.map(dispute),
     left.amount !== payment.amount.amount && h("li", null, h("div", null, h("strong", null, `Paid after refunds${payment.disputes.length > 0 ? " and disputes" : ""}: ${money(left)}`))),

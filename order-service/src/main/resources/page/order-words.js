@@ -91,10 +91,13 @@ const EVENTS = {
   "payment.refund-cancelled": ["Refund cancelled", "warn"],
   "payment.disputed": ["Payment disputed", "bad"],
   "payment.dispute-closed": ["Dispute closed", ""],
+  "notification.sent": ["Email sent", ""],
+  "notification.failed": ["Email failed", "bad"],
 };
 
 /** Returns {title, tone, service} for an event type of any version. */
 export function eventInWords(type) {
-  const [title = type, tone = ""] = EVENTS[type.replace(/\.v\d+$/, "")] ?? [];
+  const name = type.replace(/\.v\d+$/, "");
+  const [title, tone] = Object.hasOwn(EVENTS, name) ? EVENTS[name] : [type, ""];
   return {title, tone, service: `${type.split(".")[0]}-service`};
 }

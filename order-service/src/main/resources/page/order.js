@@ -3,25 +3,33 @@ import {api, Problem, tryGet} from "./api.js";
 import {partCard} from "./cards.js";
 import {ask} from "./console/dialog.js";
 import {h} from "./console/dom.js";
-import {absolute, duration, relative} from "./console/format.js";
+import {absolute, relative} from "./console/format.js";
 import {refresh} from "./console/live.js";
-import {button, card, facts, heading, mono, notice, table, timeline} from "./console/parts.js";
+import {button, card, facts, heading, mono, notice, table} from "./console/parts.js";
 import {link} from "./console/shell.js";
-import {lettersCard, lettersOfOrder} from "./dead-letters.js";
-import {SERVICES} from "./journey.js";
+import {lettersCard} from "./dead-letters.js";
+import {consumerList} from "./event-dialog.js";
 import {customerCard, emailsCard, notesCard} from "./order-customer.js";
+import {orderFailures} from "./order-failures.js";
+import {orderJournal} from "./order-journal.js";
 import {paymentCard} from "./order-payment.js";
-import {eventInWords, orderInWords, stageBadge} from "./order-words.js";
+import {orderSteps} from "./order-steps.js";
+import {timelineCard} from "./order-timeline.js";
+import {orderInWords, stageBadge} from "./order-words.js";
 import {withReversals} from "./reversals.js";
-import {waterfall} from "./trace.js";
+import {foldedTrace} from "./trace.js";
 import {clock, money, shortId} from "./words.js";
 
 /** Several events of one order arrive within milliseconds. */
 const GATHER_MILLIS = 150;
 
 export function orderView({session, feed, log, status}, id) {
+  const journal = orderJournal(id, log);
+  const consumers = consumerList(session);
+  const readFailures = orderFailures(status, id);
   let timer;
   const stopListening = feed.on((event) => {
+    journal.add(event);
     if (event.correlationid !== id) return;
     clearTimeout(timer);
     timer = setTimeout(refresh, GATHER_MILLIS);
@@ -32,20 +40,25 @@ export function orderView({session, feed, log, status}, id) {
       throw [400, 404].includes(problem.status) ? new Problem(`Order ${id} does not exist or belongs to another customer.`, {status: 404}) : problem;
     });
     const timelineRead = tryGet(`/orders/${id}/events?limit=200`);
-    const [[checked], letters, events, payments, emails, user, notes, trace] = await Promise.all([
+    const [[checked], failed, stored, payments, emails, user, notes, trace] = await Promise.all([
       withReversals([order]),
-      session.isOperator && lettersOfOrder(status, order.id),
+      session.isOperator && readFailures(),
       timelineRead,
       tryGet(`/payments?orderId=${id}`),
       tryGet(`/notifications?orderId=${id}`),
       tryGet(`/users/${order.userId}`),
       session.isStaff && tryGet(`/users/${order.userId}/notes`),
       session.isOperator && timelineRead.then(({data}) => data?.items[0] && tryGet(`/traces/${data.items[0].traceId}`)),
+      consumers.load(),
     ]);
-    return {order: checked, letters, events, payments, emails, user, notes, trace};
+    const steps = () => orderSteps({stored: stored.data?.items ?? [], events: journal.events(), emails: emails.data?.items ?? [], failures: failed.failures ?? []});
+    // A span shows when an added service published, also after a redrive.
+    const published = (trace?.data?.spans ?? []).filter((it) => it.kind === "PRODUCER").map((it) => it.startedAt);
+    await journal.complete(steps(), [order.placedAt, order.updatedAt, ...published].map(Date.parse));
+    return {order: checked, failed, steps: steps(), problem: stored.problem, payments, emails, user, notes, trace};
   }
 
-  const render = ({order, letters, events, payments, emails, user, notes, trace}) => [
+  const render = ({order, failed, steps, problem, payments, emails, user, notes, trace}) => [
     heading(`Order ${shortId(id)}`, {
       back: {label: "Orders", href: link("orders")},
       status: stageBadge(order),
@@ -53,11 +66,10 @@ export function orderView({session, feed, log, status}, id) {
       actions: actions(order, session),
     }),
     state(order, status.latest().paused),
-    h("div", {class: "optional"}, letters && lettersCard(letters)),
+    h("div", {class: "optional"}, failed && lettersCard(failed)),
     h("div", {class: "columns"},
       h("div", {class: "stack"},
-        partCard("Timeline", events, ({items}) => eventTimeline(items, session)),
-        session.isStaff && addedEventsCard(log.ofOrder(order.id)),
+        timelineCard({order, steps, problem, uncovered: failed.uncovered}, {session, journal, consumers}),
         card("Items", [itemTable(order), facts([
           ["Fulfilled", order.fulfilledAt && absolute(order.fulfilledAt)],
           ["Payment method", mono(order.paymentMethod)],
@@ -66,8 +78,8 @@ export function orderView({session, feed, log, status}, id) {
           ["User ID", mono(order.userId)],
         ])])),
       h("div", {class: "stack"},
-        customerCard(user), paymentCard(payments, order, session), emailsCard(emails, session), notes && notesCard(notes, order))),
-    trace && partCard("Trace", trace, waterfall, trace.data && h("a", {href: link(`traces/${trace.data.traceId}`)}, "Open the trace")),
+        customerCard(user), paymentCard(payments, order, steps, session), emailsCard(emails, session), notes && notesCard(notes, order))),
+    trace && partCard("Trace", trace, foldedTrace, trace.data && h("a", {href: link(`traces/${trace.data.traceId}`)}, "Open the trace")),
   ];
 
   return {title: `Order ${shortId(id)}`, load, render, close: stopListening};
@@ -112,23 +124,6 @@ function actions(order, {isStaff, isOperator}) {
       perform: post("cancel"),
     }), "danger"),
   ];
-}
-
-const eventTimeline = (events, {isStaff}) => timeline(events.map(({type, handledAt}, index) => {
-  const {title, tone, service} = eventInWords(type);
-  const elapsed = Date.parse(handledAt) - Date.parse(events[0].handledAt);
-  return {
-    title, tone,
-    text: isStaff && [service, " · ", type],
-    aside: h("time", {datetime: handledAt, title: absolute(handledAt)}, index === 0 ? clock(handledAt) : `+${duration(elapsed)}`),
-  };
-}));
-
-/** order-service does not consume these events, so they come from the live feed. */
-function addedEventsCard(events) {
-  const added = events.map((it) => ({...it, service: it.source.replace(/^\//, "")})).filter((it) => !SERVICES.includes(it.service));
-  return added.length > 0 && h("div", {id: "added-events"}, card("Recent events of added services",
-    timeline(added.map(({type, service, time}) => ({title: type, text: service, aside: time && h("time", {datetime: time}, clock(time))})))));
 }
 
 const itemTable = ({items}) => h("div", {class: "pairs"}, table([

@@ -5,13 +5,16 @@ import {h} from "./console/dom.js";
 import {query} from "./console/format.js";
 import {button, card, detail, empty, heading, mono, pager, table, time} from "./console/parts.js";
 import {link} from "./console/shell.js";
+import {customerNames} from "./customer-names.js";
 import {finder} from "./finder.js";
 import {NODES} from "./journey.js";
+import {customerLink} from "./order-customer.js";
 import {cancelledBecause, stageBadge} from "./order-words.js";
 import {withReversals} from "./reversals.js";
 import {money, sentence, shortId} from "./words.js";
 
 const LIMIT = 25;
+const MOST_CUSTOMERS = 5;
 
 /** The page shows times in this zone. A browser that does not know its zone shows them in UTC. */
 const ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone?.replace("Etc/Unknown", "UTC");
@@ -20,29 +23,42 @@ export function ordersView({session, parameters}) {
   const {q, waiting, stage = "PLACED", cursor} = parameters;
   const isSearch = Boolean(q || waiting);
   const path = isSearch ? `/orders?${query({q, zone: q && ZONE, waiting, cursor, limit: LIMIT})}` : `/page/api/orders?${query({stage, cursor, limit: LIMIT})}`;
-  // Each search is written to the audit log, and no index finds fulfilled orders, so neither is repeated.
-  const isLive = !q && stage !== "FULFILLED";
-  const customers = new Map();
+  const customers = customerNames();
   let page;
+  let found = [];
 
-  async function loadCustomers() {
-    const unknown = new Set(page.items.map((it) => it.userId).filter((id) => !customers.has(id)));
-    await Promise.all([...unknown].map(async (id) => customers.set(id, (await tryGet(`/users/${id}`)).data)));
+  /** Support may not list users, so it finds a customer only through that customer's orders. */
+  async function findCustomers() {
+    const owners = [...new Set(page.items.map((it) => it.userId))];
+    const named = session.isOperator ? (await tryGet(`/page/api/customers?${query({q})}`)).data : null;
+    return named ?? (owners.length === 1 ? owners : []);
+  }
+
+  async function loadOrders() {
+    try {
+      const read = await api.get(path);
+      page = {...read, items: await withReversals(read.items)};
+    } catch (problem) {
+      // The user must be able to correct a search that was refused.
+      if (!q || problem.status < 400 || problem.status >= 500) throw problem;
+      page = {items: [], refusal: problem.message};
+    }
+    if (q && !cursor && !page.refusal) found = await findCustomers();
+  }
+
+  function customersCard() {
+    const users = found.slice(0, MOST_CUSTOMERS).map(customers.get).filter(Boolean);
+    return users.length > 0 && h("div", {id: "customers"}, card("Customers",
+      h("ul", {class: "rows"}, users.map((it) => h("li", {"data-key": it.id}, h("div", null, customerLink(it), detail(it.email))))),
+      found.length > MOST_CUSTOMERS && h("span", {class: "muted"}, `${MOST_CUSTOMERS} of ${found.length}`)));
   }
 
   return {
     title: "Orders",
     async load() {
-      if (page && (!isLive || isChoosingFrom("#view tbody"))) return {};
-      try {
-        const read = await api.get(path);
-        page = {...read, items: await withReversals(read.items)};
-      } catch (problem) {
-        // The user must be able to correct a search that was refused.
-        if (!q || problem.status < 400 || problem.status >= 500) throw problem;
-        page = {items: [], refusal: problem.message};
-      }
-      if (session.isStaff) await loadCustomers();
+      // Each search is written to the audit log, so it is not repeated.
+      if (!page || !(q || isChoosingFrom("#view tbody"))) await loadOrders();
+      if (session.isStaff) await customers.load([...page.items.map((it) => it.userId), ...found.slice(0, MOST_CUSTOMERS)]);
       return {};
     },
     render: () => [
@@ -50,6 +66,7 @@ export function ordersView({session, parameters}) {
       h("div", {class: "filters"},
         session.isStaff && searchForm(q),
         isSearch ? button(q ? "Clear search" : "Show all orders", () => (location.hash = link("orders"))) : stageChoice(stage)),
+      customersCard(),
       card(waiting && "Orders that have waited longer than usual", page.items.length ? orderTable(page.items, session.isStaff && customers) : nothing(page, isSearch, stage)),
       pager(page, parameters, (changed) => link("orders", changed)),
     ],
@@ -68,7 +85,7 @@ function nothing({refusal}, isSearch, stage) {
   return stage === "PLACED" ? empty("No orders yet", "New orders appear here.", "box") : empty("No orders at this step", "Choose another step to see its orders.", "box");
 }
 
-const orderTable = (orders, customers) => h("div", {class: "orders"}, table([
+export const orderTable = (orders, customers) => h("div", {class: "orders"}, table([
   {title: "Order", cell: (it) => [h("a", {href: link(`orders/${it.id}`)}, mono(shortId(it.id))), detail(it.items.map(({sku, quantity}) => `${quantity} × ${sku}`).join(", "))]},
   customers && {title: "Customer", cell: (it) => customer(customers.get(it.userId), it.userId)},
   {title: "Status", cell: (it) => [stageBadge(it), it.reason && detail(sentence(cancelledBecause(it)))]},
@@ -76,4 +93,4 @@ const orderTable = (orders, customers) => h("div", {class: "orders"}, table([
   {title: "Placed", kind: "short", cell: (it) => time(it.placedAt)},
 ], orders, (it) => it.id));
 
-const customer = (user, id) => (user ? [user.name, detail(user.email)] : h("span", {class: "muted"}, `User ${shortId(id)}`));
+const customer = (user, id) => (user ? [customerLink(user), detail(user.email)] : h("span", {class: "muted"}, `User ${shortId(id)}`));

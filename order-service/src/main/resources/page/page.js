@@ -4,6 +4,7 @@ import {api} from "./api.js";
 import {patch} from "./console/dom.js";
 import {card, empty, heading} from "./console/parts.js";
 import {currentLocation, link, showNavigation, showView, startRouting} from "./console/shell.js";
+import {customerView} from "./customer.js";
 import {allDeadLettersView, messageSearchView} from "./dead-letters.js";
 import {eventLog} from "./event-log.js";
 import {openFeed} from "./feed.js";
@@ -28,6 +29,7 @@ const VIEWS = [
   {path: "services", label: "Services", icon: "server", allows: operators, create: servicesView},
   {path: "dead-letters", label: "Dead letters", icon: "letter", allows: operators, create: allDeadLettersView},
   {path: "search", under: "dead-letters", allows: operators, create: messageSearchView},
+  {path: "customers", under: "orders", allows: everyone, create: customerView},
   {path: "traces", under: "orders", allows: operators, create: traceView},
 ];
 

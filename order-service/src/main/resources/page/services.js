@@ -1,9 +1,10 @@
 // The Services view: each service's instances, backlog and pause, the queues, and the simulated provider.
+import {toolLinks} from "./account.js";
 import {api, tryGet} from "./api.js";
 import {ask} from "./console/dialog.js";
 import {h} from "./console/dom.js";
-import {duration, number, relative} from "./console/format.js";
-import {badge, button, card, detail, facts, heading} from "./console/parts.js";
+import {duration, number, plural, relative} from "./console/format.js";
+import {badge, button, card, detail, facts, heading, mono} from "./console/parts.js";
 import {deciderButton, pausedBy, pauseOf} from "./console/pause.js";
 import {queueTable} from "./console/queues.js";
 import {link} from "./console/shell.js";
@@ -11,7 +12,7 @@ import {consoleOf} from "./consoles.js";
 import {WELL} from "./health.js";
 import {parse, total} from "./prometheus.js";
 import {providerCard} from "./provider.js";
-import {isHealthy, isMissing} from "./status.js";
+import {isHealthy, isMissing, needsAttention} from "./status.js";
 import {sentence} from "./words.js";
 
 /** An outbox is emptied within milliseconds, so an older message waits for the broker. */
@@ -21,7 +22,7 @@ const TIMEOUT_MILLIS = 5000;
 
 const PAUSE_WARNING = "While user-service or payment-service is paused, new orders wait and are cancelled at their deadline.";
 
-export const servicesView = ({status}) => ({
+export const servicesView = ({session, status}) => ({
   title: "Services",
   async load() {
     const {services, provider, problem} = await status.read();
@@ -31,7 +32,8 @@ export const servicesView = ({status}) => ({
   render: ({services, provider}) => [
     heading("Services", {
       about: "The instances in the service registry, with the health that each one reports.",
-      status: services.every((it) => isHealthy(it) && !it.isPaused) ? badge("Healthy", "good") : badge("Degraded", "bad"),
+      status: services.some(needsAttention) ? badge("Degraded", "bad") : badge("Healthy", "good"),
+      actions: toolLinks(session, "button"),
     }),
     h("div", {class: "services"}, services.map(serviceCard)),
     h("div", {class: "columns"},
@@ -81,7 +83,7 @@ function serviceCard(service) {
   const {name, foreign, instances, metrics, parked, overview} = service;
   const pause = overview?.decider && pauseOf(overview, name);
   const state = instances.length === 0 ? badge("Down", "bad") : !isHealthy(service) ? badge("Unhealthy", "bad")
-    : pause ? badge("Paused", "warn") : badge("Up", "good");
+    : pause ? badge("Paused", "warn") : foreign && parked > 0 ? badge("Has dead letters", "bad") : badge("Up", "good");
   const pending = total(metrics, "warren_outbox_pending");
   const age = total(metrics, "warren_outbox_oldest_age_seconds");
   return h("div", {"data-key": name}, card(name, [
@@ -91,13 +93,31 @@ function serviceCard(service) {
       ["Outbox", pending === undefined ? "Unknown" : [number(pending), age > OLD_SECONDS && [" ", badge(`${duration(age * 1000)} old`, "warn")]]],
       ["Dead letters", pending === undefined ? "Unknown" : parked > 0 ? h("a", {href: link("dead-letters")}, `${number(parked)} parked`) : "0"],
     ]),
+    foreign && addedLetters(service),
+    eventTypes("Consumes", instances.flatMap((it) => it.consumes ?? [])),
+    eventTypes("Publishes", instances.flatMap((it) => it.publishes ?? [])),
     overview?.problem && h("div", {class: "padded ruled"}, detail("The pause is unavailable, because the service does not answer or runs an earlier release.")),
     overview?.decider && h("div", {class: "spread padded ruled pause"},
       pause ? pausedBy(pause) : detail("Not paused"), deciderButton(consoleOf(api, name), overview, PAUSE_WARNING)),
   ], state));
 }
 
-const instance = ({id, port, version, startedAt, state, health}) => h("li", {"data-key": id, title: id}, h("div", null,
+const addedLetters = ({parked, console}) => [
+  parked !== undefined && facts([["Dead letters", parked > 0 ? `${number(parked)} parked` : "0"]]),
+  h("div", {class: "padded ruled"}, detail([
+    parked === undefined && "Its heartbeats do not count failed messages. ",
+    console ? ["Repair them in ", h("a", {href: `${console}/#/dead-letters`}, "its console"), ", or with ./warren dead-letters."] : "To see them, run ./warren dead-letters list.",
+  ])),
+];
+
+function eventTypes(verb, all) {
+  const types = [...new Set(all)].sort();
+  return types.length > 0 && h("details", {class: "fold ruled", "data-key": verb}, h("summary", null, `${verb} ${plural(types.length, "event type")}`),
+    h("ul", null, types.map((it) => h("li", null, mono(it)))));
+}
+
+const instance = ({id, port, version, startedAt, lastSeen, state, health}) => h("li", {"data-key": id, title: id}, h("div", null,
   h("strong", null, `Port ${port}`), state === "SUSPECT" && [" ", badge("Missed a heartbeat", "warn")],
-  detail(`Started ${relative(startedAt).replace(/^now$/, "just now")}`), version && detail(`Version ${version}`),
+  detail(`Started ${relative(startedAt).replace(/^now$/, "just now")}`),
+  detail(`Last heartbeat ${duration(1000 * Math.max(1, Math.round((Date.now() - Date.parse(lastSeen)) / 1000)))} ago`), version && detail(`Version ${version}`),
   health !== WELL && h("p", {class: "problem"}, health.replace(/^[a-z]+ /, sentence))));

@@ -1,5 +1,5 @@
 // Watches the system in the background, as far as the user's role allows, for the alerts and the Services view.
-import {tryGet} from "./api.js";
+import {token, tryGet} from "./api.js";
 import {h} from "./console/dom.js";
 import {plural} from "./console/format.js";
 import {icon} from "./console/icons.js";
@@ -16,10 +16,13 @@ const NO_RESPONSE = ["NO_INSTANCE", "BAD_GATEWAY", "GATEWAY_TIMEOUT"];
 /** The ids of the instances that do not serve /health to this page. */
 const withoutHealth = new Set();
 
+/** Whether an instance asks for tokens, by its id. */
+const verifiesTokens = new Map();
+
 /**
  * A status is {waiting, paused, services, provider, problem}. A service is {name, foreign, instances, parked, isPaused}, with
- * `missing` if it has vanished without deregistering. A foreign service lacks the shop's routes for metrics and dead letters.
- * Each instance has a `health` in words.
+ * `missing` if it has vanished without deregistering. A foreign service lacks the shop's routes for metrics and dead letters,
+ * and can have the URL of its `console`. Its `parked` is undefined if its heartbeats do not report it. Each instance has a `health` in words.
  */
 export function watchStatus({isStaff, isOperator}, onChange) {
   const names = new Set(SERVICES);
@@ -28,7 +31,7 @@ export function watchStatus({isStaff, isOperator}, onChange) {
   let timer;
 
   async function readServices() {
-    const [{data, problem}, vanished] = await Promise.all([tryGet("/services"), tryGet("/page/api/missing")]);
+    const [{data, problem}, vanished, added] = await Promise.all([tryGet("/services"), tryGet("/page/api/missing"), tryGet("/page/api/added")]);
     if (problem || vanished.problem) return {problem: problem ?? vanished.problem};
     // Once a missing service is dismissed, it leaves the list.
     vanished.data.filter((it) => !SERVICES.includes(it.name)).forEach((it) => names.delete(it.name));
@@ -39,9 +42,10 @@ export function watchStatus({isStaff, isOperator}, onChange) {
       problem: null,
       services: [...new Set([...names, ...[...instances, ...vanished.data].map((it) => it.name)])].map((name) => {
         const own = instances.filter((it) => it.name === name).sort((a, b) => a.startedAt.localeCompare(b.startedAt));
+        const {deadLetters, console} = added.data?.find((it) => it.name === name) ?? {};
         return {
-          name, foreign: !names.has(name), instances: own, missing: own.length === 0 && vanished.data.find((it) => it.name === name),
-          parked: Math.max(0, ...own.map((it) => it.parked ?? 0)), isPaused: own.some((it) => it.isPaused),
+          name, console, foreign: !names.has(name), instances: own, missing: own.length === 0 && vanished.data.find((it) => it.name === name),
+          parked: names.has(name) ? Math.max(0, ...own.map((it) => it.parked ?? 0)) : deadLetters ?? undefined, isPaused: own.some((it) => it.isPaused),
         };
       }),
     };
@@ -73,11 +77,20 @@ export function watchStatus({isStaff, isOperator}, onChange) {
   return {read, latest: () => latest, known: async () => (await first, latest)};
 }
 
+/** An operator's token opens everything, so it goes only to an instance that refuses a call without one. */
+async function needsToken({id}) {
+  if (token() && !verifiesTokens.has(id)) {
+    const {problem} = await tryGet(`/services/${id}/dead-letters?limit=1`, {isAnonymous: true});
+    if (!problem || [401, 403, 404].includes(problem.status)) verifiesTokens.set(id, problem?.status === 401);
+  }
+  return verifiesTokens.get(id) ?? false;
+}
+
 /** Asks each instance by its id, because a healthy instance could otherwise answer for an unhealthy one. */
 async function withHealth(instance) {
   const byHeartbeat = {...instance, health: instance.ready ? WELL : "not ready"};
-  if (instance.foreign || withoutHealth.has(instance.id)) return byHeartbeat;
-  const {data, problem} = await tryGet(`/services/${instance.id}/health`);
+  if (instance.foreign || instance.documents?.console || withoutHealth.has(instance.id)) return byHeartbeat;
+  const {data, problem} = await tryGet(`/services/${instance.id}/health`, {isAnonymous: !await needsToken(instance)});
   // An unhealthy instance sends its details with status 503.
   const health = problem ? problem.body?.details && problem.body : data;
   const messaging = health?.details?.messaging;
@@ -98,13 +111,16 @@ export const isHealthy = ({instances}) => instances.length > 0 && instances.ever
 /** The shop's own services are always listed, so they are down and cannot be dismissed. */
 export const isMissing = ({name, missing}) => Boolean(missing) && !SERVICES.includes(name);
 
+/** The dead letters of the shop's services have their own view. */
+export const needsAttention = (service) => !isHealthy(service) || service.isPaused || (service.foreign && service.parked > 0);
+
 const sum = (numbers) => numbers.reduce((total, it) => total + it, 0);
 
 /** Returns the number of things that need attention, by the path of their view. */
 export const counts = ({waiting, services}) => ({
   waiting: sum(waiting.map((it) => it.orders)),
-  services: services.filter((it) => !isHealthy(it) || it.isPaused).length,
-  "dead-letters": sum(services.map((it) => it.parked)),
+  services: services.filter((it) => needsAttention(it)).length,
+  "dead-letters": sum(services.filter((it) => !it.foreign).map((it) => it.parked)),
 });
 
 export function alerts(status) {
@@ -122,6 +138,7 @@ export function alerts(status) {
     unhealthy.length > 0 && alert("bad", "services", named(unhealthy, "unhealthy")),
     paused.length > 0 && alert("warn", "services", named(paused, "paused")),
     count["dead-letters"] > 0 && alert("bad", "dead-letters", `${plural(count["dead-letters"], "dead letter")} parked`),
+    ...services.filter((it) => it.foreign && it.parked > 0).map((it) => alert("bad", "services", `${plural(it.parked, "dead letter")} parked in ${it.name}`)),
     provider?.data?.outage && alert("warn", "services", "Simulated provider outage"),
     waiting.length > 0 && alert("warn", "waiting", waiting.length === 1 ? waitingTitle(waiting[0]) : `${plural(count.waiting, "order")} waiting`),
   ];

@@ -27,7 +27,11 @@ export function ticks(millis) {
   return Array.from({length: Math.floor(millis / step) + 1}, (_, index) => index * step);
 }
 
-export function waterfall({spans, missing}) {
+export const foldedTrace = (trace) => h("details", {class: "fold"}, h("summary", null, "Where the time went"), waterfall(trace));
+
+function waterfall({spans: all, missing}) {
+  // The page's own feed reads each event from the journal, which is no part of the order's work.
+  const spans = all.filter((it) => it.name !== "process events.journal");
   const warning = missing.length > 0 && h("div", {class: "padded"}, notice("warn", missingInWords(missing)));
   if (spans.length === 0) return [warning, empty("No spans", "The trace was not sampled, or newer traces have replaced it.", "clock")];
   const rows = inOrder(spans);

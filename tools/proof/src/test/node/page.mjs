@@ -20,6 +20,7 @@ const letters = await import("./page-under-test/tour-letters.js");
 const { creditFor, listedItem } = await import("./page-under-test/sample-item.js");
 const { allConsoles } = await import("./page-under-test/consoles.js");
 const { eventLog } = await import("./page-under-test/event-log.js");
+const { orderSteps, stepOfRefund } = await import("./page-under-test/order-steps.js");
 const { balance } = await import("./page-under-test/balance.js");
 const { money, parseAmount } = await import("./page-under-test/words.js");
 const { duration } = await import("./page-under-test/console/format.js");
@@ -274,6 +275,22 @@ test("the dead letters of all services are paged together, and a service that do
   } while (page.nextCursor);
   assert.deepEqual(seen, [...stored.a, ...stored.b].sort().reverse());
   assert.deepEqual(page.warnings, ["c could not be queried. It is down."]);
+});
+
+test("an event is one step, whichever sources have it, and the order of handling beats a wrong clock", () => {
+  const at = (second) => `2026-01-01T00:00:0${second}Z`;
+  const stored = [{ id: "a", type: "order.placed.v2", happenedAt: at(2) }, { id: "b", type: "payment.refund-succeeded.v1", happenedAt: at(1) }];
+  const event = (id, type, second, data) => ({ event: { id, type, source: "/points", time: at(second), data }, json: "{}" });
+  const steps = orderSteps({
+    stored,
+    events: [event("d", "notification.sent.v1", 5, { notificationId: "mail" }), event("c", "constructor", 3), event("a", "order.placed.v2", 2)],
+    emails: [{ id: "mail", status: "SENT", sentAt: at(5) }, { id: "copy", status: "SENDING", updatedAt: at(6) }],
+    failures: [{ messageId: "a", time: at(9) }, { messageId: "e", type: "payment.captured.v1", time: at(7) }],
+  });
+  assert.deepEqual(steps.map((it) => [it.title, it.failures.length]), [
+    ["Order placed", 1], ["Refund completed", 0], ["constructor", 0], ["Email sent", 0], ["Sending an email", 0], ["Payment captured", 1]]);
+  const refunds = [{ status: "FAILED" }, { status: "SUCCEEDED", reference: "re_1" }];
+  assert.deepEqual(refunds.map((it) => stepOfRefund(it, refunds, steps)?.key), [undefined, "b"]);
 });
 
 test("an order's state is described in words, whatever it is", () => {

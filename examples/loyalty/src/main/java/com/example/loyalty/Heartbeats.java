@@ -1,5 +1,6 @@
 package com.example.loyalty;
 
+import java.util.Map;
 import dev.warren.micronaut.WarrenTemplate;
 import io.micronaut.context.annotation.Requires;
 import io.micronaut.context.event.ApplicationEventListener;
@@ -21,6 +22,8 @@ class Heartbeats implements ApplicationEventListener<ServerStartupEvent> {
     @Override
     public void onApplicationEvent(ServerStartupEvent event) {
         var server = event.getSource();
-        warren.warren().registry().announce(server.getHost(), server.getPort(), "1.0", List.of());
+        // With the console's path, the shop's page shows this service's spans and failed events to operators.
+        var links = Map.of("console", "/warren");
+        warren.warren().registry().announce(server.getHost(), server.getPort(), "1.0", List.of(), links);
     }
 }

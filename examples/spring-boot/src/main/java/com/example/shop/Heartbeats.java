@@ -1,5 +1,6 @@
 package com.example.shop;
 
+import java.util.Map;
 import dev.warren.spring.WarrenTemplate;
 import java.util.List;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -25,7 +26,9 @@ class Heartbeats implements ApplicationListener<ApplicationReadyEvent> {
         Integer port = settings.getProperty("local.server.port", Integer.class);
         if (port != null) {
             String host = settings.getProperty("server.address", "127.0.0.1");
-            warren.warren().registry().announce(host, port, "1.0", List.of());
+            // With the console's path, the shop's page shows this service's spans and failed events to operators.
+            var links = Map.of("console", "/warren");
+            warren.warren().registry().announce(host, port, "1.0", List.of(), links);
         }
     }
 }

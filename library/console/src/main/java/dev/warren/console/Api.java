@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,8 +23,11 @@ final class Api {
     private final Supplier<Warren> service;
     private final Map<String, Call.Route> routes = new HashMap<>();
 
-    Api(Supplier<Warren> service) {
+    private final @Nullable SpanSource spans;
+
+    Api(Supplier<Warren> service, @Nullable SpanSource spans) {
         this.service = service;
+        this.spans = spans;
         Stream.of(
                         ServiceRoutes.ALL,
                         SearchRoutes.ALL,
@@ -52,6 +56,13 @@ final class Api {
                             operator.name(),
                             operator.mayChange(),
                             request.csrfHeaders()));
+        }
+        if (name.equals("GET spans") && spans != null) {
+            Parameters query = Parameters.of(request);
+            query.requireOnly(name, List.of("trace", "signature"));
+            return Json.response(
+                    200,
+                    spans.find(query.text("trace"), query.optional("signature").orElse(null)));
         }
         Call.Route route = routes.get(name);
         if (route == null) {

@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.security.Principal;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A web page on which operators inspect and repair a service. Immutable and thread-safe.
@@ -55,7 +57,17 @@ public final class WarrenConsole {
      */
     @API(status = INTERNAL)
     public static WarrenConsole of(Supplier<Warren> warren) {
-        return new WarrenConsole(new Api(warren), new Access(READ_ROLE, CHANGE_ROLE, false));
+        return of(warren, null);
+    }
+
+    /**
+     * Like {@link #of(Supplier)}, with a route for spans.
+     *
+     * @hidden
+     */
+    @API(status = INTERNAL)
+    public static WarrenConsole of(Supplier<Warren> warren, @Nullable SpanSource spans) {
+        return new WarrenConsole(new Api(warren, spans), new Access(READ_ROLE, CHANGE_ROLE, false));
     }
 
     /**
@@ -113,6 +125,22 @@ public final class WarrenConsole {
         } catch (Problem problem) {
             return problem.response();
         }
+    }
+
+    /**
+     * Returns the spans for the property {@code warren.console.spans}.
+     *
+     * @hidden
+     */
+    @API(status = INTERNAL)
+    public static SpanSource recentSpans(UnaryOperator<@Nullable String> properties) {
+        try {
+            Class.forName("io.opentelemetry.sdk.trace.SdkTracerProvider");
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException(
+                    "warren.console.spans=true needs the dependency io.opentelemetry:opentelemetry-sdk-trace", e);
+        }
+        return new RecentSpans(properties.apply(RecentSpans.SECRET_FILE));
     }
 
     /**

@@ -5,6 +5,9 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,6 +18,26 @@ record MailSinkPages(Mailbox mailbox) implements HttpHandler {
     private static final Pattern LIMIT = Pattern.compile("(?:^|&)limit=(\\d{1,6})(?:&|$)");
     private static final int DEFAULT_LIMIT = 50;
     private static final int PAGE_LIMIT = 1_000;
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("MMM d, yyyy, HH:mm:ss z", Locale.US).withZone(ZoneId.systemDefault());
+
+    /** The colours and measures are those of the console's {@code warren.css}, which the test kit does not contain. */
+    private static final String STYLE = """
+            :root { color-scheme: light dark; --line: light-dark(#e0e6e5, #283232); --muted: light-dark(#566563, #9aaba8); }
+            body { margin: 0; background: light-dark(#f5f7f7, #0e1313); color: light-dark(#15201f, #e6edec); overflow-wrap: anywhere;
+              font: 14px/1.5 Inter, system-ui, -apple-system, "Segoe UI", Roboto, "Liberation Sans", sans-serif; }
+            main { max-width: 860px; margin: 0 auto; padding: 24px 16px; }
+            h1, strong { margin: 0; font-weight: 600; }
+            h1 { font-size: 24px; }
+            p, small { margin: 0; color: var(--muted); }
+            small { display: block; font-size: 12.5px; }
+            a { color: light-dark(#0b6e5f, #5cc9b5); }
+            ul { padding: 0; border: 1px solid var(--line); border-radius: 10px; background: light-dark(#fff, #161d1d); list-style: none; overflow: hidden; }
+            li + li { border-top: 1px solid var(--line); }
+            summary, li p { padding: 10px 18px; }
+            summary { cursor: pointer; outline-offset: -2px; }
+            pre { margin: 0; padding: 14px 18px; background: light-dark(#f3f6f6, #111717); font: inherit; white-space: pre-wrap; }
+            """;
 
     @Override
     public void handle(HttpExchange exchange) throws IOException {
@@ -67,23 +90,25 @@ record MailSinkPages(Mailbox mailbox) implements HttpHandler {
     private String page(int limit) {
         StringBuilder rows = new StringBuilder();
         for (ReceivedMail mail : mailbox.newest(limit)) {
-            rows.append("<tr><td>").append(mail.created());
-            rows.append("<td>").append(escaped(String.join(", ", mail.to())));
-            rows.append("<td><details><summary>")
-                    .append(escaped(mail.subject()))
-                    .append("</summary><pre>");
-            rows.append(escaped(mail.text())).append("</pre></details>\n");
+            rows.append(
+                    "<li><details><summary><strong>%s</strong><small>To %s · <time datetime=\"%s\">%s</time></small></summary><pre>%s</pre></details>\n"
+                            .formatted(
+                                    escaped(mail.subject()),
+                                    escaped(String.join(", ", mail.to())),
+                                    mail.created(),
+                                    TIME.format(mail.created()),
+                                    escaped(mail.text())));
         }
         return """
                 <!doctype html>
-                <html lang="en"><meta charset="utf-8"><title>Mail sink</title>
-                <style>body{font:15px/1.5 system-ui;margin:2rem}td,th{padding:.2rem 1rem .2rem 0;text-align:left;vertical-align:top}\
-                pre{white-space:pre-wrap}</style>
-                <h1>Mail sink</h1>
+                <html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
+                <title>Mailbox</title>
+                <style>%s</style>
+                <main><h1>Mailbox</h1>
                 <p>Emails received: %s. The newest %s are kept. None is delivered to its recipient. <a href="/api/v1/messages">As JSON</a></p>
-                <table><tr><th>When<th>To<th>Subject
-                %s</table></html>
-                """.formatted(mailbox.total(), mailbox.capacity(), rows);
+                <ul>%s</ul></main></html>
+                """.formatted(
+                STYLE, mailbox.total(), mailbox.capacity(), rows.isEmpty() ? "<li><p>No emails yet.</p>" : rows);
     }
 
     private static String escaped(String text) {

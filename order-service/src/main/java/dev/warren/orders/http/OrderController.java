@@ -42,6 +42,7 @@ import io.micronaut.http.annotation.Post;
 import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
 import io.micronaut.security.annotation.Secured;
+import io.swagger.v3.oas.annotations.headers.Header;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.inject.Singleton;
 import jakarta.validation.Valid;
@@ -90,7 +91,8 @@ class OrderController {
 
     /**
      * Places an order, which is then processed asynchronously. Requests with the same idempotency key place at most one
-     * order.
+     * order. The example's {@code userId} is made up: first register a user with {@code POST /users}, and use that id.
+     * Otherwise the order is cancelled with the reason {@code UNKNOWN_USER}.
      */
     @Post
     @KeyedOnce
@@ -103,6 +105,7 @@ class OrderController {
     @ApiResponse(
             responseCode = "202",
             description = "The order is stored durably and will be processed.",
+            headers = {@Header(name = "Location"), @Header(name = "Idempotent-Replayed")},
             useReturnTypeSchema = true)
     CompletionStage<HttpResponse<OrderView>> placeOrder(
             HttpRequest<?> http, Caller caller, @Body @Valid OrderRequest request) {

@@ -31,6 +31,7 @@ import io.micronaut.http.annotation.QueryValue;
 import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
 import io.micronaut.security.annotation.Secured;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.sql.SQLException;
 import java.time.DateTimeException;
 import java.time.ZoneId;
@@ -68,12 +69,17 @@ class OrderListsController {
     }
 
     /**
-     * Lists the orders that the caller may see, optionally filtered by user or status.
+     * Lists the orders that the caller may see, optionally filtered by user, status, days or fulfillment.
      *
      * @param q a search text, for the support and operator roles only: an email address, a name, an amount, a date, a
      *     payment reference, the id of an order, user, payment or notification, or the start or end of an order id.
      *     Every search is recorded in the audit log
-     * @param zone the time zone of a date in {@code q}, such as {@code Europe/Berlin}; UTC if omitted
+     * @param zone the time zone of {@code from}, {@code to} and a date in {@code q}, such as {@code Europe/Berlin}; UTC
+     *     if omitted
+     * @param from only orders that were placed on this day or later
+     * @param to only orders that were placed on this day or earlier
+     * @param fulfilled only orders that have a {@code fulfilledAt}, or only those without. The orders that are still to
+     *     be shipped are {@code status=CONFIRMED&fulfilled=false}
      * @param waiting only orders that have been waiting longer than usual for this cause
      */
     @Get
@@ -84,21 +90,32 @@ class OrderListsController {
             @Nullable @QueryValue String q,
             @Nullable @QueryValue String zone,
             @Nullable @QueryValue Wait waiting,
+            @Nullable @QueryValue @Schema(format = "date") String from,
+            @Nullable @QueryValue @Schema(format = "date") String to,
+            @Nullable @QueryValue Boolean fulfilled,
             PageRequest page,
             Caller caller)
             throws SQLException {
         ZoneId timeZone = timeZone(zone);
         var user = Optional.ofNullable(userId).map(it -> new UserId(Ids.parse("userId", it)));
-        var which = new Orders.Which(caller.only(), user, Optional.ofNullable(status)).condition();
+        var which = new Orders.Which(caller.only(), user, Optional.ofNullable(status))
+                .condition()
+                .and(Days.between(from, to, timeZone));
+        if (fulfilled != null) {
+            which = which.and(Orders.Condition.of(fulfilled ? "fulfilled_at is not null" : "fulfilled_at is null"));
+        }
         if (waiting != null) {
             which = which.and(waitingOrders.of(waiting));
         }
         if (q == null) {
-            return Page.of(
-                            orders.page(which, page.after(), page.limit() + 1),
-                            page,
-                            it -> it.id().value())
-                    .map(OrderView::of);
+            // No single index has the unfulfilled orders of all statuses.
+            boolean isByStatus = Boolean.FALSE.equals(fulfilled)
+                    && status == null
+                    && user.or(() -> caller.only().map(UserId::new)).isEmpty();
+            var rows = isByStatus
+                    ? orders.pageOfEachStatus(which, page.after(), page.limit() + 1)
+                    : orders.page(which, page.after(), page.limit() + 1);
+            return Page.of(rows, page, it -> it.id().value()).map(OrderView::of);
         }
         if (caller.only().isPresent()) {
             throw new ProblemException(

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The body of {@code POST /orders}.
  *
+ * @param userId the id of a registered user, as returned by {@code POST /users}; the example's id is made up
  * @param paymentMethod the payment provider's token, such as the ID of a Stripe ConfirmationToken or PaymentMethod;
  *     required unless the total is zero
  * @param deliveryCountry the destination country as an ISO 3166-1 alpha-2 code; {@code ZZ} (unknown) if omitted

@@ -10,6 +10,7 @@ import io.micronaut.http.annotation.Get;
 import io.micronaut.security.annotation.Secured;
 import io.micronaut.security.authentication.Authentication;
 import io.swagger.v3.oas.annotations.Hidden;
+import org.jspecify.annotations.Nullable;
 
 /** Returns the caller's role. The page cannot read it from the token, because claim and role names are configurable. */
 @Hidden
@@ -20,21 +21,30 @@ class SessionController {
     /**
      * @param role {@code operator}, {@code support} or {@code customer}; everyone is an operator unless secured
      * @param simulated whether payments are simulated, which the tour and the sample orders require
+     * @param links null unless the caller is an operator
      */
     @Introspected
-    record Session(String user, String role, boolean secured, boolean simulated) {}
+    record Session(
+            String user,
+            String role,
+            boolean secured,
+            boolean simulated,
+            @Nullable Links links) {}
 
     private final boolean isSimulated;
 
-    SessionController(Provider provider) {
+    private final Links links;
+
+    SessionController(Provider provider, Links links) {
+        this.links = links;
         isSimulated = provider == Provider.SIMULATED;
     }
 
     @Get
     Session session(HttpRequest<?> request, Caller caller) {
-        return request.getUserPrincipal(Authentication.class)
-                .map(token -> new Session(caller.name(), role(token), true, isSimulated))
-                .orElseGet(() -> new Session(caller.name(), "operator", false, isSimulated));
+        var token = request.getUserPrincipal(Authentication.class);
+        String role = token.map(SessionController::role).orElse("operator");
+        return new Session(caller.name(), role, token.isPresent(), isSimulated, role.equals("operator") ? links : null);
     }
 
     private static String role(Authentication token) {

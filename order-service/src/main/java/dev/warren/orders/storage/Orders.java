@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -96,6 +97,19 @@ public final class Orders {
                 database,
                 all.sql() + " order by id desc limit " + limit,
                 all.values().toArray());
+    }
+
+    /** Like {@link #page(Condition, Optional, int)}, but reads each status through its own index. */
+    public List<Order> pageOfEachStatus(Condition which, Optional<UUID> below, int limit) throws SQLException {
+        var all = which.and(Condition.of("id < ?", below.orElse(ABOVE_ALL)));
+        var newest = new StringJoiner(" union all ", "id = any(array(", "))");
+        var values = new ArrayList<Object>();
+        for (OrderStatus status : OrderStatus.values()) {
+            newest.add("(select id from orders where status = '%s' and %s order by id desc limit %s)"
+                    .formatted(status.name(), all.sql(), limit));
+            values.addAll(all.values());
+        }
+        return page(new Condition(newest.toString(), values), below, limit);
     }
 
     /** How many are neither confirmed nor cancelled, counted up to {@code limit}. */

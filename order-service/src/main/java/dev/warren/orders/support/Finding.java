@@ -100,6 +100,15 @@ public final class Finding {
         return shown;
     }
 
+    /** Returns the users that a text can mean. If it is an id, that need not be a user's. */
+    public List<UUID> users(String text) {
+        return switch (Clue.of(text).getFirst()) {
+            case Clue.Id it -> List.of(it.id());
+            case Clue.Person it -> ask("user-service", Catalogue.USER_SEARCH, it.text());
+            default -> List.of();
+        };
+    }
+
     private List<UUID> matching(Clue clue, ZoneId zone, Condition filter, PageRequest page) throws SQLException {
         Condition found = switch (clue) {
             case Clue.Id it -> withId(it.id(), filter, page);

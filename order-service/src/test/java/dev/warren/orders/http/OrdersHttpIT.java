@@ -9,10 +9,13 @@ import dev.warren.local.Revalidation;
 import dev.warren.local.TestClient.Answer;
 import dev.warren.local.Together;
 import dev.warren.orders.RunningOrderService;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -184,6 +187,35 @@ class OrdersHttpIT {
     }
 
     @Test
+    void orders_are_filtered_by_days_in_a_time_zone_and_by_fulfillment() {
+        // Ids of 23:30 and 22:30 UTC on March 28, 2020, and of 22:30 UTC on the next day, which has 23 hours in Berlin.
+        var ids = Stream.of("2020-03-29T22:30:00Z", "2020-03-28T23:30:00Z", "2020-03-28T22:30:00Z")
+                .map(time -> new UUID(Instant.parse(time).toEpochMilli() << 16 | 0x7000, Long.MIN_VALUE).toString())
+                .toList();
+        ids.forEach(id ->
+                service.run("update orders set id = '%s', placed = null where id = '%s'".formatted(id, confirmed(id))));
+        service.run("update orders set fulfilled_at = now() where id = '%s'".formatted(ids.get(1)));
+        service.cancel(ids.get(2));
+        Function<String, List<String>> listed =
+                query -> idsOf(service.get("/orders?" + query).json(200));
+
+        assertThat(listed.apply("to=2020-03-28")).isEqualTo(ids.subList(1, 3));
+        assertThat(listed.apply("from=2020-03-29&to=2020-03-29")).containsExactly(ids.get(0));
+        assertThat(listed.apply("from=2020-03-29&to=2020-03-29&zone=Europe/Berlin"))
+                .containsExactly(ids.get(1));
+        assertThat(listed.apply("from=0001-01-01&to=2020-12-31&fulfilled=true")).containsExactly(ids.get(1));
+        assertThat(listed.apply("to=2020-12-31&fulfilled=false&status=CONFIRMED"))
+                .containsExactly(ids.get(0));
+        assertThat(listed.apply("q=2020-03-28&fulfilled=false")).containsExactly(ids.get(2));
+        var first = service.get("/orders?to=2020-12-31&fulfilled=false&limit=1").json(200);
+        assertThat(idsOf(first)).containsExactly(ids.get(0));
+        assertThat(listed.apply("to=2020-12-31&fulfilled=false&cursor="
+                        + first.get("nextCursor").asText()))
+                .containsExactly(ids.get(2));
+        assertThat(listed.apply("from=2020-01-01&to=9999-12-31&limit=1")).hasSize(1);
+    }
+
+    @Test
     void whatever_cannot_be_answered_says_why() {
         assertThat(new RefusalTable(service.client(), confirmed("used"))
                         .with("""
@@ -211,6 +243,9 @@ class OrdersHttpIT {
                 GET    /orders/019B2F4E-6A10-7C3D-9F21-0B5E8D4C7A62 |      |           | 400 MALFORMED_ID           |
                 GET    /orders?userId=ada       |                          |           | 400 MALFORMED_ID           |
                 GET    /orders?status=SHIPPED   |                          |           | 400 INVALID_VALUE          |
+                GET    /orders?from=2026-02-30  |                          |           | 400 INVALID_VALUE          |
+                GET    /orders?from=2026-02-02&to=2026-02-01 |             |           | 400 INVALID_VALUE          |
+                GET    /orders?fulfilled=yes    |                          |           | 400 INVALID_VALUE          |
                 GET    /orders?limit=0          |                          |           | 400 INVALID_LIMIT          |
                 GET    /orders?cursor=x         |                          |           | 400 INVALID_CURSOR         |
                 GET    /users/ada/orders        |                          |           | 400 MALFORMED_ID           |

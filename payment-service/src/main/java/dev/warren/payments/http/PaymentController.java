@@ -45,6 +45,7 @@ import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
 import io.micronaut.security.annotation.Secured;
 import io.micronaut.security.authentication.Authentication;
+import io.swagger.v3.oas.annotations.headers.Header;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -154,7 +155,8 @@ class PaymentController {
     @Secured(Roles.OPERATOR)
     @ApiResponse(
             responseCode = "202",
-            description = "The retry is accepted. Poll the URL in the Location header for the result.")
+            description = "The retry is accepted. Poll the URL in the Location header for the result.",
+            headers = @Header(name = "Location"))
     @ApiResponse(responseCode = "409", description = "The payment is not UNRESOLVED or REFUND_FAILED.")
     CompletionStage<HttpResponse<PaymentSummary>> retryPayment(String id, Caller caller) throws SQLException {
         var payment = payment(id, caller);

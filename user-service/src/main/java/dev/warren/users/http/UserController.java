@@ -38,9 +38,11 @@ import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.Patch;
 import io.micronaut.http.annotation.Post;
 import io.micronaut.http.annotation.Put;
+import io.micronaut.http.annotation.QueryValue;
 import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
 import io.micronaut.security.annotation.Secured;
+import io.swagger.v3.oas.annotations.headers.Header;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.validation.Valid;
 import java.net.URI;
@@ -80,7 +82,11 @@ class UserController {
     @Post
     @Secured(Roles.OPERATOR)
     @KeyedOnce
-    @ApiResponse(responseCode = "201", description = "The user is registered.", useReturnTypeSchema = true)
+    @ApiResponse(
+            responseCode = "201",
+            description = "The user is registered.",
+            headers = {@Header(name = "Location"), @Header(name = "ETag"), @Header(name = "Idempotent-Replayed")},
+            useReturnTypeSchema = true)
     CompletionStage<HttpResponse<UserView>> registerUser(
             HttpRequest<?> http, Caller caller, @Body @Valid NewUser body) {
         var id = new UserId(ids.generate());
@@ -103,7 +109,11 @@ class UserController {
      */
     @Patch("/{id}")
     @UnlessChanged
-    @ApiResponse(responseCode = "200", description = "The updated user.", useReturnTypeSchema = true)
+    @ApiResponse(
+            responseCode = "200",
+            description = "The updated user.",
+            headers = @Header(name = "ETag"),
+            useReturnTypeSchema = true)
     @ApiResponse(responseCode = "410", description = "The user was erased.")
     CompletionStage<HttpResponse<UserView>> changeUser(
             HttpRequest<?> http, Caller caller, String id, @Body @Valid UserPatch patch) {
@@ -117,7 +127,11 @@ class UserController {
     @Put("/{id}/credit-limit")
     @Secured(Roles.OPERATOR)
     @UnlessChanged
-    @ApiResponse(responseCode = "200", description = "The updated user.", useReturnTypeSchema = true)
+    @ApiResponse(
+            responseCode = "200",
+            description = "The updated user.",
+            headers = @Header(name = "ETag"),
+            useReturnTypeSchema = true)
     @ApiResponse(responseCode = "409", description = "The limit is not in the currency of the user's credit.")
     @ApiResponse(responseCode = "410", description = "The user was erased.")
     CompletionStage<HttpResponse<UserView>> changeCreditLimit(
@@ -189,15 +203,26 @@ class UserController {
         return user;
     }
 
-    /** Lists the users that the caller may see. */
+    /**
+     * Lists the users that the caller may see.
+     *
+     * @param email only the users with this whole email address, whatever its case. Several users can share one
+     */
     @Get
     @ExecuteOn(TaskExecutors.BLOCKING)
-    Page<UserView> users(PageRequest page, Caller caller) throws SQLException {
-        return Page.of(
-                users.page(caller.only(), page.after(), page.limit() + 1).stream()
-                        .map(UserView::of)
-                        .toList(),
-                page,
-                UserView::id);
+    Page<UserView> users(@Nullable @QueryValue String email, PageRequest page, Caller caller) throws SQLException {
+        var rows = email == null
+                ? users.page(caller.only(), page.after(), page.limit() + 1)
+                : users.pageWithEmail(address(email), caller.only(), page.after(), page.limit() + 1);
+        return Page.of(rows.stream().map(UserView::of).toList(), page, UserView::id);
+    }
+
+    /** The refusal omits the value, which is personal data. */
+    private static String address(String email) {
+        if (!email.matches("(?=.{3,320}$)[^\\p{Cc} ]+@[^\\p{Cc} ]+")) {
+            throw ProblemException.invalid(
+                    "email", null, "must be a whole email address without spaces. In a query, write + as %2B");
+        }
+        return email;
     }
 }

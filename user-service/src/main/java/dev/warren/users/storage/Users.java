@@ -19,6 +19,14 @@ public final class Users {
     private static final String PAGE_OF_ONE = "user_id = ? and user_id < ? limit ?";
 
     private static final String ADDRESS = "lower(email) collate \"C\" between lower(?) and lower(?)";
+
+    /** Materialized, or the planner may read all users in the order of their ids. */
+    private static final String WITH_EMAIL = """
+            user_id = any(array(
+                with found as materialized (select user_id from accounts where lower(email) collate "C" = lower(?))
+                select user_id from found where user_id between ? and ? and user_id < ? order by user_id desc limit ?))
+            order by user_id desc""";
+
     private static final String LAST_LETTER = Character.toString(Character.MAX_CODE_POINT);
     private static final String WHOLE_NAME = "lower(name) = lower(?)";
     private static final String WORDS_OF_NAME = "name_words(plain_name(name)) @@ ?::tsquery";
@@ -43,6 +51,19 @@ public final class Users {
         return owner.isEmpty()
                 ? UserRows.TABLE.select(database, PAGE, below.orElse(ABOVE_ALL), limit)
                 : UserRows.TABLE.select(database, PAGE_OF_ONE, owner.get(), below.orElse(ABOVE_ALL), limit);
+    }
+
+    /** Like {@link #page}, for the users with this email address, whatever its case. */
+    public List<User> pageWithEmail(String email, Optional<UUID> owner, Optional<UUID> below, int limit)
+            throws SQLException {
+        return UserRows.TABLE.select(
+                database,
+                WITH_EMAIL,
+                email,
+                owner.orElse(new UUID(0, 0)),
+                owner.orElse(ABOVE_ALL),
+                below.orElse(ABOVE_ALL),
+                limit);
     }
 
     /**

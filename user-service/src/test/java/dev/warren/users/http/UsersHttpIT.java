@@ -73,6 +73,25 @@ class UsersHttpIT {
     }
 
     @Test
+    void users_are_filtered_by_their_whole_email_address_in_any_case() throws Exception {
+        String older = post(ADA.replace("ada@", "Ada+shop@")).id();
+        String newer = post(ADA.replace("ada@", "ada+shop@")).id();
+        post(ADA.replace("ada@example.org", "ada+shop@example.org.uk"));
+
+        String query = "/users?email=ADA%2Bshop@example.org&limit=1";
+        var first = client.get(query).json(200);
+        var second = client.get(query + "&cursor=" + first.get("nextCursor").asText())
+                .json(200);
+
+        assertThat(ids(first)).containsExactly(newer);
+        assertThat(ids(second)).containsExactly(older);
+        assertThat(second.get("nextCursor").isNull()).isTrue();
+        assertThat(client.get("/users?email=ada+shop@example.org").json(400).toString())
+                .contains("%2B")
+                .doesNotContain("example.org");
+    }
+
+    @Test
     void users_come_in_pages_newest_first() throws Exception {
         var registered = new ArrayList<String>();
         for (int i = 0; i < 3; i++) {

@@ -21,6 +21,7 @@ import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
 import io.micronaut.security.annotation.Secured;
 import io.micronaut.security.rules.SecurityRule;
+import java.util.Optional;
 
 /** Mounts the console. With Micronaut Security, its routes require a signed-in user, whose roles the console checks. */
 @Controller(value = "${warren.console.path:/warren}", consumes = MediaType.ALL, produces = MediaType.ALL)
@@ -34,7 +35,7 @@ class ConsoleController implements ApplicationEventListener<ServerStartupEvent> 
     private final WarrenConsole console;
     private final String mountPath;
 
-    ConsoleController(WarrenTemplate template, Environment environment) {
+    ConsoleController(WarrenTemplate template, Environment environment, Optional<ConsoleSpans> spans) {
         this.template = template;
         String readOnly = property(environment, "read-only", "false");
         if (!readOnly.equals("true") && !readOnly.equals("false")) {
@@ -46,7 +47,7 @@ class ConsoleController implements ApplicationEventListener<ServerStartupEvent> 
                         .replaceFirst("^/?(?=.)", "/")
                         .replaceFirst("/+$", "")
                 + WarrenConsole.checkedPath(property(environment, "path", "/warren"));
-        console = WarrenConsole.of(template::warren)
+        console = WarrenConsole.of(template::warren, spans.map(it -> it.source).orElse(null))
                 .roles(
                         property(environment, "read-role", WarrenConsole.READ_ROLE),
                         property(environment, "change-role", WarrenConsole.CHANGE_ROLE))

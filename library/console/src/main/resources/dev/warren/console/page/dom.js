@@ -72,7 +72,8 @@ function patchChildren(element, model, pinned) {
 
 function patchElement(current, next, pinned) {
   for (const name of current.getAttributeNames()) {
-    if (!next.hasAttribute(name)) current.removeAttribute(name);
+    // The user has unfolded an open element.
+    if (!next.hasAttribute(name) && name !== "open") current.removeAttribute(name);
   }
   for (const {name, value} of next.attributes) {
     if (current.getAttribute(name) !== value) setAttribute(current, name, value);

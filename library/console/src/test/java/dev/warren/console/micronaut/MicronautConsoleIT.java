@@ -59,8 +59,12 @@ class MicronautConsoleIT {
         try (var application = start(Map.of(
                 "warren.console.enabled", true,
                 "micronaut.security.enabled", false,
+                "warren.console.spans", true,
                 "micronaut.server.context-path", "/dairy"))) {
             Client client = client(application);
+            assertThat(client.get("/dairy/warren/api/spans?trace=" + "a".repeat(32))
+                            .body())
+                    .isEqualTo("[]");
 
             LocalAccess.assertOnlyDirectLocalRequestsAreAnswered(client.port(), "/dairy/warren/api/overview");
             assertThat(client.get("/dairy/warren").head()).contains("warren/");

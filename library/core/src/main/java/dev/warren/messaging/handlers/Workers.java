@@ -3,6 +3,7 @@ package dev.warren.messaging.handlers;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.consume.Outages.AbandonedException;
 import dev.warren.messaging.consume.Outcome;
+import dev.warren.messaging.events.Correlation;
 import dev.warren.messaging.supervision.Supervisor;
 import java.time.Duration;
 import java.util.List;
@@ -193,6 +194,12 @@ final class Workers implements Executor {
         MDC.put("trace_id", task.span().getSpanContext().getTraceId());
         MDC.put("event_id", task.event().id().toString());
         MDC.put("event_type", task.event().type());
+        String correlation = Correlation.shown(task.delivery().properties());
+        if (correlation == null) {
+            MDC.remove("correlation_id");
+        } else {
+            MDC.put("correlation_id", correlation);
+        }
     }
 
     private boolean isPaused(Task task) {

@@ -18,7 +18,7 @@ import org.apiguardian.api.API;
  * @param consumes the event types that it consumes
  * @param answers the request types that it handles
  * @param documents links to its API descriptions, under the keys {@code openapi} and {@code asyncapi}; each is a URL or
- *     a path on the gateway
+ *     a path on the gateway. The key {@code console} holds the path of its console, if the shop may read that
  * @param paused whether an operator has paused its decider, so that it consumes none of the decider's events
  * @since 0.1.0
  */

@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import org.apiguardian.api.API;
@@ -78,6 +79,7 @@ public final class Registry implements AutoCloseable {
     private final InstanceGauges gauges;
     private Instant startedAt = Instant.EPOCH;
     private volatile Supplier<Profile> profile = () -> Profile.UNKNOWN;
+    private volatile LongSupplier deadLetters = () -> -1;
     private final CompletableFuture<Void> gone = new CompletableFuture<>();
 
     /**
@@ -146,7 +148,8 @@ public final class Registry implements AutoCloseable {
                 startedAt(),
                 configuration.interval(),
                 routes,
-                profile.get().with(documents)));
+                profile.get().with(documents),
+                deadLetters.getAsLong()));
     }
 
     /**
@@ -156,6 +159,26 @@ public final class Registry implements AutoCloseable {
     public void describe(Supplier<Profile> described) {
         profile = described;
         beats.hurry(Duration.ZERO);
+    }
+
+    /**
+     * Sets the source of the number of dead letters in this instance's heartbeats. Called by Warren.
+     *
+     * @hidden
+     */
+    @API(status = API.Status.INTERNAL)
+    public void reportDeadLetters(LongSupplier parked) {
+        deadLetters = parked;
+    }
+
+    /**
+     * Returns the number of parked dead letters of each service whose heartbeats report it.
+     *
+     * @hidden
+     */
+    @API(status = API.Status.INTERNAL)
+    public Map<String, Long> deadLetters() {
+        return view.deadLetters(clock.instant());
     }
 
     /**

@@ -21,6 +21,7 @@ final class RegistryContract {
 
     private static final String HEARTBEAT = "registry.heartbeat.v1";
 
+    private static final String DEAD_LETTERS = "deadLetters";
     private static final Map<String, Class<? extends RegistryEvent>> RECORDS =
             Map.of(HEARTBEAT, Heartbeat.class, "registry.left.v1", Left.class);
 
@@ -66,6 +67,9 @@ final class RegistryContract {
             if (type.equals(HEARTBEAT) && !event.has("profile")) {
                 event.set("profile", JSON.valueToTree(Profile.UNKNOWN));
             }
+            if (type.equals(HEARTBEAT) && !event.path(DEAD_LETTERS).isIntegralNumber()) {
+                event.put(DEAD_LETTERS, -1);
+            }
             if (event.get("profile") instanceof ObjectNode profile && !profile.has("paused")) {
                 profile.put("paused", false);
             }
@@ -77,7 +81,11 @@ final class RegistryContract {
 
     private static byte[] write(RegistryEvent event) {
         try {
-            return JSON.writeValueAsBytes(event);
+            ObjectNode tree = JSON.valueToTree(event);
+            if (tree.path(DEAD_LETTERS).asLong() < 0) {
+                tree.remove(DEAD_LETTERS);
+            }
+            return JSON.writeValueAsBytes(tree);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -28,6 +28,7 @@ public sealed interface RegistryEvent {
      *
      * @param interval time until the next heartbeat, so that listeners know what silence means
      * @param routes URI templates of the paths that it answers and not every instance does, for example {@code /users/{id}}
+     * @param deadLetters the number of its service's parked dead letters, or -1 if it does not report them
      */
     record Heartbeat(
             UUID instanceId,
@@ -38,7 +39,8 @@ public sealed interface RegistryEvent {
             Instant startedAt,
             Duration interval,
             List<String> routes,
-            Profile profile)
+            Profile profile,
+            long deadLetters)
             implements RegistryEvent {
 
         private static final Duration LONGEST_INTERVAL = Duration.ofHours(1);
@@ -56,6 +58,20 @@ public sealed interface RegistryEvent {
             Settings.between("number of routes", routes.size(), 0, MOST_ROUTES);
             routes.forEach(route -> Settings.between("length of a route", route.length(), 1, LONGEST_ROUTE));
             routes = List.copyOf(routes);
+        }
+
+        /** Without a number of dead letters. */
+        public Heartbeat(
+                UUID instanceId,
+                String service,
+                String address,
+                int port,
+                String version,
+                Instant startedAt,
+                Duration interval,
+                List<String> routes,
+                Profile profile) {
+            this(instanceId, service, address, port, version, startedAt, interval, routes, profile, -1);
         }
 
         /** Without a profile. */

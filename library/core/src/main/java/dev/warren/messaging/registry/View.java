@@ -131,6 +131,18 @@ public final class View {
         return missing.values().stream().map(life -> instance(life, until)).toList();
     }
 
+    /** The instances of a service count the same table at different times, so the largest number is used. */
+    synchronized Map<String, Long> deadLetters(Instant now) {
+        forgetWhoIsGone(until(now));
+        var counts = new TreeMap<String, Long>();
+        for (Life life : lives.values()) {
+            if (!life.left() && life.heartbeat().deadLetters() >= 0) {
+                counts.merge(life.heartbeat().service(), life.heartbeat().deadLetters(), Math::max);
+            }
+        }
+        return counts;
+    }
+
     /** Or its clock was set back, so that nobody would be missed for as long as that. */
     private boolean hasNotHeardItself(Instant now) {
         return echo != null

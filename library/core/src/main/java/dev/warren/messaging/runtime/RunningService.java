@@ -259,6 +259,7 @@ public final class RunningService {
 
     void announceTables() {
         tables.countDown();
+        registry.reportDeadLetters(deadLetters::parked);
         registry.describe(this::profile);
     }
 

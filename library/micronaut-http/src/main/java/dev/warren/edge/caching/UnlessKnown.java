@@ -4,6 +4,7 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.enums.ParameterIn;
+import io.swagger.v3.oas.annotations.headers.Header;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -18,7 +19,11 @@ import org.apiguardian.api.API;
 @ApiResponse(
         responseCode = "200",
         description = "The current state of the resource. The ETag header holds its version.",
+        headers = @Header(name = "ETag"),
         useReturnTypeSchema = true)
-@ApiResponse(responseCode = "304", description = "The resource has not changed since the version in If-None-Match.")
+@ApiResponse(
+        responseCode = "304",
+        description = "The resource has not changed since the version in If-None-Match.",
+        headers = @Header(name = "ETag"))
 @API(status = INTERNAL)
 public @interface UnlessKnown {}

@@ -6,12 +6,16 @@ import dev.warren.messaging.registry.Instance;
 import io.micronaut.context.annotation.Value;
 import jakarta.inject.Singleton;
 import java.net.URI;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import org.apiguardian.api.API;
 
 /** Where instances are reached: by HTTPS if this one is, whatever they say of themselves. */
 @Singleton
 @API(status = INTERNAL)
 public final class Addresses {
+
+    private static final Pattern CONSOLE_PATH = Pattern.compile("(/[\\w-]{1,100}){1,10}");
 
     private final String scheme;
 
@@ -22,6 +26,15 @@ public final class Addresses {
     /** For example {@code http://127.0.0.1:8080}. */
     public URI of(Instance instance) {
         return URI.create(scheme + "://" + authority(instance.address(), instance.port()));
+    }
+
+    /** Returns the console that an added service has announced, such as {@code http://127.0.0.1:8084/warren}. */
+    public Optional<URI> consoleOf(Instance instance) {
+        // Whoever registers over HTTP can name any address.
+        return Optional.ofNullable(instance.profile().documents().get("console"))
+                .filter(path -> !instance.profile().foreign()
+                        && CONSOLE_PATH.matcher(path).matches())
+                .map(path -> of(instance).resolve(path));
     }
 
     /** An IPv6 address stands in brackets. */

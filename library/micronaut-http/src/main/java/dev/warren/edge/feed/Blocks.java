@@ -42,6 +42,11 @@ final class Blocks {
         return block;
     }
 
+    /** Returns the JSON in the result of {@link #event}. */
+    static String data(byte[] event) {
+        return new String(event, StandardCharsets.UTF_8).split("\ndata: ", 2)[1].strip();
+    }
+
     /** The first thing that a reader is sent. */
     static String hello(long retryMillis) {
         return "retry: " + retryMillis + "\n: here\n\n";

@@ -11,6 +11,7 @@ import dev.warren.messaging.tracing.Tracing;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micronaut.context.annotation.Requires;
+import io.micronaut.core.annotation.Introspected;
 import io.micronaut.core.async.publisher.Publishers;
 import io.micronaut.health.HealthStatus;
 import io.micronaut.http.HttpStatus;
@@ -21,10 +22,14 @@ import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +58,10 @@ public final class Feed implements GracefulShutdownCapable {
     private final Clock clock;
     private final Map<String, Integer> readersOf = new HashMap<>();
     private final CompletableFuture<Void> empty = new CompletableFuture<>();
+
+    /** Each excerpt needs a connection to the broker. */
+    private final Semaphore excerpts = new Semaphore(4);
+
     private int readers;
     private boolean stopping;
     private @Nullable FanOut fanOut;
@@ -117,6 +126,32 @@ public final class Feed implements GracefulShutdownCapable {
                 .copy()
                 .completeOnTimeout(null, PLACED.toMillis(), TimeUnit.MILLISECONDS)
                 .thenApply(settled -> reader.flux());
+    }
+
+    /**
+     * Events from the journal.
+     *
+     * @param events CloudEvents in structured JSON, as the feed sends them
+     * @param complete false if a limit of time or size ended the reading
+     */
+    @Introspected
+    public record Excerpt(List<String> events, boolean complete) {}
+
+    /**
+     * Returns the selected events that were published within seconds of any of the times. Unlike the other methods,
+     * it blocks, for at most ten seconds.
+     *
+     * @throws UnavailableException if the journal cannot be read, or too many excerpts are being read
+     */
+    public Excerpt around(Collection<Instant> times, Selection selection) throws InterruptedException {
+        if (!excerpts.tryAcquire(1, TimeUnit.SECONDS)) {
+            throw new UnavailableException("the journal has too many readers", RETRY_AFTER, null);
+        }
+        try {
+            return new JournalExcerpt(messaging, events, selection).read(times);
+        } finally {
+            excerpts.release();
+        }
     }
 
     private synchronized FeedReader enter(Caller caller, Selection selection, @Nullable Mark wanted, int recent) {

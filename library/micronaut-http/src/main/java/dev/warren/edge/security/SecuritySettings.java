@@ -55,6 +55,11 @@ public record SecuritySettings(
         signingSecret(secret, secretFile);
     }
 
+    /** Returns the HMAC-SHA256 of a text in hexadecimal, or empty if the issuer publishes its keys. */
+    public Optional<String> sign(String text) {
+        return signingSecret().map(it -> it.sign(text));
+    }
+
     /** Not for logs; empty if the issuer publishes its keys. */
     Optional<SigningSecret> signingSecret() {
         return signingSecret(secret, secretFile);

@@ -4,8 +4,12 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 
 import io.micronaut.context.exceptions.ConfigurationException;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Set;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 import org.apiguardian.api.API;
 
 /** A secret that tokens are signed with by HS256. Refuses what others could guess. */
@@ -43,6 +47,16 @@ public final class SigningSecret {
         return new ConfigurationException(
                 "SECURITY_SECRET: The token signing secret (edge.security.secret or .secret-file) must " + rule
                         + ". Generate one with: openssl rand -base64 48");
+    }
+
+    String sign(String text) {
+        try {
+            Mac mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(bytes, mac.getAlgorithm()));
+            return HexFormat.of().formatHex(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("HmacSHA256 is not available in this JVM", e);
+        }
     }
 
     byte[] bytes() {

@@ -2,18 +2,22 @@ package dev.warren.edge.traces;
 
 import dev.warren.edge.discovery.Addresses;
 import dev.warren.edge.discovery.LiveInstances;
+import dev.warren.edge.security.SecuritySettings;
 import dev.warren.edge.traces.KeptSpans.TraceSettings;
 import dev.warren.edge.traces.Trace.Missing;
 import dev.warren.messaging.registry.Instance;
+import io.micronaut.core.type.Argument;
 import io.micronaut.http.HttpHeaders;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpStatus;
-import io.micronaut.http.MutableHttpRequest;
 import io.micronaut.http.client.HttpClient;
 import io.micronaut.http.client.annotation.Client;
 import io.micronaut.http.client.exceptions.ContentLengthExceededException;
 import io.micronaut.http.client.exceptions.HttpClientResponseException;
 import jakarta.inject.Singleton;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
@@ -29,12 +33,15 @@ final class Neighbours {
     private final Addresses addresses;
     private final HttpClient client;
     private final TraceSettings settings;
+    private final Optional<SecuritySettings> security;
 
     Neighbours(
             LiveInstances instances,
             Addresses addresses,
             @Client("gateway") HttpClient client,
-            TraceSettings settings) {
+            TraceSettings settings,
+            Optional<SecuritySettings> security) {
+        this.security = security;
         this.instances = instances;
         this.addresses = addresses;
         this.client = client;
@@ -58,18 +65,39 @@ final class Neighbours {
     }
 
     private Mono<Trace> ask(Instance instance, String trace, @Nullable String authorization) {
-        MutableHttpRequest<?> request =
-                HttpRequest.GET(addresses.of(instance).resolve("/traces/" + trace + "?local=true"));
-        if (authorization != null) {
-            request.header(HttpHeaders.AUTHORIZATION, authorization);
-        }
-        return Mono.from(client.retrieve(request, Trace.class))
+        return addresses
+                .consoleOf(instance)
+                .map(console -> askConsole(instance, console, trace))
+                .orElseGet(() -> askEdge(instance, trace, authorization))
                 .timeout(settings.timeout())
                 // A service without this route keeps no spans.
-                .onErrorComplete(thrown -> thrown instanceof HttpClientResponseException refused
-                        && refused.code() == HttpStatus.NOT_FOUND.getCode())
+                .onErrorComplete(thrown -> hasStatus(thrown, HttpStatus.NOT_FOUND))
                 .onErrorResume(thrown -> Mono.just(
                         Trace.without(trace, new Missing(instance.service(), instance.id(), reason(thrown)))));
+    }
+
+    /** The token is sent only to an instance that asks for one, because the others cannot verify it. */
+    private Mono<Trace> askEdge(Instance instance, String trace, @Nullable String authorization) {
+        URI uri = addresses.of(instance).resolve("/traces/" + trace + "?local=true");
+        return Mono.from(client.retrieve(HttpRequest.GET(uri), Trace.class))
+                .onErrorResume(
+                        thrown -> authorization != null && hasStatus(thrown, HttpStatus.UNAUTHORIZED),
+                        thrown -> Mono.from(client.retrieve(
+                                HttpRequest.GET(uri).header(HttpHeaders.AUTHORIZATION, authorization), Trace.class)));
+    }
+
+    private Mono<Trace> askConsole(Instance instance, URI console, String trace) {
+        String signature = security.flatMap(it -> it.sign("spans:" + trace))
+                .map("&signature="::concat)
+                .orElse("");
+        var request = HttpRequest.GET(console + "/api/spans?trace=" + trace + signature);
+        return Mono.from(client.retrieve(request, Argument.listOf(Trace.Step.class)))
+                .map(spans -> new Trace(
+                        trace, spans.stream().map(it -> it.recordedBy(instance)).toList(), List.of()));
+    }
+
+    private static boolean hasStatus(Throwable thrown, HttpStatus status) {
+        return thrown instanceof HttpClientResponseException refused && refused.code() == status.getCode();
     }
 
     private String reason(Throwable thrown) {

@@ -1,6 +1,7 @@
 package dev.warren.edge.traces;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import dev.warren.messaging.registry.Instance;
 import io.micronaut.core.annotation.Introspected;
 import java.time.Instant;
 import java.util.Comparator;
@@ -64,7 +65,25 @@ record Trace(String traceId, List<Step> spans, List<Missing> missing) {
             long micros,
             boolean isError,
             Map<String, String> attributes,
-            List<Link> links) {}
+            List<Link> links) {
+
+        /** Completes a span from an added service's console, which does not name its origin. */
+        Step recordedBy(Instance origin) {
+            return new Step(
+                    traceId,
+                    spanId,
+                    parentSpanId,
+                    name,
+                    kind,
+                    origin.service(),
+                    origin.id(),
+                    startedAt,
+                    micros,
+                    isError,
+                    attributes,
+                    List.of());
+        }
+    }
 
     /** The OpenTelemetry span kind. */
     enum Kind {

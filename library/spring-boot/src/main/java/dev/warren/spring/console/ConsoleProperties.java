@@ -1,8 +1,10 @@
 package dev.warren.spring.console;
 
+import dev.warren.console.SpanSource;
 import dev.warren.console.WarrenConsole;
 import dev.warren.spring.WarrenTemplate;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -14,9 +16,12 @@ record ConsoleProperties(
         @Nullable Integer port,
         @DefaultValue(WarrenConsole.READ_ROLE) String readRole,
         @DefaultValue(WarrenConsole.CHANGE_ROLE) String changeRole,
-        boolean readOnly) {
+        boolean readOnly,
+        boolean spans) {
 
-    WarrenConsole console(WarrenTemplate template) {
-        return WarrenConsole.of(template::warren).roles(readRole, changeRole).readOnly(readOnly);
+    WarrenConsole console(WarrenTemplate template, ObjectProvider<SpanSource> source) {
+        return WarrenConsole.of(template::warren, source.getIfAvailable())
+                .roles(readRole, changeRole)
+                .readOnly(readOnly);
     }
 }

@@ -188,11 +188,13 @@ final class Logs implements AutoCloseable {
         }
 
         private static Optional<LocalDateTime> time(String text) {
-            if (text.length() < TIME || text.charAt(4) != '-' || text.charAt(10) != 'T') {
+            if (text.length() < TIME || text.charAt(4) != '-') {
                 return Optional.empty();
             }
             try {
-                return Optional.of(LocalDateTime.parse(text.substring(0, TIME)));
+                // Logback's own format is 2026-11-21 20:51:47,123.
+                return Optional.of(LocalDateTime.parse(
+                        text.substring(0, TIME).replace(' ', 'T').replace(',', '.')));
             } catch (DateTimeParseException e) {
                 return Optional.empty();
             }

@@ -122,6 +122,9 @@ final class Operations {
     }
 
     private static void describe(String status, ObjectNode response) {
+        for (Map.Entry<String, JsonNode> header : response.path("headers").properties()) {
+            ((ObjectNode) header.getValue()).removeAll().put("$ref", "#/components/headers/" + header.getKey());
+        }
         if (status.charAt(0) >= '4') {
             asProblem(response);
         } else if (response.path("description").asText().endsWith(" 200 response")) {

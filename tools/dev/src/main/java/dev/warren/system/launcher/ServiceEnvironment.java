@@ -43,6 +43,11 @@ record ServiceEnvironment(Home home, DatabasePart databases) {
         }
         environment.put("NOTIFICATIONS_SMTP_HOST", "127.0.0.1");
         environment.put("NOTIFICATIONS_SMTP_PORT", Integer.toString(state.mail().smtpPort()));
+        if (service.label().equals("order-service")) {
+            environment.put(
+                    "ORDERS_LINKS_BROKER", state.broker().managementUrls().replaceFirst(",.*", ""));
+            environment.put("ORDERS_LINKS_MAILBOX", state.mail().url());
+        }
         if (state.tls()) {
             environment.put(
                     "RABBITMQ_URI",

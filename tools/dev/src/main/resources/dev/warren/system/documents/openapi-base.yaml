@@ -266,6 +266,20 @@ components:
         pattern: ^(\*|(W/)?"[!#-~]*"( *, *(W/)?"[!#-~]*")*)$
         examples:
           - '"3"'
+  headers:
+    ETag:
+      description: The version of the resource, for If-Match and If-None-Match.
+      schema:
+        type: string
+    Idempotent-Replayed:
+      description: Present if an earlier request with the same idempotency key has created the resource.
+      schema:
+        type: string
+        enum: ["true"]
+    Location:
+      description: The path of the resource.
+      schema:
+        type: string
   responses:
     BadRequest:
       description: The request has an invalid or unknown parameter or field. `field` and `errors` identify it.

@@ -68,6 +68,18 @@ class LogsTest {
     }
 
     @Test
+    void logbacks_own_time_format_begins_an_entry_too() {
+        log("order-service", """
+                2026-11-21 00:00:00,100 started
+                2026-11-21 00:00:00,200 failed %s
+                \tat somewhere
+                2026-11-21 00:00:00,300 another
+                """.formatted(ORDER));
+
+        assertThat(texts(null, ORDER)).hasSize(2);
+    }
+
+    @Test
     void what_is_written_later_is_read_later_and_only_as_whole_lines() throws IOException {
         Path file = log("user-service", "2026-11-21T00:00:00.100 one\n2026-11-21T00:00:00.200 tw");
         try (var logs = Logs.in(folder, Service.ALL, null)) {

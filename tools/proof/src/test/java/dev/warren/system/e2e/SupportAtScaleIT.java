@@ -10,6 +10,7 @@ import dev.warren.events.UserId;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.system.load.Edge;
+import dev.warren.system.load.Orders;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.Site;
 import dev.warren.users.UserService;
@@ -47,12 +48,41 @@ class SupportAtScaleIT {
                    case when n %% 200 = 0 then 'PLACED' else 'CONFIRMED' end, 1, case when n %% 200 = 0 then now() + interval '1 day' end, at
             from generate_series(1, %1$s) n, lateral (select 1 + n %% 2 * (n %% 9973) as euros, to_timestamp(1767225600 + n) as at) it""";
 
+    /** The newest tenth is not shipped yet, and the first 60 orders came back. */
+    private static final String FULFILLED = """
+            update orders set fulfilled_at = placed_at where status = 'CONFIRMED' and placed_at < to_timestamp(1767225600 + %s * 0.9);
+            update orders set status = 'CANCELLED', reason = 'BY_CUSTOMER', outstanding = 'NOTHING' where placed_at <= to_timestamp(1767225660)""";
+
     @Test
     void each_query_and_a_forecast_are_answered() throws Exception {
         try (var rig = Rig.at(Site.ofTest("support")).start()) {
             Edge door = rig.edge("order-service").within(Duration.ofMinutes(5));
             run(rig, "user-service", USERS.formatted(ORDERS));
             run(rig, "order-service", STORED.formatted(ORDERS));
+            run(rig, "order-service", FULFILLED.formatted(ORDERS));
+            String user = door.post("/users", Orders.user("Grace", "grace@example.com", "100.00"))
+                    .expect(201)
+                    .get("id")
+                    .asText();
+            String order = door.post("/orders", Orders.order(user, "book", 1, "12.50", "pm_card_visa"))
+                    .expect(202)
+                    .get("id")
+                    .asText();
+            await().until(() -> door.read("/orders/" + order).get("settled").asBoolean());
+            String journal = "/page/api/orders/%s/journal?at=%s"
+                    .formatted(order, Instant.now().getEpochSecond());
+            measure(door, journal, "events");
+            for (String path : List.of(
+                    "/users?email=adaN@example.com",
+                    "/orders/%s/events".formatted(order),
+                    "/orders?from=2026-01-01&to=2026-01-01",
+                    "/orders?fulfilled=true",
+                    "/orders?fulfilled=false",
+                    "/orders?fulfilled=false&status=CONFIRMED",
+                    "/orders?fulfilled=true&status=CANCELLED",
+                    "/orders?fulfilled=false&to=2026-01-01")) {
+                measure(door, path, "items");
+            }
             for (String path : List.of(
                     "?q=adaN@example.com",
                     "?q=nameNx",
@@ -62,14 +92,7 @@ class SupportAtScaleIT {
                     "?q=2026-01-02",
                     "/waiting",
                     "?waiting=CREDIT")) {
-                double[] millis = IntStream.rangeClosed(100, 200)
-                        .mapToDouble(n -> millis(() -> assertThat(door.read("/orders" + path.replace("N", "" + n))
-                                        .get("items"))
-                                .as(path)
-                                .isNotEmpty()))
-                        .sorted()
-                        .toArray();
-                System.out.printf(Locale.ROOT, "GET /orders%s: median %.1f ms%n", path, millis[50]);
+                measure(door, "/orders" + path, "items");
             }
             park(rig);
             double forecast = millis(() -> assertThat(
@@ -77,6 +100,17 @@ class SupportAtScaleIT {
                     .isEqualTo(LETTERS));
             System.out.printf(Locale.ROOT, "GET /dead-letters/forecast: %.0f ms%n", forecast);
         }
+    }
+
+    private static void measure(Edge door, String path, String list) {
+        double[] millis = IntStream.rangeClosed(100, 200)
+                .mapToDouble(n -> millis(() -> assertThat(
+                                door.read(path.replaceAll("N(?![A-Z])", "" + n)).get(list))
+                        .as(path)
+                        .isNotEmpty()))
+                .sorted()
+                .toArray();
+        System.out.printf(Locale.ROOT, "GET %s: median %.1f ms%n", path, millis[50]);
     }
 
     private record Waiting(UUID id, UUID user) {}

@@ -15,12 +15,17 @@ import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** An instance of a service that only sends heartbeats, and gives one response to every request. */
 final class AnnouncedInstance implements AutoCloseable {
 
     private static final String HEALTH = """
             {"status": "DOWN", "details": {"messaging": {"details": {"database": "gone", "broker": "up", "consuming": "yes"}}}}""";
+
+    /** The Authorization headers that it has received. */
+    final Set<String> tokens = ConcurrentHashMap.newKeySet();
 
     private final Links links;
     private final Registry registry;
@@ -34,6 +39,7 @@ final class AnnouncedInstance implements AutoCloseable {
     AnnouncedInstance(Rig system, String service, int status, String body) throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", call -> {
+            tokens.addAll(call.getRequestHeaders().getOrDefault("Authorization", List.of()));
             call.getResponseHeaders().set("Content-Type", body.startsWith("{") ? "application/json" : "text/plain");
             call.sendResponseHeaders(status, body.length());
             call.getResponseBody().write(body.getBytes(UTF_8));

@@ -24,6 +24,8 @@ import dev.warren.system.tour.Damage;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,6 +39,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine.Help.Ansi;
 
 /** Uses the live page's actions in each role. The tests share one browser tab. */
@@ -72,12 +75,12 @@ class PageIT {
         visit.page().getByLabel("Scenario").selectOption("pm_card_declined");
         visit.button("Place 1").press("Enter");
         visit.sees("1 order placed");
-        assertThat(visit.stage("SETTLED")).containsText(Pattern.compile("Settled [1-9]"));
+        assertThat(visit.stage("SETTLED")).containsText(Pattern.compile("Nothing owed [1-9]"));
 
         visit.stage("SETTLED").press("Enter");
         Locator newest = visit.page().locator("tbody tr").first();
         assertThat(newest).containsText("The payment was declined");
-        newest.locator("a").press("Enter");
+        newest.locator("a").first().press("Enter");
 
         visit.sees("order-state", "Cancelled: the payment was declined");
         visit.sees("Credit released");
@@ -127,7 +130,7 @@ class PageIT {
                     "{}".getBytes(UTF_8));
         }
 
-        visit.sees("added-events", "parcels.packed.v1");
+        visit.sees("order-timeline", "parcels.packed.v1");
     }
 
     @Test
@@ -291,7 +294,7 @@ class PageIT {
         visit.button("Clear search").waitFor();
         visit.sees(MARKUP);
         visit.isAccessible();
-        visit.page().locator("tbody a").click();
+        visit.page().locator("tbody a").first().click();
 
         visit.act("Mark as fulfilled");
         visit.sees("order-state", "Fulfilled");
@@ -372,8 +375,9 @@ class PageIT {
 
     /** A secured instance of order-service checks the tokens, and passes on what it does not answer itself. */
     @Test
-    void each_role_is_offered_only_what_it_may_use() throws IOException {
+    void each_role_is_offered_only_what_it_may_use(@TempDir Path folder) throws Exception {
         String secret = Secrets.newPassword() + Secrets.newPassword();
+        Path secretFile = Files.writeString(folder.resolve("secret"), secret);
         var tokens = new TokenSigner(new SigningSecret(secret), Clock.systemUTC());
         ServiceProcess secured = system.add("order-service");
         secured.launch(new Extras(
@@ -395,6 +399,13 @@ class PageIT {
             supportHelpsWithAWaitingOrder(guest, register());
             guest.open("#/dead-letters");
             guest.sees("Your role cannot open this view");
+            guest.open("#/customers/" + customer);
+            guest.sees("Called " + MARKUP);
+            assertThat(guest.page().locator("main button")).hasCount(0);
+            for (String path :
+                    List.of("customers?q=ada", "added", "added/loyalty/orders/%s?retries=true".formatted(paid))) {
+                assertThat(fetch(guest, "page/api/" + path)).as(path).contains("FORBIDDEN");
+            }
 
             signOut(guest);
             signIn(guest, tokens.customer(UUID.fromString(customer), TOKEN_LIFE), "Live", "Orders");
@@ -412,13 +423,16 @@ class PageIT {
             guest.page().locator(".latest a").first().click();
             guest.sees("Paid");
             guest.sees("Order confirmed Sent");
-            assertThat(guest.page().locator("main button").allTextContents()).containsOnly("Cancel order", "Read");
+            assertThat(guest.page().locator("main button:not(.timeline *)").allTextContents())
+                    .containsOnly("Cancel order", "Read");
             assertThat(guest.section("view")).not().containsText("Notes");
+            customerSeesOnlyTheirOwnEventsAndDetails(guest, customer, foreign);
             guest.act("Cancel order");
             guest.sees("order-state", "Cancelled: requested by the customer");
 
             signOut(guest);
             signIn(guest, tokens.operator("olga", TOKEN_LIFE), "Live", "Orders", "Waiting", "Services", "Dead letters");
+            anAddedServiceShowsItsFailuresWithoutGettingTheToken(guest, secretFile);
             // More files than the API's rate limit allows in one burst.
             for (int reloads = 0; reloads < 4; reloads++) {
                 guest.page().reload();
@@ -430,9 +444,46 @@ class PageIT {
         system.awaitReady();
     }
 
+    /** Calls the API with the token of the page, and returns the body. */
+    private static String fetch(Visit guest, String path) {
+        return (String) guest.page().evaluate("""
+                path => fetch(path, {headers: {Authorization: `Bearer ${sessionStorage["warren.token"]}`}})
+                  .then(it => it.text())""", path);
+    }
+
+    private static void customerSeesOnlyTheirOwnEventsAndDetails(Visit guest, String customer, String foreignOrder) {
+        guest.button("Order confirmed").click();
+        assertThat(guest.dialog()).containsText("\"userId\": \"" + customer);
+        assertThat(guest.dialog()).not().containsText("Consumers");
+        guest.press("Escape");
+        String journal = "page/api/orders/%s/journal?at=%s"
+                .formatted(foreignOrder, Instant.now().getEpochSecond());
+        assertThat(fetch(guest, journal)).contains("NOT_FOUND");
+        assertThat(fetch(guest, "page/api/session")).contains("\"links\":null");
+        guest.open("#/customers/" + customer);
+        assertThat(guest.page().locator("main button")).hasText(new String[] {"Edit"});
+        assertThat(guest.section("view")).not().containsText("Notes");
+        guest.page().goBack();
+    }
+
+    private void anAddedServiceShowsItsFailuresWithoutGettingTheToken(Visit operator, Path secretFile)
+            throws Exception {
+        try (var loyalty = new Loyalty(system, secretFile);
+                var parcels = new AnnouncedInstance(system, "parcels", 404, "not here")) {
+            operator.open("#/orders/" + place(register(), "pm_card_visa"));
+            operator.sees("order-timeline", "loyalty retries it");
+            operator.sees("order-timeline", "Failures and spans of parcels are not shown");
+            assertThat(operator.page().locator(".keys")).containsText("loyalty");
+            assertThat(loyalty.tokens).isEmpty();
+            assertThat(parcels.tokens).isEmpty();
+            String spans = "http://127.0.0.1:%s/warren/api/spans?trace=%s".formatted(loyalty.port(), "a".repeat(32));
+            assertThat(operator.page().request().get(spans).status()).isEqualTo(403);
+        }
+    }
+
     private static void supportHelpsWithAPaidOrder(Visit support, String order) {
         support.open("#/orders/" + order);
-        assertThat(support.page().locator("main button"))
+        assertThat(support.page().locator("main button:not(.timeline *)"))
                 .hasText(new String[] {"Cancel order", "Read", "Send again", "Add note"});
         support.sees("Sent");
         support.button("Read").click();
@@ -467,7 +518,7 @@ class PageIT {
             assertThat(support.dialog()).containsText("Resent the requests of");
             support.inDialog("Close").click();
             group.getByText("Show orders").click();
-            support.row(order.substring(28)).locator("a").click();
+            support.row(order.substring(28)).locator("a").first().click();
 
             support.sees("order-state", Pattern.compile("Waiting for payment-service .* The deadline is"));
             support.act("Resend request");

@@ -30,6 +30,8 @@ class PageQualityIT {
         try (var visit = Chromium.visit(system.service("order-service"), Chromium.calmDesktop())) {
             var map = visit.page().locator(".map").boundingBox();
             assertThat(map.y + map.height).isLessThan(900);
+            assertThat(visit.page().locator(".figure").first())
+                    .containsText(Pattern.compile("Placed[1-9][\\d,]* today"));
             checkAllViews(visit, order, "desktop");
 
             visit.page().setViewportSize(390, 844);

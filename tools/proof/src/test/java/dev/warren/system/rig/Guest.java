@@ -6,6 +6,7 @@ import dev.warren.local.Secrets;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.recovery.MarkerQueue;
 import dev.warren.messaging.topology.Definitions;
+import dev.warren.system.topology.DescribedService;
 import dev.warren.system.topology.SystemTopology;
 import java.io.IOException;
 import java.util.List;
@@ -15,9 +16,18 @@ import java.util.concurrent.TimeoutException;
 public record Guest(Rig rig, Participant service, String password) implements AutoCloseable {
 
     public static Guest on(Rig rig, Participant service) throws IOException {
+        return on(rig, service, List.of());
+    }
+
+    /** Also binds the events that the service publishes to the journal. */
+    public static Guest on(Rig rig, DescribedService service) throws IOException {
+        return on(rig, service.participant(), List.of(service));
+    }
+
+    private static Guest on(Rig rig, Participant service, List<DescribedService> publishers) throws IOException {
         String password = Secrets.newPassword();
         String all = Definitions.of(
-                rig.broker().vhost(), List.of(service), SystemTopology.said(List.of()), SystemTopology.personal());
+                rig.broker().vhost(), List.of(service), SystemTopology.said(publishers), SystemTopology.personal());
         var definitions = (ObjectNode) new ObjectMapper().readTree(all);
         ((ObjectNode) definitions.withArray("users").get(0))
                 .put("password_hash", Secrets.rabbitHash(password))

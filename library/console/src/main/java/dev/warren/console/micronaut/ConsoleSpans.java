@@ -1,0 +1,31 @@
+package dev.warren.console.micronaut;
+
+import dev.warren.WarrenBuilder;
+import dev.warren.console.SpanSource;
+import dev.warren.console.WarrenConsole;
+import dev.warren.micronaut.WarrenCustomizer;
+import io.micronaut.context.ApplicationContext;
+import io.micronaut.context.annotation.Requires;
+import io.opentelemetry.api.OpenTelemetry;
+import jakarta.inject.Singleton;
+
+/** Records Warren's spans for the console. */
+@Singleton
+@Requires(property = "warren.console.spans", value = "true")
+@Requires(classes = WarrenCustomizer.class)
+final class ConsoleSpans implements WarrenCustomizer {
+
+    final SpanSource source;
+    private final ApplicationContext context;
+
+    ConsoleSpans(ApplicationContext context) {
+        this.context = context;
+        source = WarrenConsole.recentSpans(
+                name -> context.getProperty(name, String.class).orElse(null));
+    }
+
+    @Override
+    public void customize(WarrenBuilder service) {
+        source.record(service, context.containsBean(OpenTelemetry.class));
+    }
+}

@@ -1,0 +1,97 @@
+package dev.warren.orders.page;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.warren.edge.discovery.Addresses;
+import dev.warren.edge.discovery.LiveInstances;
+import dev.warren.edge.problem.Codes;
+import dev.warren.edge.problem.Ids;
+import dev.warren.edge.problem.ProblemException;
+import dev.warren.edge.security.Roles;
+import dev.warren.messaging.Messaging;
+import dev.warren.messaging.registry.Instance;
+import io.micronaut.core.annotation.Introspected;
+import io.micronaut.http.HttpRequest;
+import io.micronaut.http.HttpStatus;
+import io.micronaut.http.annotation.Controller;
+import io.micronaut.http.annotation.Get;
+import io.micronaut.http.annotation.QueryValue;
+import io.micronaut.http.client.HttpClient;
+import io.micronaut.http.client.annotation.Client;
+import io.micronaut.http.client.exceptions.HttpClientResponseException;
+import io.micronaut.security.annotation.Secured;
+import io.swagger.v3.oas.annotations.Hidden;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
+/**
+ * Reports the failed events of services without the shop's routes. Their consoles get no token, so they answer only if
+ * they run on this machine.
+ */
+@Hidden
+@Controller("/page/api/added")
+@Secured(Roles.OPERATOR)
+class AddedServicesController {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    private final LiveInstances instances;
+    private final Addresses addresses;
+    private final Messaging messaging;
+    private final HttpClient client;
+
+    AddedServicesController(
+            LiveInstances instances, Addresses addresses, Messaging messaging, @Client("gateway") HttpClient client) {
+        this.instances = instances;
+        this.addresses = addresses;
+        this.messaging = messaging;
+        this.client = client;
+    }
+
+    /** A value is null if the service's heartbeats do not have it. */
+    @Introspected
+    record Service(
+            String name,
+            @Nullable Long deadLetters,
+            @Nullable URI console) {}
+
+    @Get
+    List<Service> services() {
+        Map<String, Long> deadLetters = messaging.registry().orElseThrow().deadLetters();
+        return instances.all().stream()
+                .map(Instance::service)
+                .distinct()
+                .map(name ->
+                        new Service(name, deadLetters.get(name), consoleOf(name).orElse(null)))
+                .toList();
+    }
+
+    /** @param retries whether to search the outbox too, which costs more */
+    @Get("/{name}/orders/{id}")
+    Mono<JsonNode> failures(String name, String id, @QueryValue boolean retries) {
+        URI console = consoleOf(name).orElseThrow(() -> ProblemException.notFound("console of the service", name));
+        String search =
+                "%s/api/%s?q=%s".formatted(console, retries ? "search" : "dead-letters/search", Ids.parse("id", id));
+        return Mono.from(client.retrieve(HttpRequest.GET(search), JsonNode.class))
+                .timeout(TIMEOUT)
+                .onErrorMap(failure -> new ProblemException(
+                        HttpStatus.SERVICE_UNAVAILABLE,
+                        Codes.UNAVAILABLE,
+                        failure instanceof HttpClientResponseException refusal
+                                ? "its console answered with status " + refusal.code()
+                                : "its console did not answer"));
+    }
+
+    private Optional<URI> consoleOf(String service) {
+        return instances.all().stream()
+                .filter(it -> it.service().equals(service))
+                .sorted(Comparator.comparing(Instance::isHealthy).reversed())
+                .flatMap(it -> addresses.consoleOf(it).stream())
+                .findFirst();
+    }
+}

@@ -1,0 +1,53 @@
+// Merges what the services, the journal and the consoles know about an order into the steps of its timeline.
+import {eventInWords} from "./order-words.js";
+
+const EMAILS = {
+  SENT: {type: "notification.sent.v1", title: "Email sent", tone: "good"},
+  FAILED: {type: "notification.failed.v1", title: "Email failed", tone: "bad"},
+  SENDING: {title: "Sending an email", tone: "info"},
+  WAITING_FOR_ADDRESS: {title: "Email waits for an address", tone: "warn"},
+  SKIPPED: {title: "Email skipped", tone: ""},
+};
+
+const REFUNDED = /^payment\.(refunded|refund-succeeded)\./;
+
+/**
+ * Returns the steps, the oldest first. A step is {key, type, title, tone, service, at, failures}, with `event` and `json`
+ * if the journal or the feed had it, and with `email` if it is about one. An email that has led to no event has no type.
+ *
+ * @param stored order-service's own timeline
+ * @param events a list of {event, json}
+ * @param failures each has a `messageId`, a `type` and a `time`
+ */
+export function orderSteps({stored, events, emails, failures}) {
+  const steps = new Map();
+  const add = (key, type, at) => steps.get(key) ?? steps.set(key, {key, type, at, failures: [], ...eventInWords(type)}).get(key);
+  let latest = 0;
+  for (const {id, type, happenedAt, handledAt} of stored) {
+    // The publishers' clocks may differ, but the order of handling is certain.
+    latest = Math.max(latest, Date.parse(happenedAt ?? handledAt));
+    add(id, type, latest);
+  }
+  for (const {event, json} of events) {
+    Object.assign(add(event.id, event.type, Date.parse(event.time) || latest), {event, json, service: event.source.replace(/^\//, "")});
+  }
+  for (const email of emails) {
+    const {type, title = email.status, tone} = EMAILS[email.status] ?? {};
+    const published = [...steps.values()].find((it) => it.event?.data?.notificationId === email.id && it.type === type);
+    const step = published ?? add(email.id, type ?? "", Date.parse(email.sentAt ?? email.updatedAt));
+    const isRecorded = email.channel === "record" && email.status === "SENT";
+    Object.assign(step, {email, title: isRecorded ? "Email recorded" : title, tone, service: "notification-service"});
+  }
+  for (const failure of failures) {
+    add(failure.messageId, failure.type ?? "Message without a type", Math.min(Date.parse(failure.time), Date.now())).failures.push(failure);
+  }
+  return [...steps.values()].sort((a, b) => a.at - b.at);
+}
+
+/** Returns the step that completed a refund. Without the events' JSON, refunds and steps are paired in order if they are equally many. */
+export function stepOfRefund(refund, refunds, steps) {
+  const completed = steps.filter((it) => REFUNDED.test(it.type));
+  const named = steps.findLast((it) => refund.reference && it.event?.data?.providerReference === refund.reference);
+  const succeeded = refunds.filter((it) => it.status === "SUCCEEDED");
+  return named ?? (succeeded.length === completed.length ? completed[succeeded.indexOf(refund)] : undefined);
+}
