@@ -17,6 +17,8 @@
         <release.version>21</release.version>
         <exec.mainClass>com.example.loyalty.Application</exec.mainClass>
         <warren.version>0.1.0-SNAPSHOT</warren.version>
+        <!-- Otherwise the shaded jar of the last build is shaded again, with the libraries of that time. -->
+        <maven.jar.forceCreation>true</maven.jar.forceCreation>
     </properties>
 
     <dependencies>

@@ -25,7 +25,6 @@ import org.slf4j.MDC;
  */
 final class Settlement {
     private static final Logger log = LoggerFactory.getLogger(Deliveries.LOGGER_NAME);
-    private static final Logger handledLog = LoggerFactory.getLogger("dev.warren.handled");
     private static final String OUTCOME = "warren.outcome";
 
     /** A job that ends a delivery. */
@@ -104,7 +103,6 @@ final class Settlement {
         switch (outcome) {
             case HANDLED -> {
                 meters.handled.increment();
-                logHandled(event);
                 if (!event.isReplay()) {
                     meters.time(event.event(), context.machine().now());
                 }
@@ -117,17 +115,6 @@ final class Settlement {
             case HELD -> {}
         }
         event.span().end();
-    }
-
-    private static void logHandled(IncomingEvent event) {
-        if (handledLog.isDebugEnabled()) {
-            handledLog.debug(
-                    "Message {} was handled in {} (correlation {})",
-                    describe(event.delivery()),
-                    event.route().recipient().label(),
-                    Objects.requireNonNullElse(
-                            Correlation.shown(event.delivery().properties()), "none"));
-        }
     }
 
     /** Acknowledges history that a service which does not catch up has no use for. */

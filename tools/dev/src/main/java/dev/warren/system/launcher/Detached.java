@@ -40,9 +40,7 @@ final class Detached {
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         builder.environment().putAll(environment);
         // A service knows its own user and database; the administrator's and the others' credentials are not for it.
-        builder.environment()
-                .keySet()
-                .removeIf(name -> name.startsWith("WARREN_AMQP_") || name.startsWith("WARREN_JDBC_"));
+        builder.environment().keySet().removeIf(Detached::isAdministrators);
         try {
             long pid = builder.start().pid();
             return RunningProcess.of(pid)
@@ -52,6 +50,10 @@ final class Detached {
             throw new LocalException(
                     "PROCESS_NOT_STARTED", command.getFirst() + " could not be run: " + e.getMessage(), e);
         }
+    }
+
+    static boolean isAdministrators(String variable) {
+        return variable.startsWith("WARREN_AMQP_") || variable.startsWith("WARREN_JDBC_");
     }
 
     /** The last lines of a log, indented, for an error message; of a service that refused its settings only what it said of them. */

@@ -56,8 +56,9 @@ public record ServiceBuild(Home home, Steps steps, Map<String, String> environme
                 return "installed in " + library.repository();
             });
         } else if (library.isOlderThanCheckout()) {
-            steps.note("The library in %s is older than this checkout. To replace it, run ./mvnw install -Dlibrary"
-                    .formatted(library.repository()));
+            steps.note(
+                    "The library in %s is older than this checkout. To replace it, run JAVA_HOME=%s ./mvnw install -Dlibrary"
+                            .formatted(library.repository(), System.getProperty("java.home")));
         }
     }
 
@@ -94,13 +95,15 @@ public record ServiceBuild(Home home, Steps steps, Map<String, String> environme
     }
 
     private void execute(Path folder, String command, List<String> mavenOptions) {
-        var words = List.of(
+        var words = new ArrayList<>(List.of("env"));
+        environment.keySet().stream().filter(Detached::isAdministrators).forEach(it -> words.addAll(List.of("-u", it)));
+        words.addAll(List.of(
                 "sh",
                 "-c",
                 SHELL,
                 folder.toString(),
                 home.project().resolve("mvnw").toString(),
-                command);
+                command));
         var variables = Map.of(
                 "JAVA_HOME",
                 System.getProperty("java.home"),

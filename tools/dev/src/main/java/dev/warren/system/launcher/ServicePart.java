@@ -270,6 +270,7 @@ public final class ServicePart {
     void awaitAcquaintance(State state) {
         Map<String, ServiceRun> runs = launched(state)
                 .filter(instance -> instance.service().described().isOfEngine())
+                .filter(instance -> state.run(instance).debugger() == null)
                 .collect(Collectors.toMap(
                         instance -> instance.service().at(state.run(instance).port()), state::run));
         Set<String> all = runs.keySet();
@@ -323,6 +324,8 @@ public final class ServicePart {
     public boolean stopForRestart(Instance instance, State state) {
         boolean hasShutDown = shutDown(instance, state);
         state.run(instance).process().stop(Duration.ZERO);
+        // A killed process counts as ended before its last thread has closed the socket.
+        Await.until(PATIENCE, () -> Ports.isFree(state.run(instance).port()));
         return hasShutDown;
     }
 

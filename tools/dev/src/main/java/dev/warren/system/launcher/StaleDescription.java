@@ -34,7 +34,7 @@ public record StaleDescription(Home home, Service service) {
         return missing()
                 .filter(it -> !it.lines().isEmpty())
                 .map(it ->
-                        "the code of %s uses more than %s allows. Add these lines, in place of any with the same keys:%n%n%s%n"
+                        "the code of %s uses more than %s allows. Add these lines, in place of any with the same keys, and run ./warren restart %1$s:%n%n%s%n"
                                 .formatted(
                                         service.label(),
                                         service.described().folder().resolve("service.yml"),

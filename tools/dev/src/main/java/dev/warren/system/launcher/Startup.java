@@ -186,6 +186,9 @@ public final class Startup {
     }
 
     private String ready(Instance instance, GuestRegistration registration) {
+        if (before.runs(instance) && state.run(instance).debugger() != null) {
+            return "not checked, because a debugger may have stopped it";
+        }
         parts.services().awaitReady(instance, state, !before.runs(instance), steps::note);
         boolean mayRegister = !instance.service().described().isOfEngine()
                 && !before.runs(instance)

@@ -37,9 +37,12 @@ public record MissingLines(DescribedService described, ServiceNeeds needs) {
      */
     public boolean areRequired() {
         ServiceNeeds listed = listed();
+        // Permissions do not tell a queue from an exchange of the same name.
+        var readable =
+                union(consumedExchanges(listed), Set.of(described.participant().queue()));
         return !listed.handlers().keySet().containsAll(needs.handlers().keySet())
                 || !listed.answers().containsAll(needs.answers())
-                || !consumedExchanges(listed).containsAll(consumedExchanges(needs));
+                || !readable.containsAll(consumedExchanges(needs));
     }
 
     private ServiceNeeds listed() {

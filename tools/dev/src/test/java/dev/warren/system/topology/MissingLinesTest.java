@@ -74,6 +74,9 @@ class MissingLinesTest {
                         "consumes: [order.cancelled.v1, order.confirmed.v1]",
                         "publishes: [points.earned.v1, points.spent.v1]");
         assertThat(missing.areRequired()).isFalse();
+        assertThat(compare(FILE, points().on(Earned.class, (it, transaction) -> {}))
+                        .areRequired())
+                .isFalse();
     }
 
     @Test
