@@ -3,6 +3,5 @@
         <!-- The correlation id is the order's id, by which the launcher finds an order's log. -->
         <encoder><pattern>%d %-5level %logger{0} %X{correlation_id} - %msg%n</pattern></encoder>
     </appender>
-    <logger name="dev.warren.handled" level="debug"/>
     <root level="info"><appender-ref ref="console"/></root>
 </configuration>

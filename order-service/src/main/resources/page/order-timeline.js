@@ -20,10 +20,10 @@ export function timelineCard({order, steps, problem, uncovered}, {session, journ
     return h("li", {"data-key": it.key, class: it.failures.length ? (it.failures.some((one) => one.isParked) ? "bad" : "warn") : it.tone},
       h("div", null,
         h("button", {type: "button", onclick: open}, it.title),
-        detail([about(it, order), session.isStaff && it.service, session.isStaff && it.type !== it.title && it.type].filter(Boolean).join(" · ")),
-        it.failures.map(failure)),
+        detail([about(it, order), session.isStaff && it.service, session.isStaff && it.type !== it.title && it.type].filter(Boolean).join(" · "))),
       h("time", {datetime: new Date(it.at).toISOString(), title: absolute(it.at)},
-        index === 0 || elapsed > ELAPSED_MILLIS ? clock(it.at) : `+${duration(elapsed)}`));
+        index === 0 || elapsed > ELAPSED_MILLIS ? clock(it.at) : `+${duration(elapsed)}`),
+      it.failures.map(failure));
   }
 
   const {problem: unreadable, isPartial} = journal.state();
@@ -42,12 +42,13 @@ export function timelineCard({order, steps, problem, uncovered}, {session, journ
 /** The author and the reason of a refund are stored only if it belongs to a cancellation. */
 function about({type, event, email}, order) {
   if (email) return sentence(email.template.replaceAll("-", " "));
-  const amount = /^payment\.refund/.test(type) && typeof event?.data?.amount?.amount === "string" && money(event.data.amount);
+  // The amount of payment.refunded includes earlier refunds.
+  const amount = /^payment\.refund-/.test(type) && typeof event?.data?.amount?.amount === "string" && money(event.data.amount);
   const reason = /^(payment\.refunded|order\.(free-)?cancelled)\./.test(type) && order.reason && `Cancelled: ${cancelledBecause(order)}`;
   return [amount, reason].filter(Boolean).join(" · ");
 }
 
 const failure = ({isParked, service, reason, time, href}) => h("div", {class: "failure"}, notice(isParked ? "bad" : "warn",
   h("strong", null, isParked ? `Parked in ${service}` : `${service} retries it ${relative(time)}`),
-  h("p", {class: "cause"}, brief(reason)),
+  h("p", {class: "cause"}, brief(reason.replace(/^Attempt \d+ in .+? has failed: /, ""))),
   h("a", {href}, isParked ? "Repair it" : "Open the retry")));

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 @Tag("slow")
 class SupportAtScaleIT {
     private static final int ORDERS = Integer.getInteger("warren.stored-orders", 0);
-    private static final int LETTERS = 1_000;
+    private static final int LETTERS = ORDERS / 1_000;
     private static final String USERS = """
             insert into accounts select md5('user' || n)::uuid, 'Ada Name' || n || 'x', 'ada' || n || '@example.com', 'EUR', 0, 0, 1
             from generate_series(0, %s / 5) n""";
