@@ -26,19 +26,19 @@ async function readUser(id) {
 
 export function customerView({session, parameters}, id) {
   async function load() {
-    const [user, orders, notes] = await Promise.all([
-      readUser(id),
+    const [{user, problem}, orders, notes] = await Promise.all([
+      readUser(id).then((user) => ({user}), (problem) => (problem.status === 404 ? Promise.reject(problem) : {problem})),
       tryGet(`/orders?userId=${id}&${query({cursor: parameters.cursor, limit: LIMIT})}`),
       session.isStaff && tryGet(`/users/${id}/notes`),
     ]);
     if (orders.data) orders.data.items = await withReversals(orders.data.items);
-    return {user, orders, notes};
+    return {user, problem, orders, notes};
   }
 
-  const render = ({user, orders, notes}) => [
+  const render = ({user, problem, orders, notes}) => [
     heading(user?.name ?? `Customer ${shortId(id)}`, {back: {label: "Orders", href: link("orders")}, about: user?.email}),
     user ? h("div", {class: "columns even"}, detailsCard(user, session), creditCard(user, session))
-      : notice("info", "This customer's personal data was erased."),
+      : problem ? notice("warn", problem.message) : notice("info", "This customer's personal data was erased."),
     user && notes && notesCard(notes),
     partCard("Orders", orders, ({items}) => (items.length ? orderTable(items) : blank("No orders yet."))),
     orders.data && pager(orders.data, parameters, (changed) => link(`customers/${id}`, changed)),

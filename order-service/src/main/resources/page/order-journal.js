@@ -62,7 +62,7 @@ export function orderJournal(id, log) {
     },
 
     whyNoJson({type, at}) {
-      if (!type) return "An event is published once the email is sent or has failed.";
+      if (!type) return "This step has no event. Only the first email about the order's outcome has one, once it is sent or has failed.";
       if (state.problem) return `The journal cannot be read. ${state.problem.message}`;
       if (!asked.has(second(at)) || Date.now() - at < 60_000) return "The event is not in the journal yet, or the journal is still being read.";
       return state.isPartial ? "The journal has too many events from that time to find this one."

@@ -49,7 +49,7 @@ export const paymentCard = (payments, order, steps, {isOperator}) => partCard("P
       const [state, tone, text] = REFUNDS[refund.status] ?? [refund.status];
       const step = stepOfRefund(refund, payment.refunds, steps);
       // No event marks the start of a refund, but it is the payment's last change.
-      const at = step?.at ?? (refund === payment.refunds.at(-1) && payment.disputes.length === 0 && payment.updatedAt);
+      const at = step?.at ?? (["ASKED", "PENDING"].includes(refund.status) && refund === payment.refunds.at(-1) && payment.updatedAt);
       const reason = step?.type.startsWith("payment.refunded.") && order.reason && `Cancelled: ${cancelledBecause(order)}`;
       return line("Refund", refund.amount, badge(state, tone), [at && clock(at), reason, text].filter(Boolean).join(" · "), refund.reference);
     }),

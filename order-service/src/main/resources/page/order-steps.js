@@ -9,6 +9,11 @@ const EMAILS = {
   SKIPPED: {title: "Email skipped", tone: ""},
 };
 
+const OUTCOMES = ["order-confirmed", "order-cancelled"];
+
+/** An event that seems this much older than the one handled before it is taken for a difference between clocks. */
+const CLOCK_MILLIS = 1000;
+
 const REFUNDED = /^payment\.(refunded|refund-succeeded)\./;
 
 /**
@@ -24,17 +29,21 @@ export function orderSteps({stored, events, emails, failures}) {
   const add = (key, type, at) => steps.get(key) ?? steps.set(key, {key, type, at, failures: [], ...eventInWords(type)}).get(key);
   let latest = 0;
   for (const {id, type, happenedAt, handledAt} of stored) {
-    // The publishers' clocks may differ, but the order of handling is certain.
-    latest = Math.max(latest, Date.parse(happenedAt ?? handledAt));
-    add(id, type, latest);
+    const time = Date.parse(happenedAt ?? handledAt);
+    add(id, type, latest - time > CLOCK_MILLIS ? time : Math.max(latest, time)).handledAt = Date.parse(handledAt);
+    latest = Math.max(latest, time);
   }
   for (const {event, json} of events) {
     Object.assign(add(event.id, event.type, Date.parse(event.time) || latest), {event, json, service: event.source.replace(/^\//, "")});
   }
+  const timeOf = (email) => Date.parse(email.sentAt ?? email.updatedAt);
+  // Only the first email about the order's outcome is published as an event.
+  const [announced] = emails.filter((it) => OUTCOMES.includes(it.template) && EMAILS[it.status]?.type).sort((a, b) => timeOf(a) - timeOf(b));
+  const hasEmailEvent = events.some(({event}) => event.type.startsWith("notification."));
   for (const email of emails) {
     const {type, title = email.status, tone} = EMAILS[email.status] ?? {};
     const published = [...steps.values()].find((it) => it.event?.data?.notificationId === email.id && it.type === type);
-    const step = published ?? add(email.id, type ?? "", Date.parse(email.sentAt ?? email.updatedAt));
+    const step = published ?? add(email.id, email === announced && !hasEmailEvent ? type : "", timeOf(email));
     const isRecorded = email.channel === "record" && email.status === "SENT";
     Object.assign(step, {email, title: isRecorded ? "Email recorded" : title, tone, service: "notification-service"});
   }
@@ -44,10 +53,10 @@ export function orderSteps({stored, events, emails, failures}) {
   return [...steps.values()].sort((a, b) => a.at - b.at);
 }
 
-/** Returns the step that completed a refund. Without the events' JSON, refunds and steps are paired in order if they are equally many. */
+/** Returns the step that completed a refund. Without the events' JSON, refunds and steps are paired in order. */
 export function stepOfRefund(refund, refunds, steps) {
   const completed = steps.filter((it) => REFUNDED.test(it.type));
-  const named = steps.findLast((it) => refund.reference && it.event?.data?.providerReference === refund.reference);
+  const named = steps.find((it) => refund.reference && it.event?.data?.providerReference === refund.reference);
   const succeeded = refunds.filter((it) => it.status === "SUCCEEDED");
-  return named ?? (succeeded.length === completed.length ? completed[succeeded.indexOf(refund)] : undefined);
+  return named ?? (succeeded.length <= completed.length ? completed[succeeded.indexOf(refund)] : undefined);
 }

@@ -9,7 +9,9 @@ import {clock, money, sentence} from "./words.js";
 /** Beyond this, the time since the first step says less than the time of day. */
 const ELAPSED_MILLIS = 60_000;
 
-/** @param problem why order-service's own events are missing, if they are */
+const LATE_MILLIS = 2000;
+
+/** @param problem why the steps of order-service or the emails are missing, if they are */
 export function timelineCard({order, steps, problem, uncovered}, {session, journal, consumers}) {
   function step(it, index) {
     const elapsed = it.at - steps[0].at;
@@ -27,7 +29,7 @@ export function timelineCard({order, steps, problem, uncovered}, {session, journ
   }
 
   const {problem: unreadable, isPartial} = journal.state();
-  const warning = problem?.message ?? (unreadable ? `The events of added services may be missing. ${unreadable.message}`
+  const warning = problem ? `Some steps may be missing. ${problem.message}` : (unreadable ? `The events of added services may be missing. ${unreadable.message}`
     : isPartial && "The journal has too many events from that time, so the events of added services may be missing.");
   return h("div", {id: "order-timeline"}, card("Timeline", [
     warning && h("div", {class: "padded"}, notice("warn", warning)),
@@ -39,13 +41,15 @@ export function timelineCard({order, steps, problem, uncovered}, {session, journ
   ]));
 }
 
-/** The author and the reason of a refund are stored only if it belongs to a cancellation. */
-function about({type, event, email}, order) {
+function about({type, event, email, at, handledAt}, order) {
   if (email) return sentence(email.template.replaceAll("-", " "));
-  // The amount of payment.refunded includes earlier refunds.
-  const amount = /^payment\.refund-/.test(type) && typeof event?.data?.amount?.amount === "string" && money(event.data.amount);
-  const reason = /^(payment\.refunded|order\.(free-)?cancelled)\./.test(type) && order.reason && `Cancelled: ${cancelledBecause(order)}`;
-  return [amount, reason].filter(Boolean).join(" · ");
+  return [
+    /^payment\.refund-/.test(type) && typeof event?.data?.amount?.amount === "string" && money(event.data.amount),
+    // It also follows a cancellation if earlier refunds have left nothing to refund.
+    type.startsWith("payment.refunded.") && "Nothing of the payment is left",
+    /^order\.(free-)?cancelled\./.test(type) && order.reason && sentence(cancelledBecause(order)),
+    handledAt - at > LATE_MILLIS && `Handled ${duration(handledAt - at)} later`,
+  ].filter(Boolean).join(" · ");
 }
 
 const failure = ({isParked, service, reason, time, href}) => h("div", {class: "failure"}, notice(isParked ? "bad" : "warn",

@@ -8,7 +8,8 @@ import {refresh} from "./console/live.js";
 import {button, card, facts, heading, mono, notice, table} from "./console/parts.js";
 import {link} from "./console/shell.js";
 import {lettersCard} from "./dead-letters.js";
-import {consumerList} from "./event-dialog.js";
+import {consumerList, publisherOf} from "./event-dialog.js";
+import {SERVICES} from "./journey.js";
 import {customerCard, emailsCard, notesCard} from "./order-customer.js";
 import {orderFailures} from "./order-failures.js";
 import {orderJournal} from "./order-journal.js";
@@ -51,11 +52,12 @@ export function orderView({session, feed, log, status}, id) {
       session.isOperator && timelineRead.then(({data}) => data?.items[0] && tryGet(`/traces/${data.items[0].traceId}`)),
       consumers.load(),
     ]);
-    const steps = () => orderSteps({stored: stored.data?.items ?? [], events: journal.events(), emails: emails.data?.items ?? [], failures: failed.failures ?? []});
+    const events = () => journal.events().filter(({event}) => session.isStaff || SERVICES.includes(publisherOf(event)));
+    const steps = () => orderSteps({stored: stored.data?.items ?? [], events: events(), emails: emails.data?.items ?? [], failures: failed.failures ?? []});
     // A span shows when an added service published, also after a redrive.
     const published = (trace?.data?.spans ?? []).filter((it) => it.kind === "PRODUCER").map((it) => it.startedAt);
     await journal.complete(steps(), [order.placedAt, order.updatedAt, ...published].map(Date.parse));
-    return {order: checked, failed, steps: steps(), problem: stored.problem, payments, emails, user, notes, trace};
+    return {order: checked, failed, steps: steps(), problem: stored.problem ?? emails.problem, payments, emails, user, notes, trace};
   }
 
   const render = ({order, failed, steps, problem, payments, emails, user, notes, trace}) => [

@@ -293,6 +293,21 @@ test("an event is one step, whichever sources have it, and the order of handling
   assert.deepEqual(refunds.map((it) => stepOfRefund(it, refunds, steps)?.key), [undefined, "b"]);
 });
 
+test("a step keeps its own time however late it is handled, and only one email has an event", () => {
+  const at = (second) => `2026-01-01T00:00:0${second}Z`;
+  const refunded = (id, type, second) => ({ event: { id, type, source: "/p", time: at(second), data: { providerReference: "re_1" } }, json: "{}" });
+  const steps = orderSteps({
+    stored: [{ id: "a", type: "order.cancelled.v1", happenedAt: at(5) }, { id: "b", type: "payment.captured.v1", happenedAt: at(1), handledAt: at(6) }],
+    events: [refunded("c", "payment.refund-succeeded.v1", 2), refunded("d", "payment.refunded.v1", 6)],
+    emails: [8, 7].map((second) => ({ id: `mail${second}`, template: "order-cancelled", status: "SENT", sentAt: at(second) })),
+    failures: [],
+  });
+  assert.deepEqual(steps.map((it) => it.key), ["b", "c", "a", "d", "mail7", "mail8"]);
+  assert.deepEqual(steps.slice(4).map((it) => it.type), ["notification.sent.v1", ""]);
+  const refund = { status: "SUCCEEDED", reference: "re_1" };
+  assert.equal(stepOfRefund(refund, [refund], steps).key, "c");
+});
+
 test("an order's state is described in words, whatever it is", () => {
   const orders = [
     { status: "PLACED", waitingFor: "credit" },

@@ -67,7 +67,7 @@ final class RegistryContract {
             if (type.equals(HEARTBEAT) && !event.has("profile")) {
                 event.set("profile", JSON.valueToTree(Profile.UNKNOWN));
             }
-            if (type.equals(HEARTBEAT) && !event.path(DEAD_LETTERS).isIntegralNumber()) {
+            if (type.equals(HEARTBEAT) && !event.has(DEAD_LETTERS)) {
                 event.put(DEAD_LETTERS, -1);
             }
             if (event.get("profile") instanceof ObjectNode profile && !profile.has("paused")) {

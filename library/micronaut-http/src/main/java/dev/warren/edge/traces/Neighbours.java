@@ -76,14 +76,20 @@ final class Neighbours {
                         Trace.without(trace, new Missing(instance.service(), instance.id(), reason(thrown)))));
     }
 
-    /** The token is sent only to an instance that asks for one, because the others cannot verify it. */
+    /** A verified token opens the whole shop, so it is sent only to an instance that asks for one. */
     private Mono<Trace> askEdge(Instance instance, String trace, @Nullable String authorization) {
         URI uri = addresses.of(instance).resolve("/traces/" + trace + "?local=true");
-        return Mono.from(client.retrieve(HttpRequest.GET(uri), Trace.class))
-                .onErrorResume(
-                        thrown -> authorization != null && hasStatus(thrown, HttpStatus.UNAUTHORIZED),
-                        thrown -> Mono.from(client.retrieve(
-                                HttpRequest.GET(uri).header(HttpHeaders.AUTHORIZATION, authorization), Trace.class)));
+        Mono<Trace> anonymously = Mono.defer(() -> Mono.from(client.retrieve(HttpRequest.GET(uri), Trace.class)));
+        if (authorization == null) {
+            return anonymously;
+        }
+        Mono<Trace> withToken = Mono.defer(() -> Mono.from(
+                client.retrieve(HttpRequest.GET(uri).header(HttpHeaders.AUTHORIZATION, authorization), Trace.class)));
+        return security.isEmpty()
+                ? withToken
+                : anonymously.onErrorResume(
+                        thrown -> hasStatus(thrown, HttpStatus.UNAUTHORIZED) || hasStatus(thrown, HttpStatus.FORBIDDEN),
+                        thrown -> withToken);
     }
 
     private Mono<Trace> askConsole(Instance instance, URI console, String trace) {

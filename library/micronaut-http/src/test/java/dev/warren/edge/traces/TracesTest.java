@@ -3,14 +3,21 @@ package dev.warren.edge.traces;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.warren.edge.discovery.Addresses;
+import dev.warren.edge.discovery.LiveInstances;
+import dev.warren.edge.security.SecuritySettings;
 import dev.warren.edge.testing.Announced;
 import dev.warren.edge.testing.Owner;
+import dev.warren.edge.traces.KeptSpans.TraceSettings;
 import dev.warren.local.TestClient;
 import io.micronaut.context.annotation.Property;
+import io.micronaut.http.client.HttpClient;
+import io.micronaut.http.client.annotation.Client;
 import io.micronaut.test.extensions.junit5.annotation.MicronautTest;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -91,6 +98,24 @@ class TracesTest {
             assertThat(asked.path()).isEqualTo("/traces/" + TRACE + "?local=true");
             assertThat(asked.header("Authorization")).isEqualTo("Bearer a-token");
         });
+    }
+
+    @Test
+    void a_secured_instance_sends_the_token_only_to_those_that_ask_for_it(
+            Addresses addresses,
+            @Client("gateway") HttpClient client,
+            TraceSettings settings,
+            LiveInstances instances) {
+        var security = new SecuritySettings("0123456789abcdefghijklmnopqrstuvwxyz", null, null, "warren", "warren");
+        silent.does((exchange, asked) ->
+                Owner.say(exchange, asked.header("Authorization") == null ? 401 : 404, new byte[1]));
+
+        new Neighbours(instances, addresses, client, settings, Optional.of(security))
+                .complete(new Trace(TRACE, List.of(), List.of()), null, "Bearer a-token")
+                .join();
+
+        assertThat(silent.asked()).map(it -> it.header("Authorization")).containsExactly(null, "Bearer a-token");
+        assertThat(withoutTraces.asked()).map(it -> it.header("Authorization")).containsOnlyNulls();
     }
 
     @Test

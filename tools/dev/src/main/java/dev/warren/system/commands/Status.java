@@ -104,7 +104,7 @@ public final class Status extends WritingCommand {
         Service service = instance.service();
         int port = state.started(instance).map(State.ServiceRun::port).orElse(service.port());
         Edge edge = parts.services().edge(port, state);
-        boolean ready = (alive || isOutside) && edge.isReady();
+        boolean ready = (alive || isOutside) && parts.services().isReady(instance.service(), port, state);
         String known = registered.getOrDefault(service.at(port), "GONE");
         boolean isOfEngine = service.described().isOfEngine();
         var detail = new StringBuilder(state.url(port))

@@ -197,12 +197,16 @@ public final class ServicePart {
      * @throws LocalException {@code SERVICE_NOT_READY} with the end of a log, at once when the process of any instance ended
      */
     void awaitReady(Instance instance, State state, boolean isNew, Consumer<String> told) {
-        Edge edge = edge(state.run(instance).port(), state);
+        int port = state.run(instance).port();
+        Edge edge = edge(port, state);
         var wait = StartupWait.of(state.run(instance).process());
         String trouble = "";
         var description = new StaleDescription(home, instance.service());
         while (!Await.until(
-                LASTING, () -> ended(state).isPresent() || (isNew && description.isRefused()) || edge.isReady())) {
+                LASTING,
+                () -> ended(state).isPresent()
+                        || (isNew && description.isRefused())
+                        || isReady(instance.service(), port, state))) {
             String now = instance.service().described().isOfEngine()
                     ? trouble(edge)
                     : ": " + state.url(state.run(instance).port()) + "/health/readiness does not return 200";
@@ -298,6 +302,23 @@ public final class ServicePart {
     }
 
     /** What keeps a service from being ready, in its own words after a colon; empty when it is ready or says nothing. */
+    /** An added service gets the operator's token only if it asks for one, because it may be unable to verify it. */
+    public boolean isReady(Service service, int port, State state) {
+        if (service.described().isOfEngine()) {
+            return edge(port, state).isReady();
+        }
+        try {
+            int status = new Edge(URI.create(state.url(port)))
+                    .within(PATIENCE)
+                    .get("/health/readiness")
+                    .status();
+            return status == 200
+                    || ((status == 401 || status == 403) && edge(port, state).isReady());
+        } catch (IOException notListening) {
+            return false;
+        }
+    }
+
     private static String trouble(Edge edge) {
         try {
             return trouble(edge.get("/health/readiness").body());
