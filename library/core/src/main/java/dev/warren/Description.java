@@ -50,6 +50,10 @@ final class Description {
     final List<ConsumeInterceptor> consumeInterceptors = new ArrayList<>();
     final List<PublishInterceptor> publishInterceptors = new ArrayList<>();
     final Map<Class<?>, Retries> retries = new HashMap<>();
+
+    /** The events of listeners whose beans a framework has replaced. Their settings may be left without a handler. */
+    final Set<Class<?>> ofReplacedListeners = new HashSet<>();
+
     final List<Repeat> repeats = new ArrayList<>();
     final List<Answer<?, ?>> answers = new ArrayList<>();
     boolean catchesUp;

@@ -4,6 +4,7 @@ import dev.warren.messaging.encoding.CheckedCodec;
 import dev.warren.messaging.encoding.EventClassCheck;
 import java.lang.reflect.Type;
 import java.util.HashSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +40,10 @@ record DescriptionCheck(Description service) {
         service.published.stream().filter(it -> !written.contains(it)).forEach(checked::requireFrameworkContent);
         service.routing.destinations.keySet().forEach(checked::publishesToExistingExchange);
         written.stream()
+                .filter(service.consumed::contains)
+                .forEach(it ->
+                        EventClassCheck.publishedAndConsumed(checked, it, service.genericTypes.getOrDefault(it, it)));
+        written.stream()
                 .filter(it -> !service.consumed.contains(it))
                 .forEach(it -> EventClassCheck.published(checked, it));
     }
@@ -54,6 +59,7 @@ record DescriptionCheck(Description service) {
             }
             handled.add(handler.event());
         }
+        service.ofReplacedListeners.stream().filter(it -> !handled.contains(it)).forEach(this::stopConsuming);
         for (Class<?> event : handled) {
             if (service.upcasts.containsKey(event)) {
                 throw new IllegalArgumentException(
@@ -75,6 +81,13 @@ record DescriptionCheck(Description service) {
                             .formatted(service.name, without));
         }
         Routing.warnOfSharedSources(service.participant().routes(), service.events(), service.declaredHandlers());
+    }
+
+    private void stopConsuming(Class<?> event) {
+        Predicate<Class<?>> isVersionOfIt = it -> service.upcast(it).equals(event);
+        service.retries.remove(event);
+        service.consumed.removeIf(isVersionOfIt);
+        service.routing.sources.removeIf(it -> isVersionOfIt.test(it.event()));
     }
 
     private void requireErasure(boolean isHandled) {

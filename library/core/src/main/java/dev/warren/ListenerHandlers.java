@@ -7,6 +7,7 @@ import java.lang.reflect.Type;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,10 +16,12 @@ record ListenerHandlers(WarrenBuilder builder, Description service) {
 
     private static final Logger log = LoggerFactory.getLogger(Listener.class);
 
-    void addAll(List<Listener> listeners) {
+    /** @param replaced these get no handler, but count for the names of the others, which are stored */
+    void addAll(List<Listener> listeners, List<Listener> replaced) {
+        replaced.forEach(it -> service.ofReplacedListeners.addAll(it.signature().events()));
         for (var listener : listeners) {
             for (Class<?> event : listener.signature().events()) {
-                long unnamed = listeners.stream()
+                long unnamed = Stream.concat(listeners.stream(), replaced.stream())
                         .filter(it -> it.signature().events().contains(event)
                                 && nameOf(it).isEmpty())
                         .count();

@@ -438,8 +438,18 @@ public final class WarrenBuilder {
      */
     @API(status = API.Status.INTERNAL)
     public void listeners(List<Listener> listeners) {
+        listeners(listeners, List.of());
+    }
+
+    /**
+     * Like {@link #listeners(List)}, for an application in which other beans replace those of some listeners.
+     *
+     * @hidden
+     */
+    @API(status = API.Status.INTERNAL)
+    public void listeners(List<Listener> listeners, List<Listener> replaced) {
         service.waitsForStart = true;
-        new ListenerHandlers(this, service).addAll(listeners);
+        new ListenerHandlers(this, service).addAll(listeners, replaced);
     }
 
     /**

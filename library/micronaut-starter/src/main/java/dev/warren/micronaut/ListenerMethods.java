@@ -1,5 +1,6 @@
 package dev.warren.micronaut;
 
+import dev.warren.WarrenBuilder;
 import dev.warren.messaging.handlers.Listener;
 import dev.warren.messaging.handlers.ListenerAttributes;
 import dev.warren.messaging.handlers.ListenerTransaction;
@@ -65,11 +66,42 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
 
     /** @throws IllegalStateException if a method cannot be a listener */
     List<Listener> all() {
-        isRead = true;
-        return found.stream()
-                .filter(it -> !isOnlyBaseClass(it.bean()))
+        var beans = new ReplacedBeans(context);
+        return candidates()
+                .filter(it -> beans.replacementOf(it.bean()).isEmpty())
                 .map(it -> listener(it.bean(), it.method()))
                 .toList();
+    }
+
+    /** Adds the listeners to a service, and warns of each event that only a replaced bean listens to. */
+    void addTo(WarrenBuilder service) {
+        List<Listener> listeners = all();
+        var replaced = new ArrayList<Listener>();
+        var beans = new ReplacedBeans(context);
+        candidates()
+                .forEach(it -> beans.replacementOf(it.bean()).ifPresent(replacement -> {
+                    Listener listener = listener(it.bean(), it.method());
+                    replaced.add(listener);
+                    listener.signature().events().stream()
+                            .filter(event -> listeners.stream()
+                                    .noneMatch(
+                                            other -> other.signature().events().contains(event)))
+                            .forEach(event -> log.warn(
+                                    "No listener gets {}, because the bean {} is replaced by {}, which has no @WarrenListener for it",
+                                    event.getName(),
+                                    classOf(it.bean()).getName(),
+                                    replacement
+                                            .getDeclaringType()
+                                            .filter(type -> !type.equals(replacement.getBeanType()))
+                                            .map(type -> "a bean of " + type.getName())
+                                            .orElse(classOf(replacement).getName())));
+                }));
+        service.listeners(listeners, replaced);
+    }
+
+    private Stream<Found> candidates() {
+        isRead = true;
+        return found.stream().filter(it -> !isOnlyBaseClass(it.bean()));
     }
 
     /** {@link ListenerScope} cannot know that a class is meant to be extended, and its events would be handled twice. */
@@ -83,7 +115,7 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
                         .anyMatch(it -> !it.equals(type) && type.isAssignableFrom(it));
     }
 
-    private static Class<?> classOf(BeanDefinition<?> bean) {
+    static Class<?> classOf(BeanDefinition<?> bean) {
         return bean.isProxy() ? bean.getBeanType().getSuperclass() : bean.getBeanType();
     }
 

@@ -15,6 +15,7 @@ import io.micronaut.context.event.StartupEvent;
 import io.micronaut.context.exceptions.NonUniqueBeanException;
 import io.micronaut.core.order.Ordered;
 import io.micronaut.core.type.Argument;
+import io.micronaut.core.version.VersionUtils;
 import io.micronaut.data.connection.jdbc.advice.DelegatingDataSource;
 import io.micronaut.inject.qualifiers.Qualifiers;
 import io.micronaut.rabbitmq.annotation.RabbitConnection;
@@ -58,6 +59,15 @@ final class WarrenStartup implements ApplicationEventListener<StartupEvent>, Ord
                 start();
             } catch (RuntimeException e) {
                 failure = e;
+            } catch (LinkageError e) {
+                if (!String.valueOf(e.getMessage()).matches("(?s).*io[./]micronaut[./].*")) {
+                    throw e;
+                }
+                failure = new IllegalStateException(
+                        ("Warren's starter supports Micronaut 4, and was tried with the core of Micronaut 5.2. This"
+                                        + " application has Micronaut %s, and lacks %s. Check the versions of its Micronaut modules")
+                                .formatted(VersionUtils.getMicronautVersion(), e.getMessage()),
+                        e);
             } finally {
                 context.getBean(EarlyCalls.class).startEnded();
             }
@@ -88,7 +98,7 @@ final class WarrenStartup implements ApplicationEventListener<StartupEvent>, Ord
     /** @param connects whether to set the application's database and broker */
     WarrenBuilder describe(boolean needsName, boolean connects) {
         var service = Warren.service(name(needsName));
-        service.listeners(context.getBean(ListenerMethods.class).all());
+        context.getBean(ListenerMethods.class).addTo(service);
         applySettings(service);
         new ApplicationJson(context).applyTo(service);
         if (connects) {

@@ -265,4 +265,16 @@ class StartupTest {
                     .hasMessageContainingAll("[main, partner]", "rabbitmq.servers.default", "WarrenCustomizer");
         }
     }
+
+    @Test
+    void a_missing_method_of_micronaut_is_explained_with_the_supported_versions() {
+        WarrenCustomizer unlinked = service -> {
+            throw new NoSuchMethodError("'void io.micronaut.transaction.TransactionStatus.flush()'");
+        };
+
+        assertThatThrownBy(() -> ApplicationContext.builder(Map.of("warren.enabled", false))
+                        .singletons(unlinked)
+                        .start())
+                .hasStackTraceContaining("supports Micronaut 4");
+    }
 }

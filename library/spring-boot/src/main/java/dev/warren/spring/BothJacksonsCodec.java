@@ -5,6 +5,7 @@ import dev.warren.messaging.encoding.CheckedCodec;
 import dev.warren.messaging.encoding.EventClass;
 import dev.warren.messaging.encoding.ForeignMessage;
 import dev.warren.messaging.encoding.Jackson2Codec;
+import dev.warren.messaging.encoding.JsonFields;
 import dev.warren.messaging.encoding.MisnamedFieldException;
 import java.io.IOException;
 import java.lang.reflect.Type;
@@ -29,7 +30,8 @@ final class BothJacksonsCodec implements CheckedCodec {
     private final Supplier<CheckedCodec> twoWithNames =
             lazy(() -> new Jackson2Codec(Jackson2Codec.withParameterNames()));
     private final Supplier<CheckedCodec> three = lazy(Jackson3Codec::byDefault);
-    private final Supplier<CheckedCodec> threeLikeTwo = lazy(Jackson3Codec::withEnumNames);
+    private final Supplier<CheckedCodec> threeLikeTwo = lazy(() -> Jackson3Codec.after(two, true));
+    private final Supplier<CheckedCodec> threeWithoutFormats = lazy(() -> Jackson3Codec.after(two, false));
     private final Supplier<CheckedCodec> threeForOthers = lazy(Jackson3Codec::forOtherPublishers);
     private final Map<Type, Choice> choices = new ConcurrentHashMap<>();
     private final Map<Type, Boolean> fitsBoth = new ConcurrentHashMap<>();
@@ -73,9 +75,7 @@ final class BothJacksonsCodec implements CheckedCodec {
 
     /** Without its Kotlin module, Jackson 2 can create some Kotlin classes but misses their defaults and Booleans. */
     private boolean lacksKotlin(Class<?> part) {
-        return KotlinDetector.isKotlinType(part)
-                && two.mapper().getRegisteredModuleIds().stream()
-                        .noneMatch(it -> it.toString().contains("Kotlin"));
+        return KotlinDetector.isKotlinType(part) && !two.knowsKotlin();
     }
 
     /** Kotlin appends a hash to the getter of such a property, and Jackson 2 would write it as part of the name. */
@@ -144,11 +144,14 @@ final class BothJacksonsCodec implements CheckedCodec {
                 throw failure;
             }
             // Another publisher, or an earlier release, may have used the other version.
-            try {
-                return (isWrittenByTwo ? three.get() : twoWithNames.get()).read(json, type);
-            } catch (IOException alsoUnreadable) {
-                throw failure;
+            for (var other : isWrittenByTwo ? List.of(three, threeWithoutFormats) : List.of(twoWithNames)) {
+                try {
+                    return other.get().read(json, type);
+                } catch (IOException alsoUnreadable) {
+                    failure.addSuppressed(alsoUnreadable);
+                }
             }
+            throw failure;
         }
     }
 
@@ -201,6 +204,16 @@ final class BothJacksonsCodec implements CheckedCodec {
     @Override
     public List<String> unreadFields(Class<?> event, Class<?> type) {
         return reader(event).unreadFields(event, type);
+    }
+
+    @Override
+    public JsonFields writtenFields(Class<?> event, Class<?> type) {
+        return writer(event).writtenFields(event, type);
+    }
+
+    @Override
+    public JsonFields readFields(Class<?> event, Class<?> type) {
+        return reader(event).readFields(event, type);
     }
 
     @Override

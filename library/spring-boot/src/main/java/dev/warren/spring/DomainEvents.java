@@ -1,11 +1,16 @@
 package dev.warren.spring;
 
 import dev.warren.Event;
+import dev.warren.messaging.ConsumeInterceptor;
+import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.log.ProblemLog;
 import dev.warren.spring.EventOrigins.Origin;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +41,11 @@ final class DomainEvents implements ApplicationListener<ApplicationEvent>, Order
     private final EventOrigins origins = new EventOrigins();
     private final ProblemLog unsent = new ProblemLog(log);
     private final Map<Class<?>, Boolean> leftToApplication = new ConcurrentHashMap<>();
+
+    private final Set<Class<?>> mayBeDoubled = ConcurrentHashMap.newKeySet();
+
+    /** The number of singletons at the last search for late forwarders. */
+    private final AtomicInteger searchedAmong = new AtomicInteger();
 
     /** Not injected: Spring creates a listener for the first event, which can precede the application's database. */
     private volatile @Nullable Backend backend;
@@ -99,6 +109,7 @@ final class DomainEvents implements ApplicationListener<ApplicationEvent>, Order
         if (mode == Mode.ALWAYS) {
             return false;
         }
+        warnOfLateForwarders();
         Boolean known = leftToApplication.get(event);
         if (known != null) {
             return known;
@@ -116,8 +127,33 @@ final class DomainEvents implements ApplicationListener<ApplicationEvent>, Order
         return listener.isPresent();
     }
 
+    /**
+     * A lazy bean is created after the decision about its event. The decision stays, because the bean may forward
+     * nothing, and the events would then be lost.
+     */
+    private void warnOfLateForwarders() {
+        if (mode != Mode.AUTO || searchedAmong.getAndSet(beans.getSingletonCount()) == beans.getSingletonCount()) {
+            return;
+        }
+        leftToApplication.forEach((event, isLeft) -> {
+            if (!isLeft && !mayBeDoubled.contains(event)) {
+                new ForwardingListeners(beans)
+                        .find(event)
+                        .filter(it -> mayBeDoubled.add(event))
+                        .ifPresent(listener -> log.warn(
+                                "Spring events of {} are published automatically, although {}. That bean was created late, so"
+                                        + " each event may be sent twice, once as it was before the bean changed it. If the bean"
+                                        + " forwards them, add @Lazy(false) to it or set warren.domain-events=never. Otherwise"
+                                        + " set warren.domain-events=always",
+                                event.getName(),
+                                listener));
+            }
+        });
+    }
+
     /** Returns whether this object is in the outbox already, because it was published as a Spring event. */
     boolean hasPublished(Object event, Map<String, String> headers) {
+        warnOfLateForwarders();
         boolean published = origins.is(event, Origin.SPRING);
         if (published && !headers.isEmpty()) {
             log.warn(
@@ -129,10 +165,19 @@ final class DomainEvents implements ApplicationListener<ApplicationEvent>, Order
         return published;
     }
 
-    /** Keeps an object that Warren has published or delivered from being published again as a Spring event. */
+    /** Keeps an object that Warren has published from being published again as a Spring event. */
     void exclude(Object event) {
         if (mode != Mode.NEVER) {
             origins.remember(event, Origin.WARREN);
+        }
+    }
+
+    /** Runs a listener, and keeps its event from being published again as a Spring event. */
+    void receive(Object event, Supplier<MessageMetadata> message, ConsumeInterceptor.Next call) throws Exception {
+        if (mode == Mode.NEVER) {
+            call.proceed();
+        } else {
+            origins.receive(event, message.get().id(), call);
         }
     }
 

@@ -2,18 +2,22 @@ package dev.warren.spring;
 
 import dev.warren.messaging.encoding.CheckedCodec;
 import dev.warren.messaging.encoding.EventClass;
+import dev.warren.messaging.encoding.JsonFields;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.ClassUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.Version;
 import tools.jackson.databind.AnnotationIntrospector;
+import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.ObjectMapper;
@@ -21,10 +25,12 @@ import tools.jackson.databind.PropertyName;
 import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.deser.bean.BeanDeserializer;
 import tools.jackson.databind.exc.InvalidDefinitionException;
 import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.AnnotatedParameter;
+import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.ser.bean.BeanSerializerBase;
 import tools.jackson.databind.ser.impl.UnknownSerializer;
@@ -46,9 +52,16 @@ record Jackson3Codec(ObjectMapper mapper, Jackson3Reader reader) implements Chec
         return of(defaults().build());
     }
 
-    /** Reads enum constants as Jackson 2 writes them. */
-    static CheckedCodec withEnumNames() {
-        return of(defaults().disable(EnumFeature.READ_ENUMS_USING_TO_STRING).build());
+    /**
+     * Also reads what Jackson 2 writes without its Kotlin module.
+     *
+     * @param usesFormats whether {@code @JsonFormat} on a parameter applies, which that writer does not see
+     */
+    static CheckedCodec after(CheckedCodec jackson2, boolean usesFormats) {
+        var mapper = defaults().disable(EnumFeature.READ_ENUMS_USING_TO_STRING);
+        return of(
+                mapper.annotationIntrospector(new Jackson2Names(mapper.annotationIntrospector(), jackson2, usesFormats))
+                        .build());
     }
 
     /** Reads what Jackson 3 writes, and still sets the fields that only Jackson 2 sets by default. */
@@ -65,7 +78,7 @@ record Jackson3Codec(ObjectMapper mapper, Jackson3Reader reader) implements Chec
     private static JsonMapper.Builder defaults() {
         var mapper = JsonMapper.builder()
                 .findAndAddModules()
-                .addModule(Jackson3EventSources.module())
+                .addModules(Jackson3EventSources.module(), Jackson3ValueClasses.module())
                 .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
                 .disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE);
         return mapper.annotationIntrospector(
@@ -107,6 +120,53 @@ record Jackson3Codec(ObjectMapper mapper, Jackson3Reader reader) implements Chec
         } catch (JacksonException reportedWhenAnEventIsWritten) {
             return List.of();
         }
+    }
+
+    @Override
+    public JsonFields writtenFields(Class<?> event, Class<?> type) {
+        try {
+            var context = mapper._serializationContext();
+            boolean isBean = context.findValueSerializer(type) instanceof BeanSerializerBase;
+            return fields(
+                    context.introspectBeanDescription(mapper.constructType(type)),
+                    isBean,
+                    BeanPropertyDefinition::couldSerialize);
+        } catch (JacksonException | IllegalArgumentException reportedWhenAnEventIsWritten) {
+            return CheckedCodec.super.writtenFields(event, type);
+        }
+    }
+
+    @Override
+    public JsonFields readFields(Class<?> event, Class<?> type) {
+        try {
+            var context = mapper._deserializationContext();
+            var description = context.introspectBeanDescription(mapper.constructType(type));
+            boolean isBean =
+                    context.findNonContextualValueDeserializer(description.getType()) instanceof BeanDeserializer bean
+                            && !bean.getValueInstantiator().canCreateUsingDelegate()
+                            && description.findAnySetterAccessor() == null;
+            return fields(description, isBean, BeanPropertyDefinition::couldDeserialize);
+        } catch (JacksonException | IllegalArgumentException reportedByCannotCreate) {
+            return CheckedCodec.super.readFields(event, type);
+        }
+    }
+
+    private JsonFields fields(BeanDescription description, boolean isBean, Predicate<BeanPropertyDefinition> isUsed) {
+        var config = mapper.deserializationConfig();
+        var properties = description.findProperties().stream()
+                .filter(isUsed)
+                .map(it -> new JsonFields.Property(
+                        it.getInternalName(),
+                        it.getName(),
+                        Stream.ofNullable(config.getAnnotationIntrospector()
+                                        .findPropertyAliases(config, it.getPrimaryMember()))
+                                .flatMap(List::stream)
+                                .map(PropertyName::getSimpleName)
+                                .toList()))
+                .toList();
+        boolean knowsKotlin = mapper.registeredModules().stream()
+                .anyMatch(it -> it.getModuleName().contains("Kotlin"));
+        return new JsonFields(description.getBeanClass(), knowsKotlin, isBean, properties);
     }
 
     @Override

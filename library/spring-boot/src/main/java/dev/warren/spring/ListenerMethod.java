@@ -1,6 +1,8 @@
 package dev.warren.spring;
 
 import dev.warren.Event;
+import dev.warren.messaging.ConsumeInterceptor;
+import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.handlers.Listener;
 import dev.warren.messaging.handlers.ListenerAttributes;
 import dev.warren.messaging.handlers.ListenerTransaction;
@@ -22,7 +24,6 @@ import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.MethodIntrospector.MetadataLookup;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.messaging.Message;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -69,7 +70,8 @@ record ListenerMethod(
             var advice = new ListenerAdvice(this);
             advice.checkAnnotations();
             QueueListenerChecks.checkTransaction(this);
-            return new Listener(name(), signature(), attributes(), transaction.apply(this), invoker(advice));
+            return new Listener(
+                    name(), signature(), attributes(), transaction.apply(this), new Receiving(beans, invoker(advice)));
         });
     }
 
@@ -139,14 +141,6 @@ record ListenerMethod(
     }
 
     private @Nullable Object invoke(Method invocable, Object target, @Nullable Object[] arguments) throws Exception {
-        // A listener that passes the event on to Spring's listeners would otherwise receive it again without end.
-        var domainEvents = beans.getBean(DomainEventsConfiguration.BEAN, DomainEvents.class);
-        for (Object argument : arguments) {
-            Object event = argument instanceof Message<?> it ? it.getPayload() : argument;
-            if (event != null) {
-                domainEvents.exclude(event);
-            }
-        }
         ReflectionUtils.makeAccessible(invocable);
         try {
             return invocable.invoke(target, arguments);
@@ -155,6 +149,22 @@ record ListenerMethod(
                 throw error;
             }
             throw e.getCause() instanceof Exception cause ? cause : e;
+        }
+    }
+
+    /** A listener that passes the event on to Spring's listeners would otherwise receive it again without end. */
+    private record Receiving(ConfigurableListableBeanFactory beans, Listener.Invoker method)
+            implements Listener.Invoker {
+
+        @Override
+        public @Nullable Object invoke(@Nullable Object[] arguments) throws Exception {
+            return method.invoke(arguments);
+        }
+
+        @Override
+        public void around(Object event, Supplier<MessageMetadata> message, ConsumeInterceptor.Next call)
+                throws Exception {
+            beans.getBean(DomainEventsConfiguration.BEAN, DomainEvents.class).receive(event, message, call);
         }
     }
 }

@@ -20,8 +20,7 @@ import org.springframework.transaction.ReactiveTransactionManager;
 /** Runs Warren on the application's own database, transactions, broker and metrics. */
 @AutoConfiguration
 @ConditionalOnProperty(name = "warren.enabled", matchIfMissing = true)
-@Import({BrokerConfiguration.class, HealthConfiguration.class, DomainEventsConfiguration.class, SagasConfiguration.class
-})
+@Import({BrokerConfiguration.class, HealthRegistrar.class, DomainEventsConfiguration.class, SagasConfiguration.class})
 class WarrenAutoConfiguration {
 
     WarrenAutoConfiguration(Environment environment, ListableBeanFactory beans) {

@@ -8,10 +8,13 @@ import dev.warren.spring.contracts.Billing.PaymentReceived;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.event.EventListener;
@@ -83,6 +86,21 @@ class DomainEventsTest {
             assertThat(context.getBean(WarrenTester.class).recorded())
                     .containsExactly(new RecordedEvent(invoice, Map.of("tenant", "north"), null));
         });
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void a_forwarder_that_is_created_after_the_first_event_is_named_once(CapturedOutput log) {
+        onH2().withBean(Outgoing.class)
+                .withBean("forwarder", CopyingForwarder.class, CopyingForwarder::new, it -> it.setLazyInit(true))
+                .run(context -> {
+                    commit(context, invoice);
+                    assertThat(log).contains("although the bean 'forwarder'", "@Lazy(false)");
+
+                    commit(context, new InvoiceSent("Bo"));
+                    assertThat(log.getAll()).containsOnlyOnce("although the bean");
+                    assertThat(published(context)).hasSize(4);
+                });
     }
 
     static class ImmediateForwarder extends Outgoing {

@@ -71,6 +71,16 @@ public interface CheckedCodec {
         return List.of();
     }
 
+    /** Returns the properties that are written for the event class, or for a part of it. */
+    default JsonFields writtenFields(Class<?> event, Class<?> type) {
+        return new JsonFields(type, false, false, List.of());
+    }
+
+    /** Returns the properties that are read for the event class, or for a part of it. */
+    default JsonFields readFields(Class<?> event, Class<?> type) {
+        return new JsonFields(type, false, false, List.of());
+    }
+
     /** Returns why no instance of a type can be created, where the type is the event class or part of it. */
     Optional<String> cannotCreate(Class<?> event, Class<?> type);
 }

@@ -112,6 +112,20 @@ public final class EventClassCheck {
                 .forEach(it -> log.warn("{} is written without some of its annotations: {}", event, it));
     }
 
+    /** Only warns, because the fields may not matter to the application's listeners. */
+    public static void publishedAndConsumed(CheckedCodec codec, Class<?> event, Type type) {
+        List<String> lost = new RoundTrip(codec, event).lostFields(new EventClass(type));
+        if (!lost.isEmpty()) {
+            log.warn(
+                    "{} is not read as it is written: {} would get wrong values, or make the event a dead letter. {}",
+                    event,
+                    lost,
+                    codec.isDefault()
+                            ? "Change these properties, or use your own mapper with a starter's warren.json=application, which changes the JSON. Kotlin needs jackson-module-kotlin"
+                            : "Change these properties, or configure the mapper for them");
+        }
+    }
+
     private static Stream<String> ignoredAnnotations(CheckedCodec codec, Class<?> event, EventClass shape) {
         int version = codec.jacksonVersion(event);
         int other = version == 2 ? 3 : 2;

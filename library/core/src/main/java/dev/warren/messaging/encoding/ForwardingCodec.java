@@ -43,6 +43,16 @@ public interface ForwardingCodec extends CheckedCodec {
     }
 
     @Override
+    default JsonFields writtenFields(Class<?> event, Class<?> type) {
+        return own().writtenFields(event, type);
+    }
+
+    @Override
+    default JsonFields readFields(Class<?> event, Class<?> type) {
+        return own().readFields(event, type);
+    }
+
+    @Override
     default Optional<String> cannotCreate(Class<?> event, Class<?> type) {
         return own().cannotCreate(event, type);
     }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.AnnotationIntrospector;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.PropertyName;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.deser.BeanDeserializer;
 import com.fasterxml.jackson.databind.deser.DefaultDeserializationContext;
@@ -80,7 +81,12 @@ public final class Jackson2Codec implements CheckedCodec {
         var mapper = JsonMapper.builder()
                 .findAndAddModules()
                 // A shaded jar may have lost the service files of these two. Jackson ignores a second registration.
-                .addModules(new Jdk8Module(), new JavaTimeModule(), ZoneIds.module(), EventSources.module())
+                .addModules(
+                        new Jdk8Module(),
+                        new JavaTimeModule(),
+                        ZoneIds.module(),
+                        EventSources.module(),
+                        KotlinTypes.durations())
                 .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
                 .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
                 .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -165,6 +171,62 @@ public final class Jackson2Codec implements CheckedCodec {
         } catch (JsonProcessingException reportedByCannotCreate) {
             return List.of();
         }
+    }
+
+    @Override
+    public JsonFields writtenFields(Class<?> event, Class<?> type) {
+        try {
+            boolean isBean = mapper.getSerializerProviderInstance().findValueSerializer(type) instanceof BeanSerializer;
+            var description = mapper.getSerializationConfig().introspect(mapper.constructType(type));
+            return fields(description, isBean, BeanPropertyDefinition::couldSerialize);
+        } catch (JsonProcessingException | IllegalArgumentException reportedWhenAnEventIsWritten) {
+            return CheckedCodec.super.writtenFields(event, type);
+        }
+    }
+
+    @Override
+    public JsonFields readFields(Class<?> event, Class<?> type) {
+        var config = mapper.getDeserializationConfig();
+        try {
+            var deserializer = ((DefaultDeserializationContext) mapper.getDeserializationContext())
+                    .createDummyInstance(config)
+                    .findNonContextualValueDeserializer(mapper.constructType(type));
+            var description = config.introspect(mapper.constructType(type));
+            boolean isBean = deserializer instanceof BeanDeserializer bean
+                    && !bean.getValueInstantiator().canCreateUsingDelegate()
+                    && description.findAnySetterAccessor() == null;
+            return fields(description, isBean, it -> it.couldDeserialize() || it.hasField());
+        } catch (JsonProcessingException | IllegalArgumentException reportedByCannotCreate) {
+            return CheckedCodec.super.readFields(event, type);
+        }
+    }
+
+    private JsonFields fields(BeanDescription description, boolean isBean, Predicate<BeanPropertyDefinition> isUsed) {
+        var annotations = mapper.getDeserializationConfig().getAnnotationIntrospector();
+        var properties = description.findProperties().stream()
+                .filter(isUsed)
+                .map(it -> new JsonFields.Property(
+                        memberName(it),
+                        it.getName(),
+                        Stream.ofNullable(annotations.findPropertyAliases(it.getPrimaryMember()))
+                                .flatMap(List::stream)
+                                .map(PropertyName::getSimpleName)
+                                .toList()))
+                .toList();
+        return new JsonFields(description.getBeanClass(), knowsKotlin(), isBean, properties);
+    }
+
+    /** Without a module for parameter names, Jackson knows a parameter only by the name in its annotation. */
+    private static String memberName(BeanPropertyDefinition property) {
+        String parameter = property.getPrimaryMember() instanceof AnnotatedParameter it
+                ? new ParameterNames().findImplicitPropertyName(it)
+                : null;
+        return parameter == null || parameter.contains("$") ? property.getInternalName() : parameter;
+    }
+
+    public boolean knowsKotlin() {
+        return mapper.getRegisteredModuleIds().stream()
+                .anyMatch(it -> it.toString().contains("Kotlin"));
     }
 
     /** Returns none if a property has no field of its name, because it may stand for any of the fields. */

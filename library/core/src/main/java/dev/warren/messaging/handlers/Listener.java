@@ -1,5 +1,6 @@
 package dev.warren.messaging.handlers;
 
+import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.MessageMetadata;
 import java.util.List;
 import java.util.function.Supplier;
@@ -23,6 +24,12 @@ public record Listener(
     public interface Invoker {
         @Nullable
         Object invoke(@Nullable Object[] arguments) throws Exception;
+
+        /** Runs one whole call, which includes the wait for an asynchronous result. */
+        default void around(Object event, Supplier<MessageMetadata> message, ConsumeInterceptor.Next call)
+                throws Exception {
+            call.proceed();
+        }
     }
 
     /** Returns the error that stops the application from starting with this listener. */
@@ -63,6 +70,6 @@ public record Listener(
 
     /** Calls the method on this thread, and blocks until its result is complete. */
     public void call(Object event, Supplier<MessageMetadata> message) throws Exception {
-        signature.call(invoker, event, message);
+        invoker.around(event, message, () -> signature.call(invoker, event, message));
     }
 }

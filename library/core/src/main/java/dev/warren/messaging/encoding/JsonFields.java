@@ -1,0 +1,51 @@
+package dev.warren.messaging.encoding;
+
+import java.lang.reflect.Field;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * The properties that one mapper writes or reads for a class.
+ *
+ * @param knowsKotlin whether the mapper has Jackson's Kotlin module
+ * @param isBean false if the class has its own serializer or deserializer, so that the properties do not apply
+ */
+@ApiStatus.Internal
+public record JsonFields(Class<?> owner, boolean knowsKotlin, boolean isBean, List<Property> properties) {
+
+    /** @param member Jackson's name for the field, getter or parameter, before any renaming */
+    public record Property(String member, String name, List<String> aliases) {}
+
+    /** Returns the JSON name of the field that a field's, parameter's or accessor's name refers to. */
+    public Optional<String> nameOf(String member) {
+        Optional<String> field = fieldOf(member);
+        return properties.stream()
+                .filter(it -> field.isPresent() && fieldOf(it.member()).equals(field))
+                .map(Property::name)
+                .findFirst();
+    }
+
+    /** Returns the field that each JSON name sets, or the member's name if no field matches it. */
+    Map<String, String> fieldsByName() {
+        var fields = new HashMap<String, String>();
+        properties.forEach(it -> fields.put(it.name(), fieldOf(it.member()).orElse(it.member())));
+        properties.forEach(it -> it.aliases().forEach(alias -> fields.putIfAbsent(alias, fields.get(it.name()))));
+        return fields;
+    }
+
+    /** Jackson changes the case and drops "is", and Kotlin appends a suffix to some getters. */
+    private Optional<String> fieldOf(String member) {
+        List<String> fields = EventClass.fields(owner).map(Field::getName).toList();
+        String name = member.replaceFirst("[-$].*", "");
+        return fields.contains(name)
+                ? Optional.of(name)
+                : fields.stream()
+                        .filter(it -> it.equalsIgnoreCase(name)
+                                || it.toLowerCase(Locale.ROOT).equals("is" + name.toLowerCase(Locale.ROOT)))
+                        .findFirst();
+    }
+}

@@ -1,0 +1,53 @@
+package dev.warren.spring;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
+import dev.warren.messaging.encoding.CheckedCodec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.AnnotationIntrospector;
+import tools.jackson.databind.PropertyName;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.AnnotatedParameter;
+import tools.jackson.databind.introspect.AnnotationIntrospectorPair;
+
+/**
+ * Lets Jackson 3 read a constructor's parameter under the name that Jackson 2 writes. Without its Kotlin module,
+ * Jackson 2 does not connect a parameter's annotations with the getter.
+ */
+final class Jackson2Names extends AnnotationIntrospectorPair {
+
+    private final CheckedCodec writer;
+    private final boolean usesFormats;
+
+    Jackson2Names(AnnotationIntrospector standard, CheckedCodec writer, boolean usesFormats) {
+        super(standard, nopInstance());
+        this.writer = writer;
+        this.usesFormats = usesFormats;
+    }
+
+    @Override
+    public @Nullable List<PropertyName> findPropertyAliases(MapperConfig<?> config, Annotated member) {
+        List<PropertyName> declared = super.findPropertyAliases(config, member);
+        if (!(member instanceof AnnotatedParameter parameter)) {
+            return declared;
+        }
+        String name = config.getAnnotationIntrospector().findImplicitPropertyName(config, parameter);
+        var aliases = new ArrayList<>(Objects.requireNonNullElse(declared, List.<PropertyName>of()));
+        if (name != null) {
+            Class<?> owner = parameter.getDeclaringClass();
+            writer.writtenFields(owner, owner)
+                    .nameOf(name)
+                    .map(PropertyName::new)
+                    .ifPresent(aliases::add);
+        }
+        return aliases;
+    }
+
+    @Override
+    public JsonFormat.@Nullable Value findFormat(MapperConfig<?> config, Annotated member) {
+        return usesFormats || !(member instanceof AnnotatedParameter) ? super.findFormat(config, member) : null;
+    }
+}
