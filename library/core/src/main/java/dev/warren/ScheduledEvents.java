@@ -2,10 +2,12 @@ package dev.warren;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import com.fasterxml.uuid.Generators;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.outbox.OutboxTable;
 import dev.warren.messaging.outbox.WireProperties;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -21,22 +23,6 @@ import org.jspecify.annotations.Nullable;
 /** Lists the messages in the outbox. All methods block on the database. Thread-safe. */
 @API(status = INTERNAL)
 public final class ScheduledEvents {
-
-    /** A retry is addressed to the service's own exchange, and a recurring event has a name-based id (version 3). */
-    private static final String KIND = """
-            case when said_at <= ? then 'UNSENT' when exchange = ? then 'RETRY'
-                 when get_byte(uuid_send(id), 6) >> 4 = 3 then 'RECURRING' else 'DELAYED' end""";
-
-    /** {@code claimed_at} precedes the due time by a fixed amount, and has an index. */
-    private static final String PAGE = """
-            select id, properties, said_at, claimed_at from /*warren.*/outbox
-            where %s = ? and claimed_at between ? and ? and (claimed_at, id) > (?, ?)
-            order by claimed_at, id limit ?""".formatted(KIND);
-
-    private static final String CANCEL = "delete from /*warren.*/outbox where id = ? and " + KIND + " = 'DELAYED'";
-
-    private static final String RETRY_NOW =
-            "update /*warren.*/outbox set id = ?, said_at = ?, claimed_at = ? where id = ? and " + KIND + " = 'RETRY'";
 
     /** A message that the broker has refused is claimed ahead by less than this. */
     private static final Duration LONGEST_POSTPONED = Duration.ofMinutes(2);
@@ -78,7 +64,7 @@ public final class ScheduledEvents {
     public List<Entry> list(Kind kind, Position after, int limit) throws SQLException {
         return Sql.select(
                 database,
-                PAGE,
+                OutboxTable.PAGE_OF_KIND,
                 ScheduledEvents::entry,
                 clock.instant(),
                 service.ownExchange(),
@@ -92,7 +78,7 @@ public final class ScheduledEvents {
 
     /** Cancels a delayed event. Returns false for one that is due, for a retry and for a recurring event. */
     public boolean cancel(Connection transaction, UUID id) throws SQLException {
-        return Sql.update(transaction, CANCEL, id, clock.instant(), service.ownExchange()) == 1;
+        return Sql.update(transaction, OutboxTable.CANCEL_DELAYED, id, clock.instant(), service.ownExchange()) == 1;
     }
 
     /**
@@ -103,8 +89,8 @@ public final class ScheduledEvents {
         Instant now = clock.instant();
         return Sql.update(
                         transaction,
-                        RETRY_NOW,
-                        UUID.randomUUID(),
+                        OutboxTable.RETRY_NOW,
+                        Generators.timeBasedEpochGenerator().construct(now.toEpochMilli()),
                         now,
                         now.minus(claimAge),
                         id,

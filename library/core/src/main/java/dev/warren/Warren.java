@@ -493,7 +493,7 @@ public final class Warren implements AutoCloseable {
                     "A handler cannot wait for its own service to stop, because its message would"
                             + " be delivered again. Use new Thread(warren::stop).start()");
         }
-        // On another thread, because a close() that was interrupted does not resume its wait for the handlers.
+        // On another thread, so that an interrupt of the caller cannot end it halfway.
         CompletableFuture.runAsync(
                         () -> {
                             try {
@@ -504,5 +504,23 @@ public final class Warren implements AutoCloseable {
                         },
                         Thread.ofPlatform().name("warren-stop").daemon(false)::start)
                 .join();
+    }
+
+    /**
+     * Like {@link #stop}, for a framework whose context a listener may close.
+     *
+     * @hidden
+     */
+    @API(status = API.Status.INTERNAL)
+    public void stopWithContext() {
+        if (parts.sagas.handling() == null) {
+            stop();
+            return;
+        }
+        try {
+            close();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

@@ -42,9 +42,9 @@ final class OutboxBackend implements Backend {
         started.join();
     }
 
-    void stop() throws InterruptedException {
+    void stop() {
         if (started.state() == Future.State.SUCCESS) {
-            warren().close();
+            warren().stopWithContext();
         }
     }
 

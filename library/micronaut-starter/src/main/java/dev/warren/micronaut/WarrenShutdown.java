@@ -20,13 +20,9 @@ final class WarrenShutdown implements ApplicationEventListener<ShutdownEvent>, O
         event.getSource()
                 .getActiveBeanRegistrations(RabbitListeners.class)
                 .forEach(it -> it.getBean().stop());
-        try {
-            // After a failed startup there may be no backend, and no data source to create one with.
-            for (var backend : event.getSource().getActiveBeanRegistrations(OutboxBackend.class)) {
-                backend.getBean().stop();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        // After a failed startup there may be no backend, and no data source to create one with.
+        event.getSource()
+                .getActiveBeanRegistrations(OutboxBackend.class)
+                .forEach(it -> it.getBean().stop());
     }
 }

@@ -70,11 +70,7 @@ final class OutboxBackend implements Backend {
 
     @Override
     public void stop() {
-        try {
-            warren().close();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        warren().stopWithContext();
     }
 
     @Override

@@ -2,10 +2,12 @@ package dev.warren.messaging.batch;
 
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.health.Unfinished;
+import dev.warren.messaging.outbox.OutboxTable;
 import dev.warren.messaging.time.Machine;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -21,12 +23,6 @@ import org.jspecify.annotations.Nullable;
  * leave the outbox, and then for the queues again.
  */
 final class BarrierRound {
-
-    /** The index on {@code claimed_at} skips the events that are scheduled for later. A refused row is claimed ahead. */
-    private static final String COPIES = """
-            select from /*warren.*/outbox
-            where claimed_at < ?::timestamptz + interval '2 minutes' and said_at <= ?
-              and (? or (exchange = ? and routing_key = any(?))) limit 1""";
 
     /** A paused handler or a refused event must not stop the deadlines for ever. */
     private static final Duration LONGEST_AFTER_RECOVERY = Duration.ofMinutes(10);
@@ -81,7 +77,10 @@ final class BarrierRound {
             awaited = now;
         }
         var names = Sql.array("text", queues, it -> it.queue);
-        awaitsCopies = !Sql.select(database, COPIES, row -> true, now, awaited, followsRecovery, exchange, names)
+        // Without a claim age, this also finds what an instance with another one has scheduled.
+        var values = new ArrayList<>(OutboxTable.dueAt(awaited, now, Duration.ZERO));
+        values.addAll(List.of(followsRecovery, exchange, names));
+        awaitsCopies = !Sql.select(database, OutboxTable.ANY_DUE, row -> true, values.toArray())
                 .isEmpty();
         if (awaitsCopies) {
             obstacle = "copies of messages in the outbox";

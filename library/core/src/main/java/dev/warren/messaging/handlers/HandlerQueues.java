@@ -25,6 +25,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +52,7 @@ final class HandlerQueues {
     private final Set<String> paused = ConcurrentHashMap.newKeySet();
     private final Set<String> pausedHere = ConcurrentHashMap.newKeySet();
     private Set<String> pausedEverywhere = Set.of();
+    volatile UnaryOperator<String> describeRetries = queue -> "";
     private volatile boolean consuming;
     private boolean closed;
 
@@ -150,7 +152,7 @@ final class HandlerQueues {
             String queue = unchecked.element();
             try {
                 if (Sight.ofQueue(connection, queue).outcome() == Sight.Outcome.THERE) {
-                    consumeFormer(queue);
+                    consumeFormer(queue, describeRetries.apply(queue));
                 }
                 unchecked.remove();
             } catch (IOException | ShutdownSignalException e) {
@@ -162,14 +164,15 @@ final class HandlerQueues {
         }
     }
 
-    private synchronized void consumeFormer(String queue) {
+    private synchronized void consumeFormer(String queue, String retries) {
         if (closed) {
             return;
         }
         log.warn(
                 "Queue {} is left over from an earlier release in which its handler had a separate"
-                        + " queue. The service still consumes from it; delete it once it is empty",
-                queue);
+                        + " queue. The service still consumes from it; delete it once it is empty{}",
+                queue,
+                retries);
         var self = new AtomicReference<Listener>();
         var untilDeleted = new Upkeep() {
             @Override

@@ -27,6 +27,7 @@ import dev.warren.messaging.ordering.CatchUpOrder;
 import dev.warren.messaging.ordering.CatchUpOrder.OrderedHandler;
 import dev.warren.messaging.ordering.HeldEventSweep;
 import dev.warren.messaging.ordering.Turns;
+import dev.warren.messaging.outbox.WaitingRetries;
 import dev.warren.messaging.replay.CatchUp;
 import dev.warren.messaging.retry.UnknownTypes;
 import io.micrometer.core.instrument.Gauge;
@@ -108,6 +109,8 @@ public final class Handlers implements QueueConsumer {
     private final Map<String, Workers> workers = new HashMap<>();
     private final Deliveries deliveries;
     private volatile boolean ownsDeliveries;
+    private long stopBy;
+    private boolean isClosed;
     private final HandlerQueues queues;
     private final SourceQueues sources;
     private final Monitor monitor;
@@ -240,7 +243,8 @@ public final class Handlers implements QueueConsumer {
     }
 
     @ApiStatus.Internal
-    public void shareWith(InstanceDeclarations instances) {
+    public void shareWith(InstanceDeclarations instances, WaitingRetries retries) {
+        queues.describeRetries = retries::describeFor;
         peers = instances::read;
     }
 
@@ -417,24 +421,28 @@ public final class Handlers implements QueueConsumer {
 
     /**
      * Starts no further handler and waits for the running ones. The broker requeues the other messages when the connection
-     * closes. A second call does nothing.
+     * closes. After an interrupt, the next call continues to wait. Any other call does nothing.
      */
     public synchronized void close() throws InterruptedException {
-        if (invoker.isStopping()) {
+        if (isClosed) {
             return;
         }
-        stopping.countDown();
-        deliveries.outages().stop();
-        queues.close();
-        sources.close();
-        workers.values().forEach(group -> group.backlog.close());
-        if (!awaitWorkers(shutdownTimeout)) {
+        if (!invoker.isStopping()) {
+            stopping.countDown();
+            stopBy = System.nanoTime() + shutdownTimeout.toNanos();
+            deliveries.outages().stop();
+            queues.close();
+            sources.close();
+            workers.values().forEach(group -> group.backlog.close());
+        }
+        if (!awaitWorkers(Duration.ofNanos(stopBy - System.nanoTime()))) {
             invoker.abortRunning();
             awaitWorkers(Duration.ofSeconds(1));
         }
         if (ownsDeliveries) {
             deliveries.close();
         }
+        isClosed = true;
     }
 
     private boolean awaitWorkers(Duration timeout) throws InterruptedException {

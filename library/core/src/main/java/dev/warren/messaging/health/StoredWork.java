@@ -1,13 +1,18 @@
 package dev.warren.messaging.health;
 
 import dev.warren.messaging.Participant;
+import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.health.Unfinished.Kind;
+import dev.warren.messaging.outbox.OutboxTable;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import javax.sql.DataSource;
 import org.jetbrains.annotations.ApiStatus;
@@ -15,16 +20,8 @@ import org.jetbrains.annotations.ApiStatus;
 /** Finds the oldest rows of the outbox and of the held events. Not thread-safe. */
 @ApiStatus.Internal
 public final class StoredWork implements ProgressMonitor.Source {
-    /** The index on {@code claimed_at} skips the events that are scheduled for later. A refused row is claimed ahead. */
-    private static final String OLDEST = """
-            (select distinct on (kind) kind, said_at as since, exchange, routing_key
-             from (select case when exchange = ? and routing_key <> ? then 'RETRIES' else 'UNSENT' end as kind, *
-                   from (select said_at, exchange, routing_key from /*warren.*/outbox
-                         where claimed_at < ?::timestamptz + interval '2 minutes' and said_at <= ?
-                         order by claimed_at limit 10000) as due) as kinds
-             order by kind, said_at)
-            union all
-            (select 'HELD', held_at, '', '' from /*warren.*/held_events order by held_at limit 1)""";
+    private static final String OLDEST = "(" + OutboxTable.OLDEST_DUE + ") union all"
+            + " (select 'HELD', held_at, '', '' from /*warren.*/held_events order by held_at limit 1)";
 
     private final Participant service;
     private final DataSource database;
@@ -32,12 +29,16 @@ public final class StoredWork implements ProgressMonitor.Source {
     private final Duration pause;
     private final Duration pauseWhileEmpty;
     private final LongSupplier nanoTime;
+    private Duration claimAge = Duration.ZERO;
+    private OptionalLong firstQueryAt = OptionalLong.empty();
     private long queriedAt;
     private List<Unfinished> found = List.of();
 
     /** @param threshold the age from which work has stalled */
-    public StoredWork(Participant service, DataSource database, InstantSource clock, Duration threshold) {
+    public StoredWork(
+            Participant service, DataSource database, InstantSource clock, Duration threshold, Duration claimAge) {
         this(service, database, clock, threshold, System::nanoTime);
+        this.claimAge = claimAge;
     }
 
     StoredWork(
@@ -58,23 +59,24 @@ public final class StoredWork implements ProgressMonitor.Source {
         if (nanoTime.getAsLong() - queriedAt >= (found.isEmpty() ? pauseWhileEmpty : pause).toNanos()
                 || found.stream().anyMatch(it -> it.age().compareTo(pause.multipliedBy(2)) > 0)) {
             Instant now = clock.instant();
-            found = Sql.select(
-                    database,
-                    OLDEST,
-                    row -> {
-                        var kind = Kind.valueOf(row.text("kind"));
-                        return new Unfinished(
-                                kind,
-                                Duration.between(row.time("since"), now),
-                                describe(kind, row.text("exchange"), row.text("routing_key")));
-                    },
-                    service.ownExchange(),
-                    service.deadQueue(),
-                    now,
-                    now);
+            var values = new ArrayList<Object>(List.of(service.ownExchange(), service.deadQueue()));
+            values.addAll(OutboxTable.dueAt(now, now, claimAge));
+            firstQueryAt = OptionalLong.of(firstQueryAt.orElse(nanoTime.getAsLong()));
+            Duration running = Duration.ofNanos(nanoTime.getAsLong() - firstQueryAt.getAsLong());
+            found = Sql.select(database, OLDEST, row -> unfinished(row, now, running), values.toArray());
             queriedAt = nanoTime.getAsLong();
         }
         return found;
+    }
+
+    /** A message that fell due while no instance ran has not stalled, so its age counts from this instance's start. */
+    private static Unfinished unfinished(Row row, Instant now, Duration running) throws SQLException {
+        var kind = Kind.valueOf(row.text("kind"));
+        Duration age = Duration.between(row.time("since"), now);
+        return new Unfinished(
+                kind,
+                kind == Kind.HELD ? age : Collections.min(List.of(age, running)),
+                describe(kind, row.text("exchange"), row.text("routing_key")));
     }
 
     private static String describe(Kind kind, String exchange, String routingKey) {

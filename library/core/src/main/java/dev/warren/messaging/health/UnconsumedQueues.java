@@ -6,6 +6,7 @@ import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.messaging.broker.BrokerTrouble;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.broker.Waits;
+import dev.warren.messaging.outbox.WaitingRetries;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -38,6 +39,7 @@ public final class UnconsumedQueues implements AutoCloseable {
     private record Waiting(long messages, int checks) {}
 
     private final KnownQueues known;
+    private final WaitingRetries retries;
     private final Link link;
     private final Duration interval;
     private final Set<String> ofApplication = ConcurrentHashMap.newKeySet();
@@ -50,7 +52,8 @@ public final class UnconsumedQueues implements AutoCloseable {
     private boolean hasDiscovered;
 
     /** @param threshold the time within which a queue is reported */
-    public UnconsumedQueues(KnownQueues known, Link link, Duration threshold) {
+    public UnconsumedQueues(KnownQueues known, Link link, Duration threshold, WaitingRetries retries) {
+        this.retries = retries;
         this.known = known;
         this.link = link;
         interval = threshold.dividedBy(2 * CHECKS);
@@ -125,7 +128,12 @@ public final class UnconsumedQueues implements AutoCloseable {
         var now = waiting.merge(queue, new Waiting(messages, 0), (it, first) -> new Waiting(messages, it.checks() + 1));
         // Without reminders, because a parking queue is meant to have no consumer.
         if (now.checks() == CHECKS) {
-            log.warn("Queue {} has {} messages and no consumer. {}", queue, messages, REMEDY);
+            log.warn(
+                    "Queue {} has {} messages and no consumer. {}{}",
+                    queue,
+                    messages,
+                    REMEDY,
+                    retries.describeFor(queue));
         }
     }
 

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import javax.sql.DataSource;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.LoggerFactory;
@@ -34,7 +35,7 @@ public final class LargeTableIndexes {
     private final MigrationsConfiguration settings;
 
     /** By the qualified name of their table. */
-    private final Map<String, BackgroundIndex> pending = new ConcurrentHashMap<>();
+    private final Map<String, List<BackgroundIndex>> pending = new ConcurrentHashMap<>();
 
     private final CompletableFuture<Void> stopping = new CompletableFuture<>();
 
@@ -50,9 +51,8 @@ public final class LargeTableIndexes {
 
     /** @param definition what follows the table in {@code create index} */
     public void add(String table, String name, String definition) {
-        pending.put(
-                Schema.of(database).resolve(Schema.MARKER + table),
-                new BackgroundIndex(
+        pending.computeIfAbsent(Schema.of(database).resolve(Schema.MARKER + table), it -> new CopyOnWriteArrayList<>())
+                .add(new BackgroundIndex(
                         table + "_" + name, "on " + Schema.MARKER + table + " " + definition, database, settings));
     }
 
@@ -69,7 +69,7 @@ public final class LargeTableIndexes {
                         LARGE,
                         row -> row.text("name"),
                         new Sql.Values("text", pending.keySet().toArray()))) {
-                    BackgroundIndex.buildAll(List.of(Objects.requireNonNull(pending.get(table))));
+                    BackgroundIndex.buildAll(Objects.requireNonNull(pending.get(table)));
                     pending.remove(table);
                 }
                 problems.allEnded("The sizes of the tables can be read again");
@@ -84,6 +84,6 @@ public final class LargeTableIndexes {
 
     public void close() {
         stopping.complete(null);
-        pending.values().forEach(BackgroundIndex::close);
+        pending.values().forEach(it -> it.forEach(BackgroundIndex::close));
     }
 }

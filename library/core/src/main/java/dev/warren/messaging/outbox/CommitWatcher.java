@@ -43,14 +43,6 @@ public final class CommitWatcher implements AutoCloseable {
     /** Less than the age at which a sweep claims it. */
     private static final Duration FOLLOWED = Duration.ofSeconds(4);
 
-    private static final String STORED =
-            "select id, said_at > now() - ? * interval '1 ms' as is_fresh from /*warren.*/outbox where id = any(?)";
-
-    private static final String CLAIM = """
-            update /*warren.*/outbox set claimed_at = now() where id = any(array(
-                select id from /*warren.*/outbox where id = any(?) and claimed_at = said_at for update skip locked))
-            returning id""";
-
     private static final int MOST_FOLLOWED = 10_000;
 
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
@@ -147,7 +139,7 @@ public final class CommitWatcher implements AutoCloseable {
             var old = new ArrayList<UUID>();
             for (var found : Sql.select(
                     database,
-                    STORED,
+                    OutboxTable.COMMITTED,
                     row -> Map.entry(row.id("id"), row.flag("is_fresh")),
                     freshFor.toMillis(),
                     Sql.ids(ids))) {
@@ -158,7 +150,11 @@ public final class CommitWatcher implements AutoCloseable {
                 own.addAll(Sql.transact(
                         database,
                         it -> Sql.select(
-                                it, CLAIM + TransactionLease.of(it).column(), row -> row.id("id"), Sql.ids(old))));
+                                it,
+                                OutboxTable.CLAIM_FRESH
+                                        + TransactionLease.of(it).column(),
+                                row -> row.id("id"),
+                                Sql.ids(old))));
             }
             if (open.stream()
                     .anyMatch(

@@ -30,66 +30,12 @@ import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transactional outbox: a message is in the table from the commit that said it until the broker has confirmed it.
+ * The transactional outbox: a message is in the table from the commit that published it until the broker has confirmed it.
  *
  * <p>Stateless; the caller owns the transaction.
  */
 @API(status = INTERNAL)
 public class Outbox {
-
-    /** An event that is said again while it still waits is the same row. */
-    private static final String INSERT = """
-            insert into /*warren.*/outbox (id, exchange, routing_key, properties, body, said_at, claimed_at)
-            select *, ?, ? from unnest(?::uuid[], ?::text[], ?::text[], ?::bytea[], ?::bytea[])
-            on conflict (id) do nothing""";
-
-    private static final String INSERT_NEW =
-            "insert into /*warren.*/outbox (id, exchange, routing_key, properties, body, said_at, claimed_at) values (?, ?, ?, ?, ?, ?, ?)";
-
-    private static final String INSERT_IF = """
-            insert into /*warren.*/outbox (id, exchange, routing_key, properties, body, said_at, claimed_at)
-            select ?::uuid, ?::text, ?::text, ?::bytea, ?::bytea, ?::timestamptz, ?::timestamptz where\s""";
-
-    /** For one alone, which is cheaper so, and for large ones: an array would hold all of them in memory once more. */
-    private static final String INSERT_ONE = INSERT_NEW + " on conflict (id) do nothing";
-
-    /**
-     * An array is looked up once; what is "in" a query may be looked up again for each row of a table that the planner takes for empty.
-     * A body above the limit is not read, because it is never published. A row whose claim is later than its event has
-     * been claimed or postponed before.
-     */
-    private static final String CLAIM = """
-            with chosen as (
-                select id, is_repeat from (
-                    select id, is_repeat, size, sum(size) filter (where size > %1$s) over (order by claimed_at, id) as large
-                    from (select id, claimed_at, claimed_at > said_at as is_repeat,
-                                 least(octet_length(body), %2$s) + octet_length(properties) as size
-                          from /*warren.*/outbox where claimed_at >= ? and claimed_at < ?
-                          order by claimed_at limit ? for update skip locked) as waiting
-                ) as sized where size <= %1$s or large <= ?)
-            update /*warren.*/outbox set claimed_at = ? where id = any (array(select id from chosen))
-            returning id, exchange, routing_key, properties, said_at, octet_length(body) as size,
-                case when octet_length(body) > %2$s then ''::bytea else body end as body,
-                id = any (array(select id from chosen where is_repeat)) as is_repeat""".formatted(MessageSize.SMALL, MessageSize.LARGEST_BODY);
-
-    /** The jitter varies the message that probes a destination, so that one that is always refused blocks no other. */
-    private static final String POSTPONE = """
-            update /*warren.*/outbox
-            set claimed_at = greatest(?::timestamptz, said_at + interval '1 millisecond') + random() * interval '1 second'
-            where id = any(?)""";
-
-    /**
-     * Ordered, so that the index leads to the few rows that there are, past all the space that is left by those that were.
-     * A postponed row is due although its claim is up to a minute ahead.
-     */
-    private static final String BACKLOG = """
-            select count(*) filter (where is_counted) as messages, min(said_at) as oldest, min(claimed_at) as first_claim
-            from ((select said_at, claimed_at, false as is_counted from /*warren.*/outbox
-                   where claimed_at between ? and statement_timestamp() order by claimed_at limit 1)
-                  union all
-                  (select said_at, claimed_at, true from /*warren.*/outbox
-                   where claimed_at >= ? and claimed_at <= statement_timestamp() + interval '1 minute'
-                   and said_at <= statement_timestamp() order by claimed_at limit ?)) as waiting""";
 
     /** The driver sends this as minus infinity. */
     private static final Instant BEGINNING = Instant.parse("-9999-01-01T00:00:00Z");
@@ -99,12 +45,12 @@ public class Outbox {
 
     private static final String UNREAD_BODY = "warren-outbox-unread-body";
 
-    /** Stores messages; whoever stores them relays them, unless it is gone before their claim runs out. */
+    /** Stores messages. The storing instance relays them, unless their claim expires first. */
     public void insert(Connection transaction, List<Message> messages, Instant now) throws SQLException {
         var small = new ArrayList<Message>(messages.size());
         for (Message message : messages) {
             if (messages.size() == 1 || message.body().length > MessageSize.SMALL) {
-                insert(transaction, INSERT_ONE, message, now);
+                insert(transaction, OutboxTable.INSERT_ONE, message, now);
             } else {
                 small.add(message);
             }
@@ -112,7 +58,7 @@ public class Outbox {
         if (!small.isEmpty()) {
             Sql.defer(
                     transaction,
-                    INSERT,
+                    OutboxTable.INSERT_MANY,
                     now,
                     now,
                     Sql.ids(small.stream().map(Message::id).toList()),
@@ -123,16 +69,20 @@ public class Outbox {
         }
     }
 
-    /** Stores one whose id nobody has used before: the database need not look whether somebody has. */
+    /** Stores a message with a new id, which saves the check for a conflict. */
     public void insertNew(Connection transaction, Message message, Instant now) throws SQLException {
-        insert(transaction, INSERT_NEW, message, now);
+        insert(transaction, OutboxTable.INSERT_NEW, message, now);
     }
 
     /** Like {@link #insertNew}, with a {@code RETURNING} clause for the given expressions. */
     public static <T> T insertReturning(
             Connection transaction, Message message, Instant now, String expressions, Sql.Reader<T> reader)
             throws SQLException {
-        return Sql.select(transaction, INSERT_NEW + " returning " + expressions, reader, columns(message, now, now))
+        return Sql.select(
+                        transaction,
+                        OutboxTable.INSERT_NEW + " returning " + expressions,
+                        reader,
+                        columns(message, now, now))
                 .getFirst();
     }
 
@@ -147,31 +97,33 @@ public class Outbox {
             Sql.Reader<T> reader)
             throws SQLException {
         var values = Stream.concat(Stream.of(columns(message, now, now)), Stream.of(parameter));
-        return Sql.select(transaction, INSERT_IF + condition + " returning " + expressions, reader, values.toArray())
+        return Sql.select(
+                        transaction,
+                        OutboxTable.INSERT_IF + condition + " returning " + expressions,
+                        reader,
+                        values.toArray())
                 .stream()
                 .findFirst();
     }
 
     /**
-     * Stores one that is to go out later: as if it had been said then, and left behind. Nothing happens if its id waits already.
+     * Schedules a message. Does nothing if one with its id is already in the table.
      *
      * @param age at which messages are claimed
      */
     public void insertUntil(Connection transaction, Message message, Instant due, Duration age) throws SQLException {
-        insert(transaction, INSERT_ONE, message, due, due.minus(age));
+        insert(transaction, OutboxTable.INSERT_ONE, message, due, due.minus(age));
     }
 
     /** @deprecated Warren does not use it. */
     @Deprecated
     public boolean contains(Connection transaction, UUID id) throws SQLException {
-        return !Sql.select(transaction, "select from /*warren.*/outbox where id = ?", row -> true, id)
-                .isEmpty();
+        return !Sql.select(transaction, OutboxTable.CONTAINS, row -> true, id).isEmpty();
     }
 
-    /** Takes one back that is not due yet; whether there was one. */
+    /** Deletes a message that is not due yet, and returns whether there was one. */
     public boolean cancel(Connection transaction, UUID id, Instant now) throws SQLException {
-        String cancel = "delete from /*warren.*/outbox where id = ? and said_at > ? returning id"
-                + TransactionLease.of(transaction).column();
+        String cancel = OutboxTable.CANCEL + TransactionLease.of(transaction).column();
         return !Sql.select(transaction, cancel, row -> true, id, now).isEmpty();
     }
 
@@ -199,19 +151,19 @@ public class Outbox {
     public void delete(Connection transaction, Collection<UUID> confirmed) throws SQLException {
         if (!confirmed.isEmpty()) {
             TransactionLease.begin(transaction);
-            Sql.defer(transaction, "delete from /*warren.*/outbox where id = any(?)", Sql.ids(confirmed));
+            Sql.defer(transaction, OutboxTable.DELETE, Sql.ids(confirmed));
         }
     }
 
     /**
-     * Claims messages that nobody has relayed for {@code age}: their claim is renewed and they are the caller's to relay.
+     * Claims the messages whose claim is older than {@code age}, for the caller to relay.
      * Returns them in the order of their times.
      *
      * @param large bytes that the large ones among them may have together
      */
     public List<Message> claim(Connection transaction, Instant now, Duration age, int limit, long large)
             throws SQLException {
-        String claim = CLAIM + TransactionLease.of(transaction).column();
+        String claim = OutboxTable.CLAIM + TransactionLease.of(transaction).column();
         Sql.Reader<Map.Entry<Instant, Message>> reader = row -> Map.entry(row.time("said_at"), claimed(row, now));
         var rows = Sql.selectBytes(transaction, claim, 0, reader, lowestClaim(), now.minus(age), limit, large, now);
         return rows.stream()
@@ -227,15 +179,13 @@ public class Outbox {
                         it -> Math.ceilDiv(it.getValue().toMillis(), 1000), mapping(Map.Entry::getKey, toList())));
         TransactionLease.begin(transaction);
         for (var rows : bySeconds.entrySet()) {
-            Sql.defer(transaction, POSTPONE, now.plusSeconds(rows.getKey()), Sql.ids(rows.getValue()));
+            Sql.defer(transaction, OutboxTable.POSTPONE, now.plusSeconds(rows.getKey()), Sql.ids(rows.getValue()));
         }
     }
 
     /** Deletes a row and returns its whole message. Returns empty if another instance was first. */
     public Optional<Message> remove(Connection transaction, UUID id) throws SQLException {
-        String remove =
-                "delete from /*warren.*/outbox where id = ? returning id, exchange, routing_key, properties, body"
-                        + TransactionLease.of(transaction).column();
+        String remove = OutboxTable.REMOVE + TransactionLease.of(transaction).column();
         return Sql.selectBytes(transaction, remove, 0, row -> message(row, properties(row)), id).stream()
                 .findFirst();
     }
@@ -268,13 +218,15 @@ public class Outbox {
     public Backlog backlog(Connection connection, int limit) throws SQLException {
         return Sql.select(
                         connection,
-                        BACKLOG,
+                        OutboxTable.BACKLOG,
                         row -> {
                             measured(row.time("first_claim"));
                             return new Backlog((int) row.number("messages"), row.time("oldest"));
                         },
                         lowestClaim(),
                         lowestClaim(),
+                        claimAge().toMillis(),
+                        claimAge().toMillis(),
                         limit)
                 .getFirst();
     }
@@ -298,6 +250,11 @@ public class Outbox {
     @ApiStatus.Internal
     protected long countDue(Connection transaction, Instant due) throws SQLException {
         return 0;
+    }
+
+    /** Returns the age at which claims expire. With a smaller one, a count also reads rows that are due soon. */
+    Duration claimAge() {
+        return Duration.ZERO;
     }
 
     /** Rows with an earlier claim are neither counted nor claimed. */

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -161,6 +162,14 @@ final class Refusals implements Flight.Landing {
     @Override
     public synchronized void returned(Message message) {
         refuse(message, Destination.of(message), false, "no queue is bound");
+    }
+
+    /** Returns the routing keys of an exchange for which the broker currently refuses messages. */
+    synchronized List<String> refusedKeys(String exchange) {
+        return limits.values().stream()
+                .filter(it -> it.isRefused && it.destination.exchange().equals(exchange))
+                .flatMap(it -> Stream.ofNullable(it.destination.routingKey()))
+                .toList();
     }
 
     /** The broker has closed a channel because of the message's destination. */

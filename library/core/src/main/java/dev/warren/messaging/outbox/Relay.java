@@ -36,6 +36,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -139,6 +140,12 @@ public final class Relay extends Outgoing implements AutoCloseable {
     /** Describes up to ten destinations for which the broker currently refuses this instance's messages. */
     public List<String> refusals() {
         return refusals.current();
+    }
+
+    /** Returns the routing keys of an exchange for which the broker currently refuses this instance's messages. */
+    @ApiStatus.Internal
+    public List<String> refusedKeys(String exchange) {
+        return refusals.refusedKeys(exchange);
     }
 
     public void measure(MeterRegistry meters) {

@@ -32,42 +32,18 @@ public final class SweptOutbox extends Outbox {
     /** For the time between an insert and its commit. */
     private static final Duration MARGIN = Duration.ofSeconds(5);
 
-    /**
-     * A refused message is claimed up to a minute ahead. A delayed event or a retry is left alone: its claim
-     * is earlier than its time.
-     */
-    private static final String CORRECT = """
-            update /*warren.*/outbox set said_at = least(said_at, ?), claimed_at = ? where id = any (array(
-                select id from /*warren.*/outbox
-                where claimed_at > ?::timestamptz + interval '70 seconds' and claimed_at >= said_at
-                for update skip locked))""";
-
-    private static final String RENEW = """
-            update /*warren.*/outbox set claimed_at = ? where id = any (array(
-                select id from /*warren.*/outbox where id = any(?) and claimed_at < ? for update skip locked))""";
-
-    private static final String FIRST_UNSENT =
-            "select claimed_at from /*warren.*/outbox where claimed_at <= ? and said_at <= ? order by claimed_at limit 1";
-
-    private static final String COUNT_DUE = """
-            select count(*) as messages from /*warren.*/outbox
-            where claimed_at <= ?::timestamptz + interval '70 seconds' and said_at <= ?""";
-
     private final InstantSource clock;
     private final Duration claimAge;
-    private final WaitingRetries retries;
     private volatile Instant nextFullScan = Instant.MIN;
     private volatile @Nullable Instant lowest;
 
-    public SweptOutbox(InstantSource clock, Duration claimAge, WaitingRetries retries) {
-        this.retries = retries;
+    public SweptOutbox(InstantSource clock, Duration claimAge) {
         this.clock = clock;
         this.claimAge = claimAge;
     }
 
     @Override
     public Backlog backlog(Connection connection, int limit) throws SQLException {
-        retries.count(connection, clock.instant(), claimAge);
         Instant began = clock.instant();
         if (began.isBefore(nextFullScan)
                 && nextFullScan.isBefore(began.plus(LONGEST_BETWEEN_FULL_SCANS.multipliedBy(2)))) {
@@ -85,26 +61,36 @@ public final class SweptOutbox extends Outbox {
     @Override
     protected void correctFutureClaims(Connection transaction, Instant now) throws SQLException {
         TransactionLease.begin(transaction);
-        Sql.defer(transaction, CORRECT, now, now, now);
+        Sql.defer(transaction, OutboxTable.CORRECT_FUTURE_CLAIMS, now, now, now);
     }
 
     @Override
     protected void renewClaims(Connection transaction, Collection<UUID> ids, Instant now) throws SQLException {
         TransactionLease.begin(transaction);
-        Sql.defer(transaction, RENEW, now, Sql.ids(ids), now.minus(claimAge.dividedBy(3)));
+        Sql.defer(transaction, OutboxTable.RENEW_CLAIMS, now, Sql.ids(ids), now.minus(claimAge.dividedBy(3)));
     }
 
     @Override
     protected boolean hasUnsent(Connection transaction, Instant due, Instant claimed) throws SQLException {
-        List<Instant> first = Sql.select(transaction, FIRST_UNSENT, row -> row.time("claimed_at"), claimed, due);
+        List<Instant> first =
+                Sql.select(transaction, OutboxTable.FIRST_DUE, row -> row.time("claimed_at"), claimed, due);
         first.forEach(this::measured);
         return !first.isEmpty();
     }
 
     @Override
     protected long countDue(Connection transaction, Instant due) throws SQLException {
-        return Sql.select(transaction, COUNT_DUE, row -> row.number("messages"), due, due)
+        return Sql.select(
+                        transaction,
+                        OutboxTable.COUNT_DUE,
+                        row -> row.number("messages"),
+                        OutboxTable.dueAt(due, due, claimAge).toArray())
                 .getFirst();
+    }
+
+    @Override
+    Duration claimAge() {
+        return claimAge;
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -200,6 +201,15 @@ public final class GapWatch implements RestoreStatus {
     Marker marker() {
         MarkerExchange markers = exchange;
         return markers == null ? null : markers.latest();
+    }
+
+    /** Returns when the service first used this broker, or empty before the first exchange of the markers. */
+    public Optional<Instant> brokerSince() {
+        // Earlier releases gave a broker a random id.
+        return Optional.ofNullable(marker())
+                .map(Marker::broker)
+                .map(id ->
+                        id.version() == 7 ? Instant.ofEpochMilli(id.getMostSignificantBits() >>> 16) : Instant.EPOCH);
     }
 
     /** Returns whether this instance's broker has the journal in which the gap's events are. */

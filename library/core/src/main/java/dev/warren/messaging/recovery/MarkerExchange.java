@@ -4,6 +4,7 @@ import com.fasterxml.uuid.Generators;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.outbox.OutboxTable;
 import dev.warren.messaging.topology.Definitions;
 import java.io.IOException;
 import java.sql.Connection;
@@ -123,10 +124,11 @@ final class MarkerExchange {
 
     /** A retry returns to the broker, where it can still be lost. */
     private boolean hasRetries(Connection transaction) throws SQLException {
-        String select = """
-                select from /*warren.*/outbox where claimed_at < now() + interval '2 minutes' and exchange = ?
-                order by claimed_at limit 1""";
-        return !Sql.select(transaction, select, row -> true, context.service().ownExchange())
+        return !Sql.select(
+                        transaction,
+                        OutboxTable.ANY_COPY_SOON,
+                        row -> true,
+                        context.service().ownExchange())
                 .isEmpty();
     }
 
@@ -203,12 +205,13 @@ final class MarkerExchange {
         return result;
     }
 
-    /** An earlier attempt may have opened the gap and then failed to send its marker. */
-    private static UUID newBrokerId(MarkerRow row) {
+    /** An earlier attempt may have opened the gap and then failed to send its marker. The id holds the time. */
+    private UUID newBrokerId(MarkerRow row) {
         return Optional.ofNullable(row.gap())
                 .filter(gap -> row.confirmed() == null)
                 .map(OpenGap::broker)
-                .orElseGet(UUID::randomUUID);
+                .orElseGet(() -> Generators.timeBasedEpochGenerator()
+                        .construct(context.clock().millis()));
     }
 
     /** An instance without handlers keeps what the others have written about theirs. */

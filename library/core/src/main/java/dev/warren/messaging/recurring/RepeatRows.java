@@ -5,6 +5,7 @@ import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.TransactionLease;
+import dev.warren.messaging.outbox.OutboxTable;
 import dev.warren.messaging.outbox.WireProperties;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the outbox rows that hold the next occurrences of recurring events. The caller owns the transaction. */
 final class RepeatRows {
 
-    static final String IS_RECURRING = "get_byte(uuid_send(id), 6) >> 4 = 3";
+    static final String IS_RECURRING = OutboxTable.RECURRING;
 
     private static final String NAME = "warren-repeat";
     private static final String INSTANCE_START = "warren-repeat-instance-start";

@@ -70,6 +70,9 @@ final class RegistryContract {
             if (type.equals(HEARTBEAT) && !event.has(DEAD_LETTERS)) {
                 event.put(DEAD_LETTERS, -1);
             }
+            if (type.equals(HEARTBEAT) && event.path(DEAD_LETTERS).isNull()) {
+                throw new IOException(DEAD_LETTERS + " must be a number but was null");
+            }
             if (event.get("profile") instanceof ObjectNode profile && !profile.has("paused")) {
                 profile.put("paused", false);
             }

@@ -131,6 +131,7 @@ public final class Engine {
         lifecycle.start(Phase.MAINTENANCE, parts.indexes::start, parts.indexes::close);
         lifecycle.start(Phase.MAINTENANCE, parts.retryQueues::start, parts.retryQueues::close);
         lifecycle.start(Phase.MAINTENANCE, () -> parts.deadLetters.start(link, isIdle), parts.deadLetters::close);
+        lifecycle.start(Phase.MAINTENANCE, parts.strandedRetries::start, parts.strandedRetries::close);
         lifecycle.start(Phase.MONITORING, progress::start, progress::close);
         lifecycle.start(Phase.MONITORING, parts.unconsumedQueues::start, parts.unconsumedQueues::close);
     }
@@ -141,6 +142,7 @@ public final class Engine {
         MessagePath path = consumers.path;
         path.open();
         lifecycle.start(Phase.RUNTIME, path.sweeping::start, path::stopSweep);
+        lifecycle.start(Phase.MONITORING, path.waitingRetries::start, path.waitingRetries::close);
         lifecycle.add(Phase.RUNTIME, path.deliveries::close);
         beforeConsuming.run();
         path.deciding.ifPresent(it -> lifecycle.start(Phase.RUNTIME, it::start, path::stopDecider));

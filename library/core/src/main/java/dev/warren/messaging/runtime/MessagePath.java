@@ -27,6 +27,8 @@ import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.inbox.Recipient;
 import dev.warren.messaging.migrations.Migrations;
+import dev.warren.messaging.outbox.OutboxDrain;
+import dev.warren.messaging.outbox.OutboxMeters;
 import dev.warren.messaging.outbox.OutboxSweep;
 import dev.warren.messaging.outbox.Relay;
 import dev.warren.messaging.outbox.SweptOutbox;
@@ -65,6 +67,7 @@ public final class MessagePath {
     final Resources resources;
     final Relay relay;
     final OutboxSweep sweep;
+    final WaitingRetries waitingRetries;
     final ConsumerGate gate;
     final Optional<DeciderLoop<?, ?, ?, ?>> decider;
     final Thread sweeping;
@@ -103,15 +106,14 @@ public final class MessagePath {
                 machine.tracing());
         sweep = new OutboxSweep(
                 database.transactions(),
-                new SweptOutbox(
-                        machine.clock(),
-                        configuration.outbox().claimAge(),
-                        new WaitingRetries(participant, resources.meters())),
+                new SweptOutbox(machine.clock(), configuration.outbox().claimAge()),
                 relay,
                 configuration.outbox(),
                 (transaction, id, reason, now) ->
                         DeadLetters.park(transaction, participant, contract.privacy(), id, reason, now));
-        sweeping = Waits.thread("outbox-sweep", this::isStopping, () -> sweep.run(machine));
+        sweeping = Waits.thread(
+                "outbox-sweep", this::isStopping, () -> new OutboxDrain(sweep, machine).until(sweep.run(machine)));
+        waitingRetries = new WaitingRetries(participant, resources.database(), machine.clock(), sweep);
         deliveries = new Deliveries(
                 database.contextOf(participant, machine, sweep),
                 new EventMessages<>(participant, contract),
@@ -139,7 +141,8 @@ public final class MessagePath {
                 .register(meters);
         relay.measure(meters);
         resources.bindings().measure(meters);
-        sweep.measure(meters, resources.machine().clock());
+        OutboxMeters.register(sweep, meters, resources.machine().clock());
+        waitingRetries.measure(meters);
         Gauge.builder(
                         "warren.deadlines.overdue",
                         this,

@@ -12,6 +12,7 @@ import dev.warren.messaging.consume.Outcome;
 import dev.warren.messaging.database.FailurePolicy;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.outbox.OutboxTable;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -37,10 +38,6 @@ public record PendingWork(
         OpenDeliveries deliveries,
         Supplier<Optional<Outcome.Failed>> lastFailure,
         Sql.Work<Optional<String>> otherWork) {
-
-    /** A retry waits in the outbox like a scheduled event, but is addressed to the service's own exchange. */
-    private static final String OUTBOX =
-            "select count(*) as messages from /*warren.*/outbox where said_at <= ? or exchange = ?";
 
     /** A message that the broker is moving between two places is in neither, so one look is not enough. */
     private static final int QUIET_LOOKS = 3;
@@ -126,7 +123,7 @@ public record PendingWork(
     private long unsent() throws SQLException {
         return Sql.select(
                         infrastructure.database(),
-                        OUTBOX,
+                        OutboxTable.COUNT_DUE_AND_COPIES,
                         row -> row.number("messages"),
                         infrastructure.clock().instant(),
                         service.ownExchange())

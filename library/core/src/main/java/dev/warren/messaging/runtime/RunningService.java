@@ -26,6 +26,7 @@ import dev.warren.messaging.journal.JournalReader;
 import dev.warren.messaging.journal.Receiver;
 import dev.warren.messaging.journal.Start;
 import dev.warren.messaging.migrations.LargeTableIndexes;
+import dev.warren.messaging.outbox.OutboxTable;
 import dev.warren.messaging.recovery.GapWatch;
 import dev.warren.messaging.recovery.Recovery;
 import dev.warren.messaging.recovery.RecoveryContext;
@@ -73,6 +74,7 @@ public final class RunningService {
     public final Recovery recovery;
     public final UnconsumedQueues unconsumedQueues;
     final RetryQueueMigration retryQueues;
+    final StrandedRetries strandedRetries;
     final GapWatch gaps;
     final Cleaner cleaner;
     final LargeTableIndexes indexes;
@@ -151,7 +153,7 @@ public final class RunningService {
         instances.declare(own.list(path.deliveries, recoverable));
         instances.observe(own);
         path.deliveries.shareWith(instances);
-        handlers.ifPresent(it -> it.shareWith(instances));
+        handlers.ifPresent(it -> it.shareWith(instances, path.waitingRetries));
         gaps = new GapWatch(
                 recoverable,
                 timeout -> consumers.awaitConsuming(timeout) == null && path.databaseTrouble() == null,
@@ -160,8 +162,16 @@ public final class RunningService {
         unconsumedQueues = new UnconsumedQueues(
                 new KnownQueues(participant, dependencies.database(), bindings.management()),
                 links.consuming(),
-                progress.threshold());
+                progress.threshold(),
+                path.waitingRetries);
+        strandedRetries = new StrandedRetries(
+                participant,
+                dependencies.database(),
+                links.consuming(),
+                () -> path.relay.refusedKeys(participant.ownExchange()),
+                queue -> StrandedRetries.decide(participant, queue, instances.peers(), gaps.brokerSince()));
         indexes = new LargeTableIndexes(dependencies.database(), configuration.migrations());
+        indexes.add("outbox", "unsent", OutboxTable.UNSENT_INDEX);
         if (definition.hasRecurringEvents()) {
             indexes.add("outbox", "recurring", Repeats.INDEX);
         }
@@ -250,7 +260,12 @@ public final class RunningService {
         progress.add(Kind.DUE, instances::unfinished);
         progress.add(
                 Kind.UNSENT,
-                new StoredWork(participant, dependencies.database(), dependencies.clock(), progress.threshold()));
+                new StoredWork(
+                        participant,
+                        dependencies.database(),
+                        dependencies.clock(),
+                        progress.threshold(),
+                        settings.messaging().outbox().claimAge()));
     }
 
     boolean mayClean() {

@@ -3,17 +3,14 @@ package dev.warren.messaging.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.RuntimeTables;
 import dev.warren.messaging.events.Message;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -92,10 +89,7 @@ class OutboxIT {
         Instant start = Instant.now();
         var time = new AtomicReference<>(start);
         // Every scan appears to take 50 ms.
-        var outbox = new SweptOutbox(
-                () -> time.updateAndGet(it -> it.plusMillis(50)),
-                AGE,
-                new WaitingRetries(new Participant("shop", "shop", Set.of()), new SimpleMeterRegistry()));
+        var outbox = new SweptOutbox(() -> time.updateAndGet(it -> it.plusMillis(50)), AGE);
         try (var tables = new RuntimeTables();
                 var service = tables.database.getConnection()) {
             outbox.insert(service, List.of(message(1)), start.minusSeconds(60));

@@ -1,0 +1,158 @@
+package dev.warren.messaging.runtime;
+
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Connection;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.broker.BrokerTrouble;
+import dev.warren.messaging.broker.Link;
+import dev.warren.messaging.broker.Waits;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.instances.Declared;
+import dev.warren.messaging.instances.Peers;
+import dev.warren.messaging.outbox.Every;
+import dev.warren.messaging.outbox.OutboxTable;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Redirects the retries whose queue has been deleted, which the broker would refuse for ever. A retry names its handler,
+ * so from the service's queue it reaches that handler, or becomes a dead letter if there is none. Thread-safe.
+ */
+final class StrandedRetries {
+
+    private static final Logger log = LoggerFactory.getLogger(StrandedRetries.class);
+
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
+    private static final int BATCH = 5_000;
+
+    /** @param createdSince only these retries are redirected */
+    record Redirect(String queue, Instant createdSince) {}
+
+    private final Participant service;
+    private final DataSource database;
+    private final Link link;
+    private final Supplier<List<String>> refusedQueues;
+    private final Function<String, Optional<Redirect>> redirects;
+    private final CompletableFuture<Void> closing = new CompletableFuture<>();
+
+    /** Each check of a queue can make the broker log an error, and each redirect reads the whole outbox. */
+    private final Map<String, Every> checks = new HashMap<>();
+
+    StrandedRetries(
+            Participant service,
+            DataSource database,
+            Link link,
+            Supplier<List<String>> refusedQueues,
+            Function<String, Optional<Redirect>> redirects) {
+        this.service = service;
+        this.database = database;
+        this.link = link;
+        this.refusedQueues = refusedQueues;
+        this.redirects = redirects;
+    }
+
+    /**
+     * Returns where the retries of a missing queue go, or empty if an instance may still create that queue.
+     *
+     * @param brokerSince when the service first used this broker, if that is known
+     */
+    static Optional<Redirect> decide(Participant service, String queue, Peers peers, Optional<Instant> brokerSince) {
+        boolean isReserved = queue.startsWith(service.name() + ".queue.");
+        if (peers.equals(Peers.NONE)
+                || !(isReserved || queue.startsWith(service.name() + ".handler."))
+                || service.queues().containsKey(queue)
+                || peers.running().stream().anyMatch(it -> it.queue().equals(queue))) {
+            return Optional.empty();
+        }
+        boolean hasMoved = peers.own().stream()
+                .anyMatch(it -> it.kind() == Declared.Kind.HANDLER
+                        && it.name().isEmpty()
+                        && it.queue().equals(service.queue())
+                        && service.handlerQueue(it.type()).equals(queue));
+        if (hasMoved) {
+            return Optional.of(new Redirect(service.queue(), Instant.EPOCH));
+        }
+        if (peers.lacking().stream().anyMatch(it -> it.queue().equals(queue))) {
+            return Optional.empty();
+        }
+        // A queue that this broker never had was not deleted. A reserved queue may have been for one instance only.
+        return brokerSince.map(since -> new Redirect(isReserved ? service.deadQueue() : service.queue(), since));
+    }
+
+    void start() {
+        Waits.thread("stranded-retries", closing::isDone, this::run).start();
+    }
+
+    private void run() throws InterruptedException {
+        while (!Waits.happens(closing, INTERVAL)) {
+            List<String> refused = refusedQueues.get();
+            checks.keySet().retainAll(refused);
+            for (String queue : refused) {
+                redirects
+                        .apply(queue)
+                        .filter(it -> checks.computeIfAbsent(queue, name -> new Every(Duration.ofSeconds(30)))
+                                .isDue(Instant.now()))
+                        .ifPresent(it -> redirectIfMissing(queue, it));
+            }
+        }
+    }
+
+    private void redirectIfMissing(String queue, Redirect to) {
+        try {
+            Optional<Connection> broker = link.current();
+            long moved = broker.isPresent() && isMissing(broker.get(), queue) ? redirect(queue, to) : 0;
+            if (moved > 0) {
+                log.warn(
+                        "Queue {} has been deleted, so its {} retries go to {}. Those without a handler become dead letters",
+                        queue,
+                        moved,
+                        to.queue());
+            }
+        } catch (IOException | SQLException | RuntimeException e) {
+            // Health reports the refused retries meanwhile.
+            log.debug("The retries for queue {} could not be redirected, which is retried: {}", queue, e.toString());
+        }
+    }
+
+    private static boolean isMissing(Connection broker, String queue) throws IOException {
+        Channel channel = Link.channel(broker);
+        try {
+            channel.queueDeclarePassive(queue);
+            return false;
+        } catch (IOException e) {
+            // A queue whose node is down is not found either, but with another text.
+            return BrokerTrouble.reply(e).contains("no queue");
+        } finally {
+            Link.abort(channel);
+        }
+    }
+
+    private long redirect(String queue, Redirect to) throws SQLException {
+        Object[] values = {
+            to.queue(), service.ownExchange(), queue, to.createdSince().toEpochMilli() / 1000.0, BATCH
+        };
+        long total = 0;
+        int moved;
+        do {
+            moved = Sql.transact(database, it -> Sql.update(it, OutboxTable.REDIRECT_COPIES, values));
+            total += moved;
+        } while (moved == BATCH && !closing.isDone());
+        return total;
+    }
+
+    void close() {
+        closing.complete(null);
+    }
+}
