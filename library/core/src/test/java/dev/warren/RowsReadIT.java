@@ -51,7 +51,12 @@ class RowsReadIT {
 
     /** How many rows the samples that the manual states can read in thirty seconds. */
     private static final Map<String, Integer> SAMPLES =
-            Map.of("dead_letters", 10_000, "warren_sagas", 10_000, "held_events", 12_000);
+            Map.of("dead_letters", 10_000, "warren_sagas", 10_000, "held_events", 12_000, "outbox", 90_000);
+
+    /** They are due within the minute, and after the measurement. Each count for the gauges reads them once. */
+    private static final String RETRIES = """
+        insert into outbox select gen_random_uuid(), 'workshop.own', 'workshop.events', '\\x0000', '', due, due - interval '5 seconds'
+        from generate_series(1, 30000), lateral (select now() + interval '58 seconds' as due) as it""";
 
     private static final String READ = """
         select relname, seq_tup_read + (select sum(idx_tup_read) from pg_stat_user_indexes where relid = t.relid) as rows
@@ -107,6 +112,7 @@ class RowsReadIT {
                                                 "_finished|_recurring|audit_by_subject|(held_events|suspects|redrives)_by_time"))
                         .size()
                 == 6);
+        workshop.execute(RETRIES);
         long began = System.nanoTime();
         Map<String, Long> full = measure(warren, "full");
         long periods = 1 + Duration.ofNanos(System.nanoTime() - began).toSeconds() / 30;

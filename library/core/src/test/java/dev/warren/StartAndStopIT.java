@@ -2,6 +2,7 @@ package dev.warren;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Logger;
@@ -13,6 +14,7 @@ import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.Workshop.Job;
 import dev.warren.Workshop.Note;
 import dev.warren.local.Await;
+import dev.warren.messaging.outbox.OutboxDrain;
 import dev.warren.messaging.outbox.OutboxSweep;
 import dev.warren.messaging.requests.Request;
 import java.io.IOException;
@@ -24,8 +26,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -103,8 +107,7 @@ class StartAndStopIT {
     private boolean isDraining() {
         return Thread.getAllStackTraces().values().stream()
                 .flatMap(Arrays::stream)
-                .anyMatch(it -> it.getClassName().equals(OutboxSweep.class.getName())
-                        && it.getMethodName().equals("drain"));
+                .anyMatch(it -> it.getClassName().equals(OutboxDrain.class.getName()));
     }
 
     @Test
@@ -286,5 +289,29 @@ class StartAndStopIT {
 
         assertThat(Thread.interrupted()).isTrue();
         assertThat(outlivedStop).isCompletedWithValue(false);
+    }
+
+    @Test
+    void a_close_that_was_interrupted_waits_for_the_running_handler_when_it_is_called_again() throws Exception {
+        var called = new CountDownLatch(1);
+        var returned = new CountDownLatch(1);
+        var outlivedClose = new CompletableFuture<Boolean>();
+        Warren worker = workshop.start(workshop.service().on(Job.class, (job, transaction) -> {
+            called.countDown();
+            outlivedClose.complete(isReached(returned, Duration.ofSeconds(3)));
+        }));
+        publish(worker, new Job("chair"));
+        await().until(() -> called.getCount() == 0);
+        var first = new FutureTask<>(() -> catchThrowable(worker::close));
+        Thread closing = Thread.ofPlatform().start(first);
+        await().until(() -> Stream.of(closing.getStackTrace())
+                .anyMatch(it -> it.getMethodName().equals("awaitWorkers")));
+        closing.interrupt();
+        assertThat(first.get()).isInstanceOf(InterruptedException.class);
+
+        worker.close();
+        returned.countDown();
+
+        assertThat(outlivedClose).isCompletedWithValue(false);
     }
 }

@@ -1,15 +1,22 @@
 package dev.warren;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.rabbitmq.client.AMQP.BasicProperties;
+import com.rabbitmq.client.impl.ContentHeaderPropertyWriter;
 import dev.warren.Workshop.Job;
 import dev.warren.Workshop.Note;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.outbox.WireProperties;
+import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -85,6 +92,71 @@ class WaitingRetriesIT {
         await().until(() -> warren.transact(it -> Sql.update(it, hold)) == 1);
 
         assertThat(shop.service().check()).noneMatch(it -> it.contains("waiting retries"));
+    }
+
+    @Test
+    void the_retries_for_deleted_queues_go_to_the_main_queue() throws Exception {
+        Warren.Handler<Job> fails = (job, transaction) -> {
+            throw new IllegalStateException("not yet");
+        };
+        Retries later = Retries.times(3, Duration.ofHours(1));
+        try (Warren before = shop.start(shop.service()
+                .handler(Job.class, it -> it.concurrency(2).retries(later).transactional(fails))
+                .handler("export", Job.class, it -> it.retries(later).transactional(fails)))) {
+            shop.publish(new Job("a"), new Job("b"));
+            await().until(() ->
+                    shop.texts("select id from outbox where said_at > now()").size() == 4);
+        }
+        try (var warnings = new Warnings();
+                var queues = new Queues(shop)) {
+            Warren after = shop.start(shop.service().on(Job.class, (job, it) -> Workshop.store(it, job.name())));
+            await().until(() ->
+                    warnings.containing("2 retries for it still wait").size() == 1);
+            shop.execute("update warren_instances set removed_before = now()");
+            queues.channel.queueDelete("workshop.handler.workshop.job.v1.events");
+            queues.channel.queueDelete("workshop.handler.export.events");
+
+            var waiting = after.operations().scheduledEvents();
+            for (var retry : waiting.list(ScheduledEvents.Kind.RETRY, ScheduledEvents.Position.START, 10)) {
+                after.transact(it -> waiting.retryNow(it, retry.id()));
+            }
+            // From there they become dead letters after a minute, like any message without a handler.
+            await().until(() ->
+                    !warnings.containing("export.events has been deleted").isEmpty());
+        }
+
+        await().untilAsserted(() -> assertThat(shop.done()).containsExactlyInAnyOrder("a", "b"));
+    }
+
+    /** Run it with {@code -Damqp-client.version=5.25.0} for a client that does not shorten the property. */
+    @Test
+    void a_message_with_a_malformed_property_is_retried_and_parked_like_any_other() throws Exception {
+        shop.start(shop.service()
+                .retries(Job.class, Retries.times(1, Duration.ofMillis(1)))
+                .on(Job.class, (job, transaction) -> {
+                    throw new IllegalStateException("never");
+                }));
+        String placeholder = "x".repeat(86);
+        var malformed = new BasicProperties() {
+            @Override
+            public void writePropertiesTo(ContentHeaderPropertyWriter writer) throws IOException {
+                var valid = new BasicProperties.Builder()
+                        .contentType("application/cloudevents+json")
+                        .correlationId(placeholder);
+                String bytes = new String(WireProperties.write(valid.build()), ISO_8859_1);
+                for (byte it : bytes.replace(placeholder, "\u00ff".repeat(86)).getBytes(ISO_8859_1)) {
+                    writer.writeOctet(it);
+                }
+            }
+        };
+        String event = """
+                {"specversion": "1.0", "id": "%s", "source": "/other", "type": "workshop.job.v1",
+                 "sequence": "1", "subject": "a", "time": "2030-01-01T00:00:00Z", "data": {"name": "a"}}""".formatted(UUID.randomUUID());
+
+        try (var queues = new Queues(shop)) {
+            queues.channel.basicPublish("", "workshop.events", malformed, event.getBytes(UTF_8));
+            assertThat(shop.awaitDeadLetters(1).getFirst().attempts()).isEqualTo(2);
+        }
     }
 
     private WarrenBuilder failing() {

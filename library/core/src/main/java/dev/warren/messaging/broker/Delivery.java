@@ -18,6 +18,10 @@ public record Delivery(Channel channel, Envelope envelope, BasicProperties prope
 
     private static final Logger log = LoggerFactory.getLogger(Delivery.class);
 
+    public Delivery {
+        properties = ShortStrings.fitted(properties);
+    }
+
     /** Returns a delivery for a message that was read from a table. It has no channel and cannot be acknowledged. */
     public static Delivery stored(BasicProperties properties, byte[] body) {
         var none = (Channel) Proxy.newProxyInstance(

@@ -121,8 +121,10 @@ final class Router {
                 // The handlers of the type have reserved queues, or the message names another one.
                 declineReplay(queue, delivery);
             } else if (!isPostponed(queue, delivery)) {
-                String reason =
-                        withRemedy(noHandler(recipient(queue, delivery).label(), event.type()), queue, delivery);
+                String problem = noHandler(recipient(queue, delivery).label(), event.type());
+                boolean needsBinding =
+                        routes(event.type()).stream().anyMatch(it -> it.queue().equals(queue));
+                String reason = needsBinding ? problem : withRemedy(problem, queue, delivery);
                 settlement.fail(source(queue, delivery), new Outcome.Failed(reason, null, Retries.NONE, false));
             }
             return;

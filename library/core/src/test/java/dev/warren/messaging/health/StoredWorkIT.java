@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Forwarding;
 import dev.warren.messaging.database.RuntimeTables;
+import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -40,5 +41,25 @@ class StoredWorkIT {
             }
         }
         assertThat(queriedAt).containsExactly(0L, 18L, 36L, 54L);
+    }
+
+    @Test
+    void a_retry_that_fell_due_before_the_start_is_as_old_as_the_instance() throws SQLException {
+        var service = new Participant("tally-service", "tally", Set.of());
+        try (var tables = new RuntimeTables()) {
+            Sql.transact(tables.database, it -> Sql.update(it, """
+                    insert into outbox (id, exchange, routing_key, properties, body, said_at, claimed_at)
+                    values (gen_random_uuid(), ?, ?, '', '', now() - interval '1 hour', now() - interval '61 minutes')""", service.ownExchange(), service.queue()));
+            var work = new StoredWork(
+                    service,
+                    tables.database,
+                    InstantSource.system(),
+                    Duration.ofSeconds(40),
+                    () -> Duration.ofSeconds(second).toNanos());
+
+            assertThat(work.find()).map(Unfinished::age).containsExactly(Duration.ZERO);
+            second = 41;
+            assertThat(work.find()).map(Unfinished::age).containsExactly(Duration.ofSeconds(41));
+        }
     }
 }
