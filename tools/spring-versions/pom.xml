@@ -86,6 +86,11 @@
             <artifactId>spring-boot-starter-actuator</artifactId>
         </dependency>
         <dependency>
+            <!-- The example sets warren.console.spans. -->
+            <groupId>io.opentelemetry</groupId>
+            <artifactId>opentelemetry-sdk-trace</artifactId>
+        </dependency>
+        <dependency>
             <groupId>dev.warren</groupId>
             <artifactId>warren-testkit</artifactId>
             <version>${project.version}</version>

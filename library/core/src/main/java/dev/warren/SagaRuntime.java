@@ -101,7 +101,7 @@ final class SagaRuntime implements SagaTransactions.Outgoing {
     /** Makes the stop report the calls that it leaves. */
     void reportCallsAtStop() {
         if (pendingCalls.arePossible()) {
-            host.lifecycle().add(Phase.CONNECTIONS, this::reportWaitingCalls);
+            host.addFinalReport(this::reportWaitingCalls);
         }
     }
 

@@ -61,7 +61,7 @@ class FrozenThreadsIT {
     /** They only observe or repair, or another thread takes over. */
     private static final String DISPENSABLE = "publisher|heartbeat|clock|cleaning|handler-timer|retry-queues"
             + "|held-events|workshop-publishes-.*|socket-watchdog|database-watchdog|policies|journal-age|recovery"
-            + "|unconsumed-queues|instances|table-indexes|warren-keep-alive";
+            + "|unconsumed-queues|instances|table-indexes|warren-keep-alive|retry-gauges|stranded-retries";
 
     private static final String NOT_THE_ENGINE = "main|application|HikariPool.*|pool-.*|PostgreSQL.*|ForkJoinPool.*"
             + "|HttpClient.*|VirtualThread.*|Common-Cleaner|Cleaner.*|.*-Poller|logback.*";

@@ -1,8 +1,8 @@
 package com.example.shop;
 
-import java.util.Map;
 import dev.warren.spring.WarrenTemplate;
 import java.util.List;
+import java.util.Map;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;

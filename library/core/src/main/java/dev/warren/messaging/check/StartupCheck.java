@@ -51,7 +51,7 @@ public final class StartupCheck {
         if (!denied.isEmpty()) {
             String launcher = System.getenv(ServiceNeeds.FILE) == null
                     ? ""
-                    : "Its permissions come from service.yml, and ./warren status shows the lines that this file lacks.\n";
+                    : "Its permissions come from service.yml, and the launcher's status shows the lines that this file lacks.\n";
             throw new IllegalStateException("%s cannot start: %s%s"
                     .formatted(deployment.service().name(), launcher, String.join("\n", denied)));
         }

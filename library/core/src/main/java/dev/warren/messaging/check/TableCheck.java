@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TableCheck {
     /** The newest migration. */
-    static final int VERSION = 18;
+    static final int VERSION = 19;
 
     private static final String HISTORY = "messaging_schema_history";
     private static final String PRIVILEGE = "DATABASE_PRIVILEGE";

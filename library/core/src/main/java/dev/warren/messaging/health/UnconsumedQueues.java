@@ -6,7 +6,7 @@ import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.messaging.broker.BrokerTrouble;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.broker.Waits;
-import dev.warren.messaging.outbox.WaitingRetries;
+import java.util.function.UnaryOperator;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -39,7 +39,7 @@ public final class UnconsumedQueues implements AutoCloseable {
     private record Waiting(long messages, int checks) {}
 
     private final KnownQueues known;
-    private final WaitingRetries retries;
+    private final UnaryOperator<String> retries;
     private final Link link;
     private final Duration interval;
     private final Set<String> ofApplication = ConcurrentHashMap.newKeySet();
@@ -51,8 +51,11 @@ public final class UnconsumedQueues implements AutoCloseable {
     private List<String> recorded = List.of();
     private boolean hasDiscovered;
 
-    /** @param threshold the time within which a queue is reported */
-    public UnconsumedQueues(KnownQueues known, Link link, Duration threshold, WaitingRetries retries) {
+    /**
+     * @param threshold the time within which a queue is reported
+     * @param retries returns a sentence about the retries that wait for a queue
+     */
+    public UnconsumedQueues(KnownQueues known, Link link, Duration threshold, UnaryOperator<String> retries) {
         this.retries = retries;
         this.known = known;
         this.link = link;
@@ -133,7 +136,7 @@ public final class UnconsumedQueues implements AutoCloseable {
                     queue,
                     messages,
                     REMEDY,
-                    retries.describeFor(queue));
+                    retries.apply(queue));
         }
     }
 

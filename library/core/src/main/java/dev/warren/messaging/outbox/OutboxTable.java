@@ -134,7 +134,7 @@ public final class OutboxTable {
     static final String COUNT_DUE = "select count(*) as messages from " + DUE_ROWS;
 
     /** The oldest retry and the oldest other message, by the service's own exchange and its dead-letter queue. */
-    public static final String OLDEST_DUE = """
+    static final String OLDEST_DUE = """
             select distinct on (kind) kind, said_at as since, exchange, routing_key
             from (select case when %s and routing_key <> ? then 'RETRIES' else 'UNSENT' end as kind, *
                   from (select * from %s limit 10000) as sample) as kinds

@@ -230,6 +230,11 @@ public final class Engine {
         lifecycle.add(Phase.APPLICATION, stop);
     }
 
+    /** Makes the stop run a report after the handlers and the decider have ended. */
+    public void addFinalReport(Lifecycle.Stop report) {
+        lifecycle.add(Phase.CONNECTIONS, report);
+    }
+
     /** Makes the stop remove these meters, after all parts have stopped. */
     public void addMeters(InstanceMeters meters) {
         lifecycle.add(Phase.METERS, meters::close);

@@ -16,7 +16,7 @@ import dev.warren.messaging.handlers.HandlerDefinition;
 import dev.warren.messaging.handlers.Handlers;
 import dev.warren.messaging.health.KnownQueues;
 import dev.warren.messaging.health.ProgressMonitor;
-import dev.warren.messaging.health.StoredWork;
+import dev.warren.messaging.outbox.StoredWork;
 import dev.warren.messaging.health.UnconsumedQueues;
 import dev.warren.messaging.health.Unfinished.Kind;
 import dev.warren.messaging.instances.Declared;
@@ -163,7 +163,7 @@ public final class RunningService {
                 new KnownQueues(participant, dependencies.database(), bindings.management()),
                 links.consuming(),
                 progress.threshold(),
-                path.waitingRetries);
+                path.waitingRetries::describeFor);
         strandedRetries = new StrandedRetries(
                 participant,
                 dependencies.database(),

@@ -1,5 +1,7 @@
 package dev.warren.messaging.migrations;
 
+import java.sql.SQLException;
+import dev.warren.messaging.database.Sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -56,15 +58,26 @@ class MigrationRulesIT {
 
     @ParameterizedTest
     @MethodSource("folders")
-    void released_migrations_stay_as_they_are_and_new_ones_let_others_work(Path scripts) throws IOException {
+    void released_migrations_stay_as_they_are_and_new_ones_let_others_work(Path scripts) throws IOException, SQLException {
         Map<String, String> released = released(scripts);
         Flyway flyway = flyway(
                 EVERYTHING, scripts, List.copyOf(released.keySet()), "schema_history_" + HISTORIES.incrementAndGet());
+        if (scripts.endsWith("messaging")) {
+            fillOutbox(flyway);
+        }
         flyway.migrate();
 
         var now = Arrays.stream(flyway.info().applied())
                 .collect(Collectors.toMap(MigrationInfo::getScript, it -> String.valueOf(it.getChecksum())));
         assertThat(now).containsAllEntriesOf(released);
+    }
+
+    /** The rules are about full tables, and a migration may index the outbox while it is small. */
+    private static void fillOutbox(Flyway flyway) throws SQLException {
+        Flyway.configure().configuration(flyway.getConfiguration()).target("1").load().migrate();
+        Sql.transact(flyway.getConfiguration().getDataSource(), it -> Sql.update(it, """
+                insert into outbox select gen_random_uuid(), '', '', '', repeat('x', 500)::bytea, now(), now()
+                from generate_series(1, 3000)"""));
     }
 
     private static Map<String, String> released(Path scripts) throws IOException {

@@ -284,7 +284,7 @@ class StripeShopIT {
         visit.page().locator("[name=q]").fill("I am Caller@example.com");
         visit.press("Enter");
         visit.button("Clear search").waitFor();
-        visit.row("caller@example.com").locator("a").click();
+        visit.row("caller@example.com").locator("a").first().click();
         visit.sees("Sent");
         visit.button("Read").click();
         visit.dialog().getByText("we have received your payment of EUR 20.00").waitFor();

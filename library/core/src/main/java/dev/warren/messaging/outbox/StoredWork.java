@@ -1,10 +1,11 @@
-package dev.warren.messaging.health;
+package dev.warren.messaging.outbox;
 
+import dev.warren.messaging.health.Unfinished;
+import dev.warren.messaging.health.ProgressMonitor;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.health.Unfinished.Kind;
-import dev.warren.messaging.outbox.OutboxTable;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;

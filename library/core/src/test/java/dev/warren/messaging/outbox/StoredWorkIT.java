@@ -1,5 +1,7 @@
-package dev.warren.messaging.health;
+package dev.warren.messaging.outbox;
 
+import dev.warren.messaging.health.Unfinished;
+import dev.warren.messaging.health.ProgressMonitor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.messaging.Participant;
