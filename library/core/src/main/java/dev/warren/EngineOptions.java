@@ -1,5 +1,16 @@
 package dev.warren;
 
+import java.io.IOException;
+import dev.warren.messaging.recovery.QueueReport;
+import dev.warren.messaging.recovery.QueueInspection;
+import java.util.Set;
+import java.util.Collections;
+import java.time.Instant;
+import java.util.concurrent.TimeoutException;
+import com.rabbitmq.client.ShutdownSignalException;
+import dev.warren.messaging.broker.Connections;
+import dev.warren.messaging.broker.BrokerTrouble;
+import dev.warren.messaging.retention.RetentionSettings;
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.messaging.MessagingConfiguration;
@@ -168,6 +179,20 @@ final class EngineOptions {
         }
         service.check().requireReadableEvents();
         return DeploymentCheck.run(deployment(), storedSagas()::problems, startupTimeout);
+    }
+
+    List<QueueReport> inspectQueues() throws IOException, InterruptedException {
+        var kept = read(RetentionSettings.class);
+        var inspection = new QueueInspection(
+                service.participant(),
+                service.contract(),
+                service.unjournalled().orElse(Set.of()),
+                Instant.now().minus(Collections.min(List.of(kept.inbox(), kept.deadLetters(), kept.audit()))));
+        try (var connection = Connections.open(given(broker, "broker"), null, nodes, service.name + " inspects")) {
+            return inspection.run(connection);
+        } catch (TimeoutException | ShutdownSignalException e) {
+            throw new IOException("The broker is unavailable: " + BrokerTrouble.inWords(e), e);
+        }
     }
 
     private ReleaseCheck storedSagas() {

@@ -1,5 +1,7 @@
 package dev.warren;
 
+import java.io.IOException;
+import dev.warren.messaging.recovery.QueueReport;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -261,6 +263,17 @@ public final class WarrenBuilder {
     public List<String> check() throws InterruptedException {
         jsonDefaults.chooseForCheck();
         return engine.check(startupTimeout);
+    }
+
+    /**
+     * Reports for each event queue whether the journal could bring its messages back after a purge. Call it during a
+     * restore, while the service is stopped, on a builder that has all its handlers. It needs only the {@link #broker},
+     * and blocks while it reads the journal. It removes no message, but the first of each queue counts as redelivered.
+     *
+     * @throws IOException if the broker is unavailable
+     */
+    public List<QueueReport> inspectQueues() throws IOException, InterruptedException {
+        return engine.inspectQueues();
     }
 
     /** Adds an interceptor around every handler. The one added first is the outermost. */

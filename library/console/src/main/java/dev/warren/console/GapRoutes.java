@@ -1,5 +1,6 @@
 package dev.warren.console;
 
+import java.util.Set;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.warren.console.Call.Route;
 import dev.warren.messaging.broker.BrokerTrouble;
@@ -18,8 +19,8 @@ final class GapRoutes {
     static final List<Route> ALL = List.of(
             new Route("GET gap", GapRoutes::gap),
             new Route("POST gap/forecast", GapRoutes::forecast),
-            new Route("POST period/forecast", call -> ofPeriod(call, false), "from", "to", "handler"),
-            new Route("POST period/recover", call -> ofPeriod(call, true), "from", "to", "handler"),
+            new Route("POST period/forecast", call -> ofPeriod(call, false), "from", "to", "handler", "types"),
+            new Route("POST period/recover", call -> ofPeriod(call, true), "from", "to", "handler", "types"),
             new Route("POST gap/{id}/recover", call -> done(recovery(call).recover(call.id(), call.actor()))),
             new Route("POST gap/{id}/dismiss", call -> done(recovery(call).dismiss(call.id(), call.actor()))));
 
@@ -56,11 +57,14 @@ final class GapRoutes {
                     time(call, "from"),
                     time(call, "to"),
                     call.parameters().optional("handler").orElse(null));
+            Set<String> types = call.parameters().optional("types")
+                    .map(it -> Set.copyOf(List.of(it.strip().split("[,\\s]+"))))
+                    .orElse(null);
             if (delivers) {
-                return recovery(call).recover(period, call.actor());
+                return types == null ? recovery(call).recover(period, call.actor()) : recovery(call).recover(period, types, call.actor());
             }
             call.operations().log().record("FORECAST", "missing events", call.actor());
-            return BulkRoutes.ForecastView.of(recovery(call).forecast(period));
+            return BulkRoutes.ForecastView.of(types == null ? recovery(call).forecast(period) : recovery(call).forecast(period, types));
         } catch (IllegalArgumentException | IllegalStateException e) {
             throw Problem.invalid(Failures.inWords(e));
         } catch (IOException e) {

@@ -271,6 +271,10 @@ class ConsolePageIT {
 
         click("main button:text('Recover a period')");
         page.fill("dialog input[name=from]", from.toString());
+        page.fill("dialog input[name=types]", "bakery.mistyped.v1");
+        click("dialog button:text('Forecast')");
+        see("dialog :text('types must be among the consumed types')");
+        page.fill("dialog input[name=types]", "");
         click("dialog button:text('Forecast')");
         see("dialog li:text('Events that bakery/oven would get: 1')");
         check();

@@ -1,5 +1,8 @@
 package dev.warren.micronaut;
 
+import java.io.IOException;
+import dev.warren.messaging.recovery.QueueReport;
+import dev.warren.WarrenBuilder;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.ConsumeInterceptor;
@@ -92,9 +95,22 @@ public final class WarrenTester {
      *     properties and customizers have been applied
      */
     public List<String> check(WarrenCustomizer target) throws InterruptedException {
+        return deployedTo(target).check();
+    }
+
+    /**
+     * Reports which queues may be purged during a restore. See {@link dev.warren.WarrenBuilder#inspectQueues}.
+     *
+     * @param target sets the broker, as for {@link #check}
+     */
+    public List<QueueReport> inspectQueues(WarrenCustomizer target) throws IOException, InterruptedException {
+        return deployedTo(target).inspectQueues();
+    }
+
+    private WarrenBuilder deployedTo(WarrenCustomizer target) {
         var builder = beans.getBean(WarrenStartup.class).describe(/* needsName= */ true, /* connects= */ false);
         target.customize(builder);
-        return builder.check();
+        return builder;
     }
 
     /** Forgets the events and sagas that were recorded so far. */

@@ -1,5 +1,6 @@
 package dev.warren.spring;
 
+import dev.warren.WarrenBuilder;
 import dev.warren.Event;
 import dev.warren.Warren;
 import dev.warren.messaging.PublishInterceptor;
@@ -155,7 +156,7 @@ final class RecordingBackend implements Backend {
         return described.checkSagas(database);
     }
 
-    List<String> check(WarrenCustomizer target) throws InterruptedException {
+    WarrenBuilder deployedTo(WarrenCustomizer target) {
         if (isSlice) {
             throw new IllegalStateException("A deployment can be checked only in the complete application."
                     + " Use a @SpringBootTest with warren.enabled=false, not a test slice");
@@ -163,7 +164,7 @@ final class RecordingBackend implements Backend {
         // A new builder, because delivering events in a test changes the other one.
         var builder = application().describe("");
         target.customize(builder);
-        return builder.check();
+        return builder;
     }
 
     private void requireReady(String task) {

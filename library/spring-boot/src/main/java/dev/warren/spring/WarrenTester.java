@@ -1,5 +1,7 @@
 package dev.warren.spring;
 
+import java.io.IOException;
+import dev.warren.messaging.recovery.QueueReport;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.ConsumeInterceptor;
@@ -87,7 +89,16 @@ public final class WarrenTester {
      *     properties and customizers have been applied
      */
     public List<String> check(WarrenCustomizer target) throws InterruptedException {
-        return backend.check(target);
+        return backend.deployedTo(target).check();
+    }
+
+    /**
+     * Reports which queues may be purged during a restore. See {@link dev.warren.WarrenBuilder#inspectQueues}.
+     *
+     * @param target sets the broker, as for {@link #check}
+     */
+    public List<QueueReport> inspectQueues(WarrenCustomizer target) throws IOException, InterruptedException {
+        return backend.deployedTo(target).inspectQueues();
     }
 
     /** Forgets the events and sagas that were recorded so far. */

@@ -22,10 +22,11 @@ export const periodButton = (source) => button("Recover a period", () => ask({
     field("From, with the time zone", "from", {required: true, placeholder: "2026-11-21T08:00:00Z"}),
     field("To", "to", {required: true, value: new Date().toISOString()}),
     field("Handler, or empty for all", "handler", {placeholder: "billing/mail"}),
+    field("Event types, or empty for all", "types", {placeholder: "order.placed.v1, order.cancelled.v1"}),
   ],
   confirm: "Forecast",
-  async perform({from, to, handler}, {isOpen}) {
-    const period = {from: from.trim(), to: to.trim(), handler: handler.trim() || undefined};
+  async perform({from, to, handler, types}, {isOpen}) {
+    const period = {from: from.trim(), to: to.trim(), handler: handler.trim() || undefined, types: types.trim() || undefined};
     const expected = await source.forecastPeriod(period);
     if (isOpen()) recoverPeriod(source, period, expected);
   },
@@ -34,7 +35,7 @@ export const periodButton = (source) => button("Recover a period", () => ask({
 const recoverPeriod = (source, period, expected) => ask({
   title: "Deliver the missing events of this period?",
   text: REPEATS,
-  fields: [facts([["From", period.from], ["To", period.to]]), sentences(expected.warnings), forecast(expected)],
+  fields: [facts([["From", period.from], ["To", period.to], ["Handler", period.handler ?? "All"], ["Event types", period.types ?? "All"]]), sentences(expected.warnings), forecast(expected)],
   confirm: "Recover",
   async perform() {
     const {deliveredByHandler, warnings} = await source.recoverPeriod(period);

@@ -1,5 +1,7 @@
 package dev.warren.messaging.deadletters;
 
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.broker.MessageSize;
@@ -136,11 +138,11 @@ final class DeadLetterRows {
     }
 
     /** An unpublished event that is not settled is still in the outbox. */
-    void parkRedriven(Connection transaction) throws SQLException {
+    void parkRedriven(Connection transaction, @Nullable String handler, Set<String> types) throws SQLException {
         settle(transaction);
         String park = "update /*warren.*/dead_letters set status = 'PARKED', version = version + 1 where " + IS_OWN
-                + "status = 'REDRIVEN' and handler <> ?";
-        Sql.update(transaction, park, participant.name(), unpublished.label());
+                + "status = 'REDRIVEN' and handler <> ? and handler = coalesce(?::text, handler) and (? or type = any(?))";
+        Sql.update(transaction, park, participant.name(), unpublished.label(), handler, types.isEmpty(), new Sql.Values("text", types.toArray()));
     }
 
     Optional<DeadLetter> find(Connection connection, UUID id, int shown) throws SQLException {

@@ -1,5 +1,6 @@
 package dev.warren.messaging.deadletters;
 
+import java.util.Set;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
@@ -123,7 +124,17 @@ public final class DeadLetters implements AutoCloseable {
      */
     @ApiStatus.Internal
     public static void parkRedriven(Connection transaction, Participant service) throws SQLException {
-        new DeadLetterRows(service).parkRedriven(transaction);
+        parkRedriven(transaction, service, null, Set.of());
+    }
+
+    /**
+     * Like the other method, for one handler unless that is null, and for some types unless they are empty.
+     *
+     * @hidden
+     */
+    @ApiStatus.Internal
+    public static void parkRedriven(Connection transaction, Participant service, @Nullable String handler, Set<String> types) throws SQLException {
+        new DeadLetterRows(service).parkRedriven(transaction, handler, types);
     }
 
     /**

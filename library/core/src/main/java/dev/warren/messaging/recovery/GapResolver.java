@@ -95,7 +95,7 @@ final class GapResolver {
         if (part == null || part.end() < 0) {
             part = JournalPart.untilNow(context);
         }
-        return new Comparison(context, row, part, markers.latest(), null);
+        return new Comparison(context, GapSelection.of(row), part, markers.latest());
     }
 
     private void compare(MarkerRow row, OpenGap gap) throws IOException, SQLException, InterruptedException {

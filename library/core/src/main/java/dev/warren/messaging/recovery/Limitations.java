@@ -13,11 +13,10 @@ final class Limitations {
 
     private Limitations() {}
 
-    static void describe(RecoveryContext context, MarkerRow row, Subscriptions stored, Peers peers, Tally tally)
+    static void describe(RecoveryContext context, Selection.Scope scope, Subscriptions stored, Peers peers, Tally tally)
             throws SQLException {
         Participant service = context.service();
-        if (row.gap() != null
-                && row.gap().broker() != null
+        if (scope.isOtherBroker()
                 && !(service.consumes().isEmpty() && context.running(peers).isEmpty())) {
             tally.lacksPeriod(
                     "If the broker was replaced or has lost its data, the events that were still waiting there are unknown");
@@ -39,12 +38,12 @@ final class Limitations {
         }
         String isRecent = "select from /*warren.*/caught_up where at > ?";
         if (service.catchesUp()
-                && !Sql.select(context.database(), isRecent, it -> true, row.completeUntil())
+                && !Sql.select(context.database(), isRecent, it -> true, scope.completeUntil())
                         .isEmpty()) {
             tally.unknown(
                     "Past events of the catch-up may have been in the queues, and are not compared. To repeat the catch-up, delete the row in caught_up and restart the service");
         }
-        Instant drained = row.completeUntil().plus(MarkerTable.MARGIN);
+        Instant drained = scope.completeUntil().plus(MarkerTable.MARGIN);
         for (var other : stored.otherThan(context.running(peers), drained)) {
             tally.unknown("Every running instance lacks the handler %s of %s, so its events are not delivered"
                     .formatted(other.subscriber(service).recipient().label(), other.type()));

@@ -84,12 +84,8 @@ record MarkerRow(
                         && written.stream().allMatch(it -> it.version() == 7 && it.compareTo(marker) > 0);
     }
 
-    /** Returns the row as if the period were its gap. */
-    MarkerRow during(RecoveryPeriod period) {
-        var stated = new OpenGap(
-                UUID.randomUUID(), Cause.REQUESTED, period.to(), true, null, Set.of(), null, OpenGap.NOT_STARTED);
-        Instant start = Collections.max(List.of(period.from(), Instant.EPOCH)).minus(MarkerTable.MARGIN);
-        return new MarkerRow(written, confirmed, hasMoved, isDismissed, isDisposable, start, ignoredUntil, stated);
+    Instant dismissedUntil() {
+        return ignoredUntil == null ? Instant.EPOCH : ignoredUntil;
     }
 
     /** Compares the two halves of the marker. */

@@ -74,25 +74,11 @@ public final class Recovery {
     }
 
     private Comparison comparison(MarkerRow row) throws SQLException, IOException, InterruptedException {
-        return new Comparison(context, row, JournalPart.untilNow(context), watch.marker(), null);
+        return new Comparison(context, GapSelection.of(row), JournalPart.untilNow(context), watch.marker());
     }
 
-    private Comparison comparison(RecoveryPeriod period) throws SQLException, IOException, InterruptedException {
-        Instant now = context.clock().instant();
-        if (period.from().isAfter(now)) {
-            throw new IllegalArgumentException(
-                    "from must be before now (%s), but was %s".formatted(now, period.from()));
-        }
-        var names = new TreeSet<String>();
-        context.running(Sql.transact(context.database(), context.instances()::read))
-                .forEach(it -> names.add(it.recipient().label()));
-        if (period.handler() != null && !names.contains(period.handler())) {
-            throw new IllegalArgumentException(
-                    "handler must be one of the running handlers %s, but was '%s'".formatted(names, period.handler()));
-        }
-        MarkerRow row =
-                Sql.transact(context.database(), it -> context.table().lock(it).during(period));
-        var comparison = new Comparison(context, row, JournalPart.untilNow(context), watch.marker(), period);
+    private Comparison comparison(PeriodSelection period) throws SQLException, IOException, InterruptedException {
+        var comparison = new Comparison(context, period, JournalPart.untilNow(context), watch.marker());
         if (comparison.isPartial()) {
             throw new IllegalStateException("This instance has no handler, or lacks an erasure rule. Use another one");
         }
@@ -119,6 +105,15 @@ public final class Recovery {
 
     /** Like {@link #forecast()}, for a period. Its warnings count what each handler would get, and would not get. */
     public Forecast forecast(RecoveryPeriod period) throws SQLException, IOException, InterruptedException {
+        return forecastPeriod(PeriodSelection.of(context, period, Set.of()));
+    }
+
+    /** Like {@link #forecast(RecoveryPeriod)}, for what {@link #recover(RecoveryPeriod, Set, String)} would deliver. */
+    public Forecast forecast(RecoveryPeriod period, Set<String> types) throws SQLException, IOException, InterruptedException {
+        return forecastPeriod(PeriodSelection.of(context, period, required(types)));
+    }
+
+    private Forecast forecastPeriod(PeriodSelection period) throws SQLException, IOException, InterruptedException {
         var forecast = new GapForecast(trial, context.clock().instant());
         Comparison comparison = comparison(period);
         comparison.run(-1, forecast);
@@ -134,6 +129,7 @@ public final class Recovery {
      * Delivers the events of a period that are not handled, waiting, parked or erased, and blocks until they are in the
      * outbox. It includes dismissed events, and those from before a handler was added. It needs no gap, and closes no
      * known loss. The result counts the events that it has to leave out. After a failure or a crash, call it again.
+     * The audit log gets {@code RECOVERED} first, and then {@code RECOVERY_COMPLETED} or {@code RECOVERY_FAILED}.
      *
      * @param actor who has decided it, for the audit log
      * @throws IllegalArgumentException if no running instance has the period's handler, or it begins in the future
@@ -142,19 +138,31 @@ public final class Recovery {
      */
     public Result recover(RecoveryPeriod period, String actor) throws SQLException, IOException, InterruptedException {
         requireActor(actor);
-        Comparison comparison = comparison(period);
-        String target = "period %s to %s of %s"
-                .formatted(period.from(), period.to(), Objects.requireNonNullElse(period.handler(), "all handlers"));
-        Sql.transact(context.database(), transaction -> {
-            DeadLetters.parkRedriven(transaction, context.service());
-            context.table().audit(transaction, "RECOVERED", target, actor);
-            return target;
-        });
-        if (!comparison.run(-1, new GapDelivery(context, null, watch.stopping))) {
-            throw new IOException("the service is stopping or cannot empty its outbox; recover the period again");
+        return deliver(PeriodSelection.of(context, period, Set.of()), actor);
+    }
+
+    /**
+     * Like {@link #recover(RecoveryPeriod, String)}, for only some event types.
+     *
+     * @param types names as they were published, such as {@code order.placed.v1}; list each version
+     * @throws IllegalArgumentException also if there is no type, or the period's handlers do not consume one of them
+     */
+    public Result recover(RecoveryPeriod period, Set<String> types, String actor) throws SQLException, IOException, InterruptedException {
+        requireActor(actor);
+        return deliver(PeriodSelection.of(context, period, required(types)), actor);
+    }
+
+    private static Set<String> required(Set<String> types) {
+        if (types.isEmpty()) {
+            throw new IllegalArgumentException("types must name an event type, but was empty. Omit it to select all");
         }
+        return new TreeSet<>(types);
+    }
+
+    private Result deliver(PeriodSelection period, String actor) throws SQLException, IOException, InterruptedException {
+        Result result = new PeriodDelivery(context, period, actor).run(comparison(period), watch.stopping);
         watch.changed();
-        return comparison.tally().result();
+        return result;
     }
 
     /**

@@ -27,8 +27,7 @@ public record RecoveryPeriod(
         this(from, to, null);
     }
 
-    boolean includes(Subscriber subscriber, @Nullable Instant time) {
-        return (handler == null || handler.equals(subscriber.recipient().label()))
-                && (time == null || !(time.isBefore(from) || time.isAfter(to)));
+    boolean isFor(Subscriber subscriber) {
+        return handler == null || handler.equals(subscriber.recipient().label());
     }
 }

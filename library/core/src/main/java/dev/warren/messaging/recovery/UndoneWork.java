@@ -1,5 +1,6 @@
 package dev.warren.messaging.recovery;
 
+import java.time.Duration;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.inbox.Recipient;
 import java.sql.SQLException;
@@ -19,6 +20,9 @@ final class UndoneWork {
 
     /** An event follows its cause by the length of a backlog. */
     private static final int REMEMBERED = 100_000;
+
+    /** How much later than an event the inbox row of the same transaction may be dated. */
+    private static final Duration TOLERANCE = Duration.ofMillis(100);
 
     private static final String HANDLED =
             "select message_id, handled_at from /*warren.*/inbox where message_id = any(?)";
@@ -86,13 +90,17 @@ final class UndoneWork {
                 && event.isPublishedBy(context.service());
     }
 
-    /** A period knows of no restore. An inbox row that is as old as the event proves that its transaction is kept. */
-    boolean isUnproven(Candidate event, Instant time) {
+    /**
+     * An estimate for a period, which does not know when the database was restored. If the cause's inbox row is as old as
+     * the event, the event's transaction is probably in the backup. The row can be another handler's, and a
+     * non-transactional handler writes its row later, so the estimate can be wrong in both directions.
+     */
+    boolean seemsUndone(Candidate event, Instant time) {
         return event.cause().isPresent()
                 && event.isPublishedBy(context.service())
                 && inboxIdsOfCause(event)
                         .flatMap(it -> Stream.ofNullable(handledAt.get(it)))
-                        .noneMatch(time.plusMillis(100)::isAfter);
+                        .noneMatch(time.plus(TOLERANCE)::isAfter);
     }
 
     private Stream<UUID> inboxIdsOfCause(Candidate event) {

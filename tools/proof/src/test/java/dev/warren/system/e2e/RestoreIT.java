@@ -105,6 +105,8 @@ class RestoreIT {
         meanwhile.all();
         rig.services().forEach(ServiceProcess::resume);
         place("CONFIRMED");
+        // An email that is still queued for a lost order would be sent, as the manual states.
+        assertThat(new Quiescence(rig.live(), Broker.FIGURES_AGE).await(SOON)).isEmpty();
     }
 
     @AfterAll
@@ -119,7 +121,7 @@ class RestoreIT {
         RabbitAdmin admin = rig.broker().admin();
         String vhost = rig.broker().vhost();
         admin.queues(vhost).stream()
-                .filter(queue -> queue.name().matches("(order|user|payment|notification)-service[.]events($|[.].*)"))
+                .filter(queue -> queue.name().matches("(order|user|payment)-service[.]events"))
                 .forEach(queue ->
                         admin.delete("queues/%s/%s/contents".formatted(RabbitAdmin.encoded(vhost), queue.name())));
         rig.start();
