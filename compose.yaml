@@ -26,7 +26,9 @@ x-service: &service
   stop_grace_period: 45s
 
 # A second instance publishes no port. It is reached through a gateway or, for order-service, the load balancer.
+# It uses the image of the first, because two builds of one tag fail on Docker's containerd store.
 x-second: &second
+  pull_policy: never
   profiles: [scale]
   ports: []
 
@@ -130,7 +132,7 @@ services:
 
   setup:
     image: warren-system
-    build: &system
+    build:
       context: .
       dockerfile: deploy/docker/Dockerfile
       target: system
@@ -145,102 +147,106 @@ services:
       - secrets:/secrets:ro
 
   # Edit only the first service. ./warren documents copies its entries for the others.
-  order-service: &order-service
-    <<: *service
-    image: warren-order-service
+  order-service:
+    <<: &order-service
+      <<: *service
+      image: warren-order-service
+      environment:
+        <<: *environment
+        SECRETS: /secrets/order-service
+        RABBITMQ_USERNAME: order-service
+        DATASOURCES_DEFAULT_URL: jdbc:postgresql://postgres:5432/orders
+        DATASOURCES_DEFAULT_USERNAME: orders
+        MESSAGING_MIGRATIONS_USERNAME: orders_owner
+      networks:
+        default:
+          aliases: [orders]
+      ports:
+        - 127.0.0.1:8080:8080
     build:
       context: .
       dockerfile: deploy/docker/Dockerfile
       target: service
       args:
         SERVICE: order-service
-    environment:
-      <<: *environment
-      SECRETS: /secrets/order-service
-      RABBITMQ_USERNAME: order-service
-      DATASOURCES_DEFAULT_URL: jdbc:postgresql://postgres:5432/orders
-      DATASOURCES_DEFAULT_USERNAME: orders
-      MESSAGING_MIGRATIONS_USERNAME: orders_owner
-    networks:
-      default:
-        aliases: [orders]
-    ports:
-      - 127.0.0.1:8080:8080
 
   order-service-2:
     <<: [*second, *order-service]
 
-  user-service: &user-service
-    <<: *service
-    image: warren-user-service
+  user-service:
+    <<: &user-service
+      <<: *service
+      image: warren-user-service
+      environment:
+        <<: *environment
+        SECRETS: /secrets/user-service
+        RABBITMQ_USERNAME: user-service
+        DATASOURCES_DEFAULT_URL: jdbc:postgresql://postgres:5432/users
+        DATASOURCES_DEFAULT_USERNAME: users
+        MESSAGING_MIGRATIONS_USERNAME: users_owner
+      networks:
+        default:
+          aliases: [users]
+      ports:
+        - 127.0.0.1:8081:8080
     build:
       context: .
       dockerfile: deploy/docker/Dockerfile
       target: service
       args:
         SERVICE: user-service
-    environment:
-      <<: *environment
-      SECRETS: /secrets/user-service
-      RABBITMQ_USERNAME: user-service
-      DATASOURCES_DEFAULT_URL: jdbc:postgresql://postgres:5432/users
-      DATASOURCES_DEFAULT_USERNAME: users
-      MESSAGING_MIGRATIONS_USERNAME: users_owner
-    networks:
-      default:
-        aliases: [users]
-    ports:
-      - 127.0.0.1:8081:8080
 
   user-service-2:
     <<: [*second, *user-service]
 
-  payment-service: &payment-service
-    <<: *service
-    image: warren-payment-service
+  payment-service:
+    <<: &payment-service
+      <<: *service
+      image: warren-payment-service
+      environment:
+        <<: *environment
+        SECRETS: /secrets/payment-service
+        RABBITMQ_USERNAME: payment-service
+        DATASOURCES_DEFAULT_URL: jdbc:postgresql://postgres:5432/payments
+        DATASOURCES_DEFAULT_USERNAME: payments
+        MESSAGING_MIGRATIONS_USERNAME: payments_owner
+      networks:
+        default:
+          aliases: [payments]
+      ports:
+        - 127.0.0.1:8082:8080
     build:
       context: .
       dockerfile: deploy/docker/Dockerfile
       target: service
       args:
         SERVICE: payment-service
-    environment:
-      <<: *environment
-      SECRETS: /secrets/payment-service
-      RABBITMQ_USERNAME: payment-service
-      DATASOURCES_DEFAULT_URL: jdbc:postgresql://postgres:5432/payments
-      DATASOURCES_DEFAULT_USERNAME: payments
-      MESSAGING_MIGRATIONS_USERNAME: payments_owner
-    networks:
-      default:
-        aliases: [payments]
-    ports:
-      - 127.0.0.1:8082:8080
 
   payment-service-2:
     <<: [*second, *payment-service]
 
-  notification-service: &notification-service
-    <<: *service
-    image: warren-notification-service
+  notification-service:
+    <<: &notification-service
+      <<: *service
+      image: warren-notification-service
+      environment:
+        <<: *environment
+        SECRETS: /secrets/notification-service
+        RABBITMQ_USERNAME: notification-service
+        DATASOURCES_DEFAULT_URL: jdbc:postgresql://postgres:5432/notifications
+        DATASOURCES_DEFAULT_USERNAME: notifications
+        MESSAGING_MIGRATIONS_USERNAME: notifications_owner
+      networks:
+        default:
+          aliases: [notifications]
+      ports:
+        - 127.0.0.1:8083:8080
     build:
       context: .
       dockerfile: deploy/docker/Dockerfile
       target: service
       args:
         SERVICE: notification-service
-    environment:
-      <<: *environment
-      SECRETS: /secrets/notification-service
-      RABBITMQ_USERNAME: notification-service
-      DATASOURCES_DEFAULT_URL: jdbc:postgresql://postgres:5432/notifications
-      DATASOURCES_DEFAULT_USERNAME: notifications
-      MESSAGING_MIGRATIONS_USERNAME: notifications_owner
-    networks:
-      default:
-        aliases: [notifications]
-    ports:
-      - 127.0.0.1:8083:8080
 
   notification-service-2:
     <<: [*second, *notification-service]
@@ -259,7 +265,7 @@ services:
   # Reading metrics requires an operator token, so this job creates one for Prometheus.
   prometheus-token:
     image: warren-system
-    build: *system
+    pull_policy: never
     profiles: [observability]
     user: "0"
     entrypoint:

@@ -83,7 +83,7 @@
         <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
         <maven.compiler.release>21</maven.compiler.release>
 
-        <micronaut.version>4.10.17</micronaut.version>
+        <micronaut.version>4.10.21</micronaut.version>
         <!-- Later patches of the release lines that the platform selects. -->
         <micronaut-core.version>4.10.37</micronaut-core.version>
         <caffeine.version>3.2.4</caffeine.version>
@@ -95,7 +95,7 @@
         <reactor.version>2024.0.18</reactor.version>
         <slf4j.version>2.0.20</slf4j.version>
 
-        <amqp-client.version>5.37.1</amqp-client.version>
+        <amqp-client.version>5.38.0</amqp-client.version>
         <apiguardian.version>1.1.2</apiguardian.version>
         <archunit.version>1.4.2</archunit.version>
         <awaitility.version>4.3.0</awaitility.version>

@@ -5,6 +5,8 @@ namespace: warren
 resources:
   - ../base
   - mailpit.yaml
+patches:
+  - path: broker.yaml
 configMapGenerator:
   - name: settings
     literals:

@@ -40,7 +40,8 @@ public class Consumer {
             var deliveries = new LinkedBlockingQueue<Delivery>();
             channel.confirmSelect();
             channel.basicQos(20);
-            channel.basicConsume(QUEUE, false, (tag, delivery) -> deliveries.add(delivery), tag -> end("the queue was deleted"),
+            channel.basicConsume(QUEUE, false, (tag, delivery) -> deliveries.add(delivery),
+                    tag -> end("the broker cancelled the consumer, as after a consumer timeout or the deletion of the queue"),
                     (tag, closed) -> {
                         if (!closed.isInitiatedByApplication()) end(closed.getMessage());
                     });

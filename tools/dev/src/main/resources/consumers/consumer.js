@@ -21,7 +21,7 @@ amqp.connect(process.env.BROKER_URI, { ca, cert, key: cert }).then(async (connec
   const channel = await connection.createConfirmChannel()
   await channel.prefetch(20)
   await channel.consume(QUEUE, async (message) => {
-    if (message === null) end('the queue was deleted')
+    if (message === null) end('the broker cancelled the consumer, as after a consumer timeout or the deletion of the queue')
     const { properties, content } = message
     try {
       await handle(properties.messageId, properties.type, JSON.parse(content))

@@ -32,4 +32,4 @@ for delivery, properties, body in channel.consume(QUEUE):
         properties.headers.update(attempts=attempts, reason=repr(failure)[:1000])
         channel.basic_publish(QUEUE, QUEUE + (".retry" if attempts < 10 else ".dead"), body, properties)
     channel.basic_ack(delivery.delivery_tag)
-sys.exit(QUEUE + " was deleted")
+sys.exit(QUEUE + ": the broker cancelled the consumer, as after a consumer timeout or the deletion of the queue")

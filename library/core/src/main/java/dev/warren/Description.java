@@ -1,5 +1,6 @@
 package dev.warren;
 
+import java.util.function.Supplier;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import dev.warren.messaging.ConsumeInterceptor;
@@ -80,6 +81,8 @@ final class Description {
     private final Jackson2Codec defaultCodec = Jackson2Codec.byDefault();
     ObjectMapper json = defaultCodec.mapper();
     EventCodec codec = new JacksonCodec(defaultCodec);
+
+    final Map<String, Supplier<Optional<String>>> healthDetails = new HashMap<>();
 
     Runnable beforeAwaitIdle = () -> {};
 

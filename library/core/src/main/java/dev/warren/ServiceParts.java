@@ -168,6 +168,7 @@ final class ServiceParts {
         Guard.describe(guards, health);
         sagas.release.describe(health);
         repeats.describe(health);
+        service.healthDetails.forEach((key, problem) -> problem.get().ifPresent(it -> health.put(key, it)));
         if (check != null) {
             check.describe(health);
         }

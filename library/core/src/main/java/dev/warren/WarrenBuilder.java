@@ -1,5 +1,6 @@
 package dev.warren;
 
+import java.util.function.Supplier;
 import java.io.IOException;
 import dev.warren.messaging.recovery.QueueReport;
 import static org.apiguardian.api.API.Status.STABLE;
@@ -473,6 +474,16 @@ public final class WarrenBuilder {
     @ApiStatus.Internal
     public void watchQueues(List<String> queues) {
         service.routing.watchedQueues.addAll(queues);
+    }
+
+    /**
+     * Adds a framework's problem to the health details while it lasts.
+     *
+     * @hidden
+     */
+    @ApiStatus.Internal
+    public void healthDetail(String key, Supplier<Optional<String>> problem) {
+        service.healthDetails.put(key, problem);
     }
 
     /**

@@ -50,6 +50,8 @@ public record Routes(Map<String, Publication> publications, List<Source> sources
     @ApiStatus.Internal
     public interface Temporary {
         void declare(Channel channel) throws IOException;
+
+        void bind(Channel channel) throws IOException;
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.warren.spring;
 
+import dev.warren.messaging.broker.QueueRefusals;
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.log.ProblemLog;
@@ -27,11 +28,13 @@ final class DeclarableBeans implements SmartLifecycle, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(DeclarableBeans.class);
     private static final Duration INTERVAL = Duration.ofSeconds(5);
 
+    final RefusedQueueBeans refused;
     private final ConfigurableListableBeanFactory beans;
     private volatile @Nullable CompletableFuture<Boolean> stopped;
 
     DeclarableBeans(ConfigurableListableBeanFactory beans) {
         this.beans = beans;
+ refused = new RefusedQueueBeans(new QueueBeans(beans));
     }
 
     /** Waits for the first attempt, but an unavailable broker does not prevent the start. */
@@ -57,7 +60,7 @@ final class DeclarableBeans implements SmartLifecycle, AutoCloseable {
         }
     }
 
-    private static void keepDeclared(
+    private void keepDeclared(
             List<RabbitAdmin> admins,
             List<String> takenOver,
             CompletableFuture<Boolean> attempted,
@@ -65,9 +68,16 @@ final class DeclarableBeans implements SmartLifecycle, AutoCloseable {
             throws InterruptedException {
         var problems = new ProblemLog(log);
         boolean hasFailed = false;
+        RabbitAdmin refusing = null;
         do {
+            RabbitAdmin current = null;
             try {
                 for (RabbitAdmin admin : admins) {
+                    current = admin;
+                    if (admin.equals(refusing)) {
+                        refusing = null;
+                        refused.exclude(admin);
+                    }
                     // This reconnects, and the admin declares the beans on each new connection.
                     admin.getRabbitTemplate().execute(channel -> channel.isOpen());
                     if (hasFailed) {
@@ -81,6 +91,7 @@ final class DeclarableBeans implements SmartLifecycle, AutoCloseable {
                 problems.allEnded("The application's Queue, Exchange and Binding beans are declared");
             } catch (RuntimeException e) {
                 hasFailed = true;
+ refusing = QueueRefusals.reason(e).isPresent() ? current : null;
                 if (e instanceof AmqpConnectException) {
                     // An exclusive queue has ended with its connection, and Warren may own it by the next attempt.
                     takenOver.clear();

@@ -28,8 +28,7 @@ record QueueBeans(ConfigurableListableBeanFactory beans) {
         var temporary = new HashMap<String, Routes.Temporary>();
         for (Queue queue : all(Queue.class)) {
             if (names.contains(queue.getName()) && isTemporary(queue)) {
-                List<Binding> bindings = bindings(queue);
-                temporary.put(queue.getName(), channel -> declare(channel, queue, bindings));
+                temporary.put(queue.getName(), new TemporaryQueue(queue, bindings(queue)));
             }
         }
         return new ListenerAttributes.Queues(declared, names, temporary);
@@ -59,15 +58,6 @@ record QueueBeans(ConfigurableListableBeanFactory beans) {
         return queue.isExclusive()
                 || queue.isAutoDelete()
                 || queue.getArguments().containsKey("x-expires");
-    }
-
-    /** An exclusive queue ends with its connection anyway. Auto-delete would also end it during a pause or an outage. */
-    private static void declare(Channel channel, Queue queue, List<Binding> bindings) throws IOException {
-        boolean autoDelete = queue.isAutoDelete() && !queue.isExclusive();
-        channel.queueDeclare(queue.getName(), queue.isDurable(), queue.isExclusive(), autoDelete, queue.getArguments());
-        for (Binding binding : bindings) {
-            channel.queueBind(queue.getName(), binding.getExchange(), binding.getRoutingKey(), binding.getArguments());
-        }
     }
 
     /**
@@ -109,7 +99,7 @@ record QueueBeans(ConfigurableListableBeanFactory beans) {
                 .toList();
     }
 
-    private List<Binding> bindings(Queue queue) {
+    List<Binding> bindings(Queue queue) {
         return all(Binding.class).stream()
                 .filter(it -> it.isDestinationQueue() && queue.getName().equals(it.getDestination()))
                 // Every queue is bound to the default exchange, and the broker refuses to repeat that.
@@ -117,7 +107,7 @@ record QueueBeans(ConfigurableListableBeanFactory beans) {
                 .toList();
     }
 
-    private <T extends Declarable> List<T> all(Class<T> type) {
+    <T extends Declarable> List<T> all(Class<T> type) {
         return Stream.concat(
                         beans.getBeanProvider(type).stream(),
                         beans.getBeanProvider(Declarables.class).stream()

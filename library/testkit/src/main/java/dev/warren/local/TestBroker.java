@@ -97,10 +97,10 @@ public record TestBroker(String host, int port, RabbitAdmin admin, boolean endsW
     public static RabbitNode dedicatedNode() {
         return dedicatedNode(RabbitInstallation.find()
                 .orElseThrow(() -> RabbitInstallation.notInstalled(
-                        "This test stops and starts the broker, so it needs a local RabbitMQ installation.")));
+                        "This test stops and starts the broker, so it needs a local RabbitMQ installation.")), "");
     }
 
-    private static RabbitNode dedicatedNode(RabbitInstallation installation) {
+    private static RabbitNode dedicatedNode(RabbitInstallation installation, String settings) {
         TestFolders.sweep();
         Path folder = TestFolders.create("broker");
         RabbitNode node = RabbitNode.in(folder, "warren");
@@ -108,6 +108,10 @@ public record TestBroker(String host, int port, RabbitAdmin admin, boolean endsW
             node.kill();
             Folders.delete(folder);
         });
+        if (!settings.isEmpty()) {
+            PrivateFile.createFolders(folder.resolve("conf.d"));
+            PrivateFile.write(folder.resolve("conf.d/tests.conf"), settings);
+        }
         return node.start(installation);
     }
 
@@ -184,12 +188,12 @@ public record TestBroker(String host, int port, RabbitAdmin admin, boolean endsW
     private static Optional<TestBroker> installed() {
         return RabbitInstallation.find()
                 .flatMap(installation ->
-                        picked("a local node started from " + installation.scripts(), start(installation)));
+                        picked("a local node started from " + installation.scripts(), start(installation, "")));
     }
 
-    /** Starts a node of that installation, which is restarted if it breaks, and ends with this JVM. */
-    static synchronized TestBroker start(RabbitInstallation installation) {
-        RabbitNode node = dedicatedNode(installation);
+    /** Starts a node with further lines of {@code rabbitmq.conf}, which is restarted if it breaks, and ends with this JVM. */
+    static synchronized TestBroker start(RabbitInstallation installation, String settings) {
+        RabbitNode node = dedicatedNode(installation, settings);
         var watchdog = new BrokerWatchdog(node, installation, System.err::println).start(BrokerWatchdog.INTERVAL);
         AtExit.run(watchdog::close);
         watched = true;

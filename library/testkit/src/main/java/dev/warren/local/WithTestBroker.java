@@ -31,6 +31,12 @@ public final class WithTestBroker {
     /** The Maven profile {@code oldest-broker} reads the variables with this prefix. */
     private static final String OLDEST = "WARREN_TEST_OLDEST_";
 
+    /** RabbitMQ 4.2 then refuses the queues that 4.3 and newer refuse. */
+    private static final String AS_NEWER_BROKERS = """
+            deprecated_features.permit.queue_master_locator = false
+            deprecated_features.permit.transient_nonexcl_queues = false
+            """;
+
     private WithTestBroker() {}
 
     /** @throws LocalException if the build fails, or something that it needs is missing */
@@ -76,7 +82,7 @@ public final class WithTestBroker {
                 checkSelectedBroker(leftOut);
             }
         } else if (current.isPresent()) {
-            servers.add(() -> share(TestBroker.start(current.get()), MAIN, "All tests share one broker"));
+            servers.add(() -> share(TestBroker.start(current.get(), AS_NEWER_BROKERS), MAIN, "All tests share one broker"));
         } else if (!missing.contains(TestTool.RABBITMQ) || Docker.maybeThere() || Ports.answers(5672)) {
             servers.add(() -> share(TestBroker.get(), MAIN, "All tests share one broker"));
         } else {
@@ -85,7 +91,7 @@ public final class WithTestBroker {
                     + "WARREN_TEST_AMQP_URI to a running broker");
         }
         oldest.ifPresent(installation -> {
-            servers.add(() -> share(TestBroker.start(installation), OLDEST, "Version-dependent tests run again"));
+            servers.add(() -> share(TestBroker.start(installation, ""), OLDEST, "Version-dependent tests run again"));
             environment.put(OLDEST + "PATH", pathWith(installation));
         });
         Together.ask(servers.size(), index -> servers.get(index).get()).forEach(environment::putAll);

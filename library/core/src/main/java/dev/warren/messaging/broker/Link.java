@@ -113,13 +113,19 @@ public final class Link implements AutoCloseable {
     /** Opens another connection, because a stream whose entries find no room in memory blocks its whole connection. */
     @ApiStatus.Internal
     public Temporary openForJournal() throws IOException {
+        return openTemporary("scans the journal");
+    }
+
+    /** @param activity follows the service's name in the name of the connection */
+    @ApiStatus.Internal
+    public Temporary openTemporary(String activity) throws IOException {
         if (current().isEmpty()) {
             throw new IOException("there is no connection to the broker");
         }
         try {
-            return new Temporary(opener.openTemporary(name.replaceFirst(" .*", "") + " scans the journal"));
+            return new Temporary(opener.openTemporary(name.replaceFirst(" .*", "") + " " + activity));
         } catch (TimeoutException e) {
-            throw new IOException("the broker did not accept a connection for the journal in time", e);
+            throw new IOException("the broker did not accept a further connection in time", e);
         }
     }
 

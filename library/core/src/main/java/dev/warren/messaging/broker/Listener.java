@@ -172,6 +172,9 @@ public final class Listener implements AutoCloseable {
                 }
             }
             if (subscription != null) {
+                if (Subscription.CANCELLED.equals(subscription.gone().getNow(""))) {
+                    throw new IOException(Subscription.CANCELLED + causeOfCancellation(connection, queue));
+                }
                 cancel(subscription);
             }
         } finally {
@@ -182,6 +185,15 @@ public final class Listener implements AutoCloseable {
                 closing.join(CHANNEL_CLOSE);
             }
         }
+    }
+
+    private static String causeOfCancellation(Connection connection, String queue) throws IOException {
+        return switch (Sight.ofQueue(connection, queue).outcome()) {
+            case MISSING -> " because the queue was deleted or moved";
+            case THERE -> ", although the queue exists. The usual cause is a delivery that exceeded the broker's"
+                    + " consumer timeout. Check for a slow handler, or raise consumer_timeout";
+            case HIDDEN -> "; its log has the cause";
+        };
     }
 
     private Duration tick(@Nullable Subscription subscription) {

@@ -18,6 +18,9 @@ import org.apiguardian.api.API;
 @API(status = INTERNAL)
 public final class Subscription {
 
+    /** The broker gives no reason. */
+    static final String CANCELLED = "the broker cancelled the consumer";
+
     private final Channel channel;
     private final String tag;
     private final CompletableFuture<String> gone = new CompletableFuture<>();
@@ -51,7 +54,7 @@ public final class Subscription {
 
             @Override
             public void handleCancel(String consumer) {
-                gone.complete("the broker cancelled the consumer because the queue was deleted or moved");
+                gone.complete(CANCELLED);
             }
 
             @Override

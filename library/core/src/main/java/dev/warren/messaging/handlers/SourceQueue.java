@@ -28,12 +28,14 @@ final class SourceQueue implements Listener.Upkeep {
     private final List<Participant.Binding> bindings;
 
     private final Routes.@Nullable Temporary temporary;
+    private final TrialDeclaration trial;
     private final List<Channel> channels = new CopyOnWriteArrayList<>();
     private volatile boolean wasConsumed;
 
     SourceQueue(String name, Routes routes, HandlerQueues.Broker broker) {
         this.name = name;
         this.broker = broker;
+        trial = new TrialDeclaration(broker.link(), name);
         bindings = routes.bindings(name);
         var reserved = routes.reserved().get(name);
         temporary = reserved == null ? null : reserved.temporary();
@@ -69,9 +71,11 @@ final class SourceQueue implements Listener.Upkeep {
                             + " period are lost. Use a durable queue if the listener needs all of them",
                     name);
         }
+        trial.requireAccepted(connection, declaration);
         Channel channel = Link.channel(connection);
         try {
             declaration.declare(channel);
+ declaration.bind(channel);
         } finally {
             Link.abort(channel);
         }

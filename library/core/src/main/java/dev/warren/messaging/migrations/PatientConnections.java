@@ -53,30 +53,13 @@ final class PatientConnections {
             pool.setUsername(settings.username());
             pool.setPassword(settings.password());
         } else if (application != null) {
-            copyCredentialsProvider(application, pool);
+            HikariCredentials.copy(application, pool);
         }
         pool.setPoolName("migrations");
         pool.setMaximumPoolSize(MOST);
         pool.setMinimumIdle(0);
         pool.setInitializationFailTimeout(-1);
         return Optional.of(pool);
-    }
-
-    /** By reflection, because the provider exists only from HikariCP 7 on. */
-    private static void copyCredentialsProvider(HikariDataSource from, HikariDataSource to) {
-        for (Method getter : HikariConfig.class.getMethods()) {
-            if (getter.getName().equals("getCredentialsProvider")) {
-                try {
-                    HikariConfig.class
-                            .getMethod("setCredentialsProvider", getter.getReturnType())
-                            .invoke(to, getter.invoke(from));
-                } catch (ReflectiveOperationException e) {
-                    throw new IllegalStateException(
-                            "The migrations cannot use the pool's credentials provider. Set messaging.migrations.username",
-                            e);
-                }
-            }
-        }
     }
 
     /** Returns the application's own data source, which logs in as the owner if one is set. */

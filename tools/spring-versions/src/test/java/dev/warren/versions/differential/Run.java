@@ -83,11 +83,20 @@ final class Run {
         return Stream.concat(common, Stream.of(more)).toArray(String[]::new);
     }
 
+    /** Spring AMQP itself cannot declare an older AnonymousQueue on a broker that refuses this argument. */
+    private Queue anonymousQueue() {
+        var queue = new AnonymousQueue();
+        if (!isMoved) {
+            queue.removeArgument("x-queue-master-locator");
+        }
+        return queue;
+    }
+
     private void addBeans(GenericApplicationContext context) {
         for (Scenario scenario : scenarios) {
             boolean isAnonymous = scenario.layout() == Scenario.Layout.ANONYMOUS_QUEUE;
             scenario.queues()
-                    .forEach(it -> context.registerBean(it, Queue.class, () -> isAnonymous ? new AnonymousQueue() : new Queue(it)));
+                    .forEach(it -> context.registerBean(it, Queue.class, () -> isAnonymous ? anonymousQueue() : new Queue(it)));
         }
         if (converter != Converter.IN_THE_FACTORY) {
             context.registerBean(MessageConverter.class, () -> converter.create(context));
