@@ -83,7 +83,7 @@
         <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
         <maven.compiler.release>21</maven.compiler.release>
 
-        <micronaut.version>4.10.21</micronaut.version>
+        <micronaut.version>4.10.17</micronaut.version>
         <!-- Later patches of the release lines that the platform selects. -->
         <micronaut-core.version>4.10.37</micronaut-core.version>
         <caffeine.version>3.2.4</caffeine.version>

@@ -2,17 +2,17 @@ package dev.warren;
 
 import static org.apiguardian.api.API.Status.STABLE;
 
-import dev.warren.messaging.Commands;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Effects;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.States;
+import dev.warren.messaging.batch.ServiceRuntime.Service;
 import dev.warren.messaging.requests.Answer;
 import dev.warren.messaging.requests.Formats;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
@@ -52,21 +52,18 @@ public final class ContractServiceBuilder {
      * @throws IllegalStateException if the engine already runs a service
      */
     public <K extends Comparable<K>, S, I> Saga<I, S> start(Decider<K, S, I, Void> decider, States<K, S, I> states) {
-        return start(() -> engine.serve(service.participant(), service.contract(), decider, states));
+        return ServiceStarter.startOn(
+                engine,
+                service,
+                new Service<>(service.participant(), service.contract(), decider, states, Optional.empty()));
     }
 
     /** Like {@link #start(Decider, States)}, for a decider that calls other systems. */
     public <K extends Comparable<K>, S, I, F> Saga<I, S> start(
             Decider<K, S, I, F> decider, States<K, S, I> states, Effects<I, F> effects) {
-        return start(() -> engine.serve(service.participant(), service.contract(), decider, states, effects));
-    }
-
-    private <I, S> Saga<I, S> start(Supplier<Commands<I, S>> serve) {
-        var parts = new ServiceParts(service, engine.engine(), null);
-        var saga = new Saga<>(new Warren(parts), serve.get());
-        if (!service.answers.isEmpty()) {
-            engine.answer(service.requestFormats, service.answers);
-        }
-        return saga;
+        return ServiceStarter.startOn(
+                engine,
+                service,
+                new Service<>(service.participant(), service.contract(), decider, states, Optional.of(effects)));
     }
 }

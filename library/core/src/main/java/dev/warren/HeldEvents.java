@@ -5,6 +5,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.events.Message;
 import dev.warren.messaging.inbox.Inbox;
 import dev.warren.messaging.inbox.Recipient;
 import dev.warren.messaging.ordering.Predecessors;
@@ -12,13 +13,13 @@ import dev.warren.messaging.ordering.Turns;
 import dev.warren.messaging.ordering.WaitingEvents;
 import dev.warren.messaging.outbox.Outbox;
 import dev.warren.messaging.outbox.WireProperties;
-import dev.warren.messaging.runtime.MessagePath;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
 import org.slf4j.Logger;
@@ -53,15 +54,15 @@ public final class HeldEvents {
     private final Participant participant;
 
     private final DataSource database;
-    private final MessagePath runtime;
+    private final Consumer<List<Message>> relay;
     private final Clock clock;
 
-    HeldEvents(Participant participant, DataSource database, MessagePath runtime, Clock clock) {
+    HeldEvents(Participant participant, DataSource database, Consumer<List<Message>> relay, Clock clock) {
 
         this.participant = participant;
 
         this.database = database;
-        this.runtime = runtime;
+        this.relay = relay;
         this.clock = clock;
     }
 
@@ -106,7 +107,7 @@ public final class HeldEvents {
     }
 
     private void release(Recipient recipient, UUID event) throws SQLException {
-        runtime.relay(Sql.transact(database, transaction -> {
+        relay.accept(Sql.transact(database, transaction -> {
             new Inbox().insert(transaction, List.of(recipient.inboxId(event)), clock.instant());
             new WaitingEvents(recipient).bypass(transaction, event, clock.instant());
             var successors = new Turns(participant, recipient.name()).release(transaction, List.of(event));

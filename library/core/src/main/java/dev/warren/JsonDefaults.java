@@ -75,7 +75,7 @@ final class JsonDefaults {
     private ServiceOrigin readAfterMigrations(Duration timeout) throws InterruptedException {
         var origin = new CompletableFuture<ServiceOrigin>();
         try {
-            engine.newParts().startHandlers(timeout, transaction -> {
+            new ServiceStarter(service, engine, timeout).startHandlers(transaction -> {
                 origin.complete(ServiceOrigin.read(transaction, service.name));
                 return List.of("the mapper is not chosen yet");
             });

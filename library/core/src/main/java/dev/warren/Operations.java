@@ -4,18 +4,21 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.Contract;
+import dev.warren.messaging.MessagingConfiguration;
 import dev.warren.messaging.consume.ServicePauses;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetterGroups;
+import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.encoding.Encodings;
 import dev.warren.messaging.encoding.ForeignMessage;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.PlainMessages;
-import dev.warren.messaging.handlers.HandlerDefinition;
 import dev.warren.messaging.handlers.Handlers;
 import dev.warren.messaging.instances.Declared;
+import dev.warren.messaging.instances.InstanceDeclarations;
 import dev.warren.messaging.migrations.BackgroundIndex;
-import dev.warren.messaging.runtime.Engine;
+import dev.warren.messaging.runtime.Consumers;
+import dev.warren.messaging.runtime.Dependencies;
 import dev.warren.messaging.search.MessageKeys;
 import dev.warren.messaging.search.Search;
 import dev.warren.messaging.search.SearchIndex;
@@ -25,6 +28,7 @@ import dev.warren.saga.store.Programs;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import javax.sql.DataSource;
 import org.apiguardian.api.API;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -40,32 +44,43 @@ public final class Operations {
     private final DeadLetterGroups deadLetterGroups;
     private final BackgroundIndex causeIndex;
     private final Search search;
-    private final Engine engine;
+    private final DataSource database;
+    private final Targets targets;
 
-    Operations(Description description, Engine engine, List<HandlerDefinition> handlers) {
-        var infrastructure = engine.dependencies();
+    /** The parts of the service on which an operator acts. */
+    record Targets(
+            Optional<Handlers> handlers,
+            Consumers consumers,
+            DeadLetters deadLetters,
+            InstanceDeclarations instances) {}
+
+    Operations(
+            Description description,
+            Dependencies infrastructure,
+            MessagingConfiguration configuration,
+            Targets targets) {
         var participant = description.participant();
         service = description.name;
         sagas = description.sagas.programs(description.codec, description.events());
-        statistics = new Statistics(participant, handlers, infrastructure.meters());
+        statistics = new Statistics(participant, description.declaredHandlers(), infrastructure.meters());
         scheduledEvents = new ScheduledEvents(
                 participant,
                 infrastructure.database(),
                 infrastructure.clock(),
-                engine.configuration().outbox().claimAge());
+                configuration.outbox().claimAge());
         log = new OperatorLog(infrastructure.database(), infrastructure.clock());
-        deadLetterGroups = new DeadLetterGroups(engine.service().deadLetters, infrastructure.database());
+        deadLetterGroups = new DeadLetterGroups(targets.deadLetters(), infrastructure.database());
         causeIndex = new BackgroundIndex(
                 DeadLetterGroups.INDEX,
                 DeadLetterGroups.INDEX_DEFINITION,
                 infrastructure.database(),
-                engine.configuration().migrations());
+                configuration.migrations());
         var keys = new MessageKeys(subjects(description));
-        var index = new SearchIndex(
-                infrastructure.database(), keys, engine.configuration().migrations(), causeIndex);
+        var index = new SearchIndex(infrastructure.database(), keys, configuration.migrations(), causeIndex);
         var messages = new StoredMessages(participant, infrastructure.database(), keys, infrastructure.clock());
         search = new Search(index, messages, sagas.names());
-        this.engine = engine;
+        this.targets = targets;
+        database = infrastructure.database();
         index.start();
     }
 
@@ -99,30 +114,30 @@ public final class Operations {
 
     /** Returns empty for a service with a decider. */
     public Optional<Handlers> handlers() {
-        return engine.service().handlers;
+        return targets.handlers();
     }
 
     /** Returns the name under which the decider is paused, or empty for a service with handlers. */
     @ApiStatus.Internal
     public Optional<String> decider() {
-        return engine.service().consumers.deciderPauses().map(it -> service);
+        return targets.consumers().deciderPauses().map(it -> service);
     }
 
     /** Returns why the decider must not be paused. */
     @ApiStatus.Internal
     public Optional<String> pauseRefusal() {
-        return engine.service().consumers.pauseRefusal();
+        return targets.consumers().pauseRefusal();
     }
 
     @ApiStatus.Internal
     public Optional<ServicePauses> pauses() {
-        return handlers().map(Handlers::pauses).or(engine.service().consumers::deciderPauses);
+        return handlers().map(Handlers::pauses).or(targets.consumers()::deciderPauses);
     }
 
     /** Returns the names of the handlers that only other instances have. */
     @ApiStatus.Internal
     public List<String> otherHandlers() throws SQLException {
-        return Sql.transact(engine.dependencies().database(), engine.service().instances::read)
+        return Sql.transact(database, targets.instances()::read)
                 .otherHandlers(Declared.Kind.HANDLER)
                 .map(it -> it.name().isEmpty() ? it.type() : it.name())
                 .toList();

@@ -1,18 +1,13 @@
 package dev.warren;
 
 import dev.warren.messaging.Commands;
-import dev.warren.messaging.PublishedEvent;
-import dev.warren.messaging.batch.Envelopes;
 import dev.warren.messaging.batch.ServiceRuntime.Service;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.handlers.Handlers;
-import dev.warren.messaging.handlers.Invocation;
+import dev.warren.messaging.health.ProgressMonitor;
 import dev.warren.messaging.health.Unfinished;
 import dev.warren.messaging.limit.Guard;
-import dev.warren.messaging.outbox.Publisher;
-import dev.warren.messaging.runtime.Engine;
-import dev.warren.messaging.supervision.Lifecycle.Phase;
+import dev.warren.messaging.runtime.Dependencies;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.store.Command;
 import dev.warren.saga.store.PendingCalls;
@@ -28,45 +23,39 @@ import dev.warren.saga.store.SagaServices;
 import dev.warren.saga.store.SagaTable;
 import dev.warren.saga.store.SagaTransactions;
 import dev.warren.saga.store.StoredSaga;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.util.Collection;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.jspecify.annotations.Nullable;
+import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Connects the sagas of a service to its engine and its outbox. */
-final class SagaRuntime implements SagaTransactions.Outgoing {
+/** The engine, the table and the checks of a service's sagas. */
+final class SagaRuntime {
 
     private static final Logger log = LoggerFactory.getLogger(Sagas.class);
     private static final int COUNT_SECONDS = 2;
 
-    final Sagas operations;
     final SagaReleaseCheck release;
     final RunningCalls runningCalls;
     final PendingCalls pendingCalls;
 
     private final Description service;
-    private final Engine host;
-    private final Publisher publisher;
+    private final DataSource database;
     private final SagaEngine engine;
     private final SagaTable table;
-    private final SagaTransactions transactions;
 
-    SagaRuntime(Description service, Engine host, Publisher publisher) {
+    /** @param instance the id of this instance of the service */
+    SagaRuntime(Description service, Dependencies infrastructure, int effectConcurrency, UUID instance) {
         this.service = service;
-        this.host = host;
-        this.publisher = publisher;
-        var infrastructure = host.dependencies();
+        database = infrastructure.database();
         Programs programs = service.sagas.programs(service.codec, service.events());
         var services = SagaServices.of(
-                host.configuration().effectConcurrency(),
+                effectConcurrency,
                 programs.definitions(),
                 new SagaInterceptors(service.publishInterceptors, service.consumeInterceptors));
         service.sagas.effects().forEach(it -> services.calls().limit(it.name(), it.limits()));
@@ -74,14 +63,11 @@ final class SagaRuntime implements SagaTransactions.Outgoing {
         engine = new SagaEngine(programs, infrastructure.clock(), services);
         release = new SagaReleaseCheck(
                 new ReleaseCheck(programs, service.sagas.removed), engine, infrastructure.database());
-        runningCalls = new RunningCalls(programs, () -> host.service().instances.id(), this::submit);
+        runningCalls = new RunningCalls(programs, instance);
         pendingCalls = new PendingCalls(programs, infrastructure.clock());
         table = new SagaTable(
                 engine, infrastructure.meters(), new SagaDeadLetters(service, infrastructure.clock()), runningCalls);
-        transactions = new SagaTransactions(engine, table, this);
-        operations = new Sagas(transactions, infrastructure.database(), this::submit);
         if (!service.sagas.isEmpty()) {
-            host.progress().add(Unfinished.Kind.DUE, services::unfinished);
             ChildSagas.warnings(programs.names().stream()
                             .<SagaModel<?>>flatMap(it -> programs.model(it).stream())
                             .toList())
@@ -98,16 +84,9 @@ final class SagaRuntime implements SagaTransactions.Outgoing {
                         new Service<>(service.participant(), service.contract(), engine, table, Optional.of(engine)));
     }
 
-    /** Makes the stop report the calls that it leaves. */
-    void reportCallsAtStop() {
-        if (pendingCalls.arePossible()) {
-            host.addFinalReport(this::reportWaitingCalls);
-        }
-    }
-
     /** Counts on another thread, because a pool waits long for an unavailable database. */
-    private void reportWaitingCalls() throws InterruptedException {
-        var count = new FutureTask<>(() -> Sql.transact(host.dependencies().database(), pendingCalls::countWaiting));
+    void reportWaitingCalls() throws InterruptedException {
+        var count = new FutureTask<>(() -> Sql.transact(database, pendingCalls::countWaiting));
         Thread.startVirtualThread(count);
         try {
             long calls = count.get(COUNT_SECONDS, TimeUnit.SECONDS);
@@ -125,6 +104,12 @@ final class SagaRuntime implements SagaTransactions.Outgoing {
         }
     }
 
+    void reportTo(ProgressMonitor progress) {
+        if (!service.sagas.isEmpty()) {
+            progress.add(Unfinished.Kind.DUE, engine.services()::unfinished);
+        }
+    }
+
     SagaRecoveryWarnings recoveryWarnings() {
         return new SagaRecoveryWarnings(engine.programs(), service.events());
     }
@@ -133,35 +118,8 @@ final class SagaRuntime implements SagaTransactions.Outgoing {
         return engine.services().calls().guards();
     }
 
-    @SuppressWarnings("unchecked") // a command exists only if there are sagas, and then they are the decider
-    private CompletableFuture<StoredSaga> submit(Command command) {
-        return ((Commands<Command, StoredSaga>) host.service().path.commands()).submit(command);
-    }
-
-    @Override
-    public void publish(Connection transaction, SagaKey from, PublishedEvent event) throws SQLException {
-        publish(transaction, from, (sequence, message) -> message, event);
-    }
-
-    @Override
-    public void publish(Connection transaction, StoredSaga from, PublishedEvent event) throws SQLException {
-        publish(transaction, from.key(), from, event);
-    }
-
-    private void publish(Connection transaction, SagaKey from, Envelopes envelopes, PublishedEvent event)
-            throws SQLException {
-        publisher.publish(
-                transaction, from, message -> envelopes.address(event.sequence(), message), event, handling());
-    }
-
-    /** Returns the call of a handler that this thread is in, or null. */
-    @Nullable
-    Invocation handling() {
-        return host.started().flatMap(it -> it.handlers).map(Handlers::current).orElse(null);
-    }
-
-    @Override
-    public void expectDeadline() {
-        host.service().path.expectDeadline();
+    /** Returns the operations on the sagas, whose commands go to the path of the {@link #decider}. */
+    Sagas operations(Commands<Command, StoredSaga> commands, SagaOutput output) {
+        return new Sagas(new SagaTransactions(engine, table, output), database, commands::submit);
     }
 }

@@ -10,6 +10,7 @@ import dev.warren.messaging.Messaging;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetters;
+import dev.warren.messaging.handlers.CurrentInvocation;
 import dev.warren.messaging.handlers.Handlers;
 import dev.warren.messaging.handlers.Invocation;
 import dev.warren.messaging.outbox.Publisher;
@@ -17,9 +18,7 @@ import dev.warren.messaging.recovery.Recovery;
 import dev.warren.messaging.registry.Registry;
 import dev.warren.messaging.requests.Request;
 import dev.warren.messaging.requests.Requests;
-import dev.warren.messaging.runtime.Engine;
-import dev.warren.messaging.runtime.PendingWork;
-import dev.warren.messaging.runtime.RunningService;
+import dev.warren.messaging.supervision.Lifecycle;
 import dev.warren.saga.SagaDefinition;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -29,6 +28,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
 import org.apiguardian.api.API;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -57,14 +59,46 @@ import org.jetbrains.annotations.ApiStatus;
 @API(status = STABLE)
 public final class Warren implements AutoCloseable {
 
-    private final ServiceParts parts;
-    private final Engine engine;
     private final Publisher publisher;
+    private final Sagas sagas;
+    private final CurrentInvocation invocation;
+    private final DataSource database;
+    private final Administration administration;
+    private final Status status;
+    private final ServiceWaits waits;
 
-    Warren(ServiceParts parts) {
-        this.parts = parts;
-        this.engine = parts.engine;
-        this.publisher = parts.publisher;
+    /** What the application uses in its transactions. */
+    record Publishing(Publisher publisher, Sagas sagas, CurrentInvocation invocation, DataSource database) {}
+
+    /** The parts that the application can obtain. */
+    record Administration(
+            String service,
+            Optional<Handlers> handlers,
+            Registry registry,
+            DeadLetters deadLetters,
+            Recovery recovery,
+            HeldEvents heldEvents,
+            OnDemandParts onDemand) {}
+
+    record Status(
+            Supplier<Map<String, Object>> health,
+            BooleanSupplier isReady,
+            BooleanSupplier isAlive,
+            Lifecycle.Stop stop) {}
+
+    Warren(Publishing publishing, Administration administration, Status status, ServiceWaits waits) {
+        publisher = publishing.publisher();
+        sagas = publishing.sagas();
+        invocation = publishing.invocation();
+        database = publishing.database();
+        this.administration = administration;
+        this.status = status;
+        this.waits = waits;
+    }
+
+    /** Returns what a handler of this service gets for one call. */
+    HandlerTransaction transaction(Invocation call) {
+        return new HandlerTransaction(call, publisher, sagas, this);
     }
 
     /** Handles an event in a transaction, in which it can change the database and publish further events. */
@@ -151,12 +185,7 @@ public final class Warren implements AutoCloseable {
      */
     @ApiStatus.Internal
     public static Warren runningOn(Messaging messaging) {
-        RunningService service = messaging
-                .engine()
-                .started()
-                .orElseThrow(() -> new IllegalStateException("The service has not started yet"));
-        var description = new Description(service.participant, service.contract);
-        return new ServiceParts(description, messaging.engine(), null).warren;
+        return ServiceAssembly.attachTo(messaging);
     }
 
     /**
@@ -168,8 +197,8 @@ public final class Warren implements AutoCloseable {
      * @throws IllegalStateException if the connection is in auto-commit mode
      */
     public <T> boolean startSaga(Connection transaction, SagaDefinition<T> saga, T data) throws SQLException {
-        Invocation handling = parts.sagas.handling();
-        boolean started = publisher.checked(transaction, it -> parts.sagas.operations.start(it, saga, data, handling));
+        Invocation handling = invocation.get();
+        boolean started = publisher.checked(transaction, it -> sagas.start(it, saga, data, handling));
         if (started && handling == null) {
             FailPoint.BEFORE_CALLERS_COMMIT.reached();
         }
@@ -185,12 +214,12 @@ public final class Warren implements AutoCloseable {
      */
     public boolean cancelSaga(Connection transaction, SagaDefinition<?> saga, Object key, String reason)
             throws SQLException {
-        return publisher.checked(transaction, it -> parts.sagas.operations.cancel(it, saga, key, reason));
+        return publisher.checked(transaction, it -> sagas.cancel(it, saga, key, reason));
     }
 
     /** Returns access to the instances of the service's sagas, to list, forecast, retry or cancel them. */
     public Sagas sagas() {
-        return parts.sagas.operations;
+        return sagas;
     }
 
     /**
@@ -204,7 +233,7 @@ public final class Warren implements AutoCloseable {
      *     transaction
      */
     public <T> T transact(Sql.Work<T> work) throws SQLException {
-        return publisher.transact(parts.infrastructure.database(), work);
+        return publisher.transact(database, work);
     }
 
     /**
@@ -244,7 +273,7 @@ public final class Warren implements AutoCloseable {
      * @throws IllegalArgumentException if a header's name is reserved for Warren, CloudEvents, tracing or the broker
      */
     public void publish(Connection transaction, Object event, Map<String, String> headers) throws SQLException {
-        publisher.publish(transaction, event, headers, parts.sagas.handling());
+        publisher.publish(transaction, event, headers, invocation.get());
     }
 
     /**
@@ -274,7 +303,7 @@ public final class Warren implements AutoCloseable {
     /** Like {@link #publishAt(Instant, Connection, Object)}, with headers. */
     public UUID publishAt(Instant due, Connection transaction, Object event, Map<String, String> headers)
             throws SQLException {
-        return publisher.publishAt(due, transaction, event, headers, parts.sagas.handling());
+        return publisher.publishAt(due, transaction, event, headers, invocation.get());
     }
 
     /**
@@ -305,7 +334,7 @@ public final class Warren implements AutoCloseable {
      * background}, the first call creates it, so make that call during startup.
      */
     public Requests requests() {
-        return parts.requests();
+        return administration.onDemand().requests();
     }
 
     /**
@@ -318,12 +347,7 @@ public final class Warren implements AutoCloseable {
      * @throws IllegalStateException if the timeout expires; the message contains the reason
      */
     public void awaitBroker(Duration timeout) throws InterruptedException {
-        try {
-            engine.service().awaitBroker(timeout);
-        } catch (IllegalStateException e) {
-            parts.keepAlive.releaseIfMainDiesOf(e);
-            throw e;
-        }
+        waits.awaitBroker(timeout);
     }
 
     /**
@@ -339,7 +363,7 @@ public final class Warren implements AutoCloseable {
      *     failure of a handler
      */
     public void awaitIdle(Duration timeout) throws InterruptedException {
-        awaitIdle(timeout, connection -> Optional.empty());
+        waits.awaitIdle(timeout);
     }
 
     /**
@@ -353,20 +377,7 @@ public final class Warren implements AutoCloseable {
      * @since 0.1.0
      */
     public void awaitSagaCalls(Duration timeout) throws InterruptedException {
-        awaitIdle(timeout, parts.sagas.pendingCalls::findAny);
-    }
-
-    private void awaitIdle(Duration timeout, Sql.Work<Optional<String>> otherWork) throws InterruptedException {
-        long began = System.nanoTime();
-        parts.service.beforeAwaitIdle.run();
-        awaitBroker(timeout);
-        new PendingWork(
-                        parts.service.participant(),
-                        parts.infrastructure,
-                        engine.service().openDeliveries(),
-                        engine.service().path.deliveries::lastFailure,
-                        otherWork)
-                .awaitNone(began, timeout);
+        waits.awaitSagaCalls(timeout);
     }
 
     /**
@@ -391,30 +402,30 @@ public final class Warren implements AutoCloseable {
     }
 
     private Handlers handlers() {
-        return engine.service()
-                .handlers
+        return administration
+                .handlers()
                 .orElseThrow(() -> new IllegalArgumentException(
-                        parts.service.name + " uses a decider, so it has no handlers to pause or resume"));
+                        administration.service() + " uses a decider, so it has no handlers to pause or resume"));
     }
 
     /** Returns the service registry, which lists the running instances of all services. */
     public Registry registry() {
-        return engine.service().registry;
+        return administration.registry();
     }
 
     /** Returns access to the ordered events that are waiting for an earlier event. */
     public HeldEvents heldEvents() {
-        return parts.heldEvents();
+        return administration.heldEvents();
     }
 
     /** Returns access to the messages that could not be handled, to inspect, edit, redrive or discard them. */
     public DeadLetters deadLetters() {
-        return engine.service().deadLetters;
+        return administration.deadLetters();
     }
 
     /** Returns access to the events that are missing after a restore, a fail-over or a move to another broker. */
     public Recovery recovery() {
-        return engine.service().recovery;
+        return administration.recovery();
     }
 
     /**
@@ -424,7 +435,7 @@ public final class Warren implements AutoCloseable {
      */
     @API(status = INTERNAL)
     public Operations operations() {
-        return parts.operations();
+        return administration.onDemand().operations();
     }
 
     /**
@@ -433,7 +444,7 @@ public final class Warren implements AutoCloseable {
      * entries, such as {@code deadLetters}, are counts. Does not call the database or the broker.
      */
     public Map<String, Object> health() {
-        return parts.health();
+        return status.health().get();
     }
 
     /** @deprecated Use {@link #health}. */
@@ -448,7 +459,7 @@ public final class Warren implements AutoCloseable {
      * during a broker outage, because published events wait in the outbox. It is false once {@link #close} is called.
      */
     public boolean isReady() {
-        return engine.isReady();
+        return status.isReady().getAsBoolean();
     }
 
     /**
@@ -457,7 +468,7 @@ public final class Warren implements AutoCloseable {
      * seconds, or if this service's start failed halfway. An outage of the database or the broker does not change it.
      */
     public boolean isAlive() {
-        return engine.service().path.isAlive();
+        return status.isAlive().getAsBoolean();
     }
 
     /**
@@ -474,7 +485,7 @@ public final class Warren implements AutoCloseable {
      */
     @Override
     public void close() throws InterruptedException {
-        parts.close();
+        status.stop().run();
     }
 
     /**
@@ -488,7 +499,7 @@ public final class Warren implements AutoCloseable {
      * @since 0.1.0
      */
     public void stop() {
-        if (parts.sagas.handling() != null) {
+        if (invocation.get() != null) {
             throw new IllegalStateException(
                     "A handler cannot wait for its own service to stop, because its message would"
                             + " be delivered again. Use new Thread(warren::stop).start()");
@@ -513,7 +524,7 @@ public final class Warren implements AutoCloseable {
      */
     @API(status = API.Status.INTERNAL)
     public void stopWithContext() {
-        if (parts.sagas.handling() == null) {
+        if (invocation.get() == null) {
             stop();
             return;
         }

@@ -1,15 +1,11 @@
 package dev.warren;
 
-import java.util.function.Supplier;
-import java.io.IOException;
-import dev.warren.messaging.recovery.QueueReport;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.Warren.Handler;
-import dev.warren.messaging.Commands;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Decider;
@@ -22,9 +18,9 @@ import dev.warren.messaging.batch.ServiceRuntime.Service;
 import dev.warren.messaging.broker.Tls;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.encoding.CheckedCodec;
-import dev.warren.messaging.encoding.FrameworkHeaders;
 import dev.warren.messaging.encoding.Jackson2Codec;
 import dev.warren.messaging.handlers.Listener;
+import dev.warren.messaging.recovery.QueueReport;
 import dev.warren.messaging.recurring.Repeat;
 import dev.warren.messaging.requests.Answer;
 import dev.warren.messaging.requests.Request;
@@ -35,11 +31,11 @@ import dev.warren.saga.EffectHandler;
 import dev.warren.saga.SagaDefinition;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
+import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -47,8 +43,6 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
-import org.jetbrains.annotations.ApiStatus;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Configures and starts a service. Obtain a builder from {@link Warren#service}. Only {@link #database} and
@@ -57,17 +51,13 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 @API(status = STABLE)
-public final class WarrenBuilder {
+public final class WarrenBuilder extends FrameworkHooks {
 
-    private final Description service;
-    private final EngineOptions engine;
-    private final JsonDefaults jsonDefaults;
+    private final ServiceInspector inspector = new ServiceInspector(service, engine);
     private Duration startupTimeout = Duration.ofMinutes(1);
 
     WarrenBuilder(String name) {
-        service = new Description(name);
-        engine = new EngineOptions(service);
-        jsonDefaults = new JsonDefaults(service, engine);
+        super(name);
     }
 
     /** Sets the service's PostgreSQL database. Warren creates its outbox, inbox and other tables there. */
@@ -247,7 +237,7 @@ public final class WarrenBuilder {
      * @return the problems, each with its number of instances; empty if there are none
      */
     public List<String> checkSagas() throws SQLException {
-        return engine.checkSagas();
+        return inspector.checkSagas();
     }
 
     /**
@@ -263,7 +253,7 @@ public final class WarrenBuilder {
      */
     public List<String> check() throws InterruptedException {
         jsonDefaults.chooseForCheck();
-        return engine.check(startupTimeout);
+        return inspector.check(startupTimeout);
     }
 
     /**
@@ -274,7 +264,7 @@ public final class WarrenBuilder {
      * @throws IOException if the broker is unavailable
      */
     public List<QueueReport> inspectQueues() throws IOException, InterruptedException {
-        return engine.inspectQueues();
+        return inspector.inspectQueues();
     }
 
     /** Adds an interceptor around every handler. The one added first is the outermost. */
@@ -466,90 +456,6 @@ public final class WarrenBuilder {
         new ListenerHandlers(this, service).addAll(listeners, replaced);
     }
 
-    /**
-     * Makes health report these queues of the application while they have messages but no consumer.
-     *
-     * @hidden
-     */
-    @ApiStatus.Internal
-    public void watchQueues(List<String> queues) {
-        service.routing.watchedQueues.addAll(queues);
-    }
-
-    /**
-     * Adds a framework's problem to the health details while it lasts.
-     *
-     * @hidden
-     */
-    @ApiStatus.Internal
-    public void healthDetail(String key, Supplier<Optional<String>> problem) {
-        service.healthDetails.put(key, problem);
-    }
-
-    /**
-     * Makes existing queues and exchanges use a framework's headers.
-     *
-     * @param types the class for each name that a received message may state as its type
-     * @hidden
-     */
-    @ApiStatus.Internal
-    public void frameworkHeaders(Map<String, Class<?>> types, FrameworkHeaders sent) {
-        service.routing.typeNames = new TypeNames(Map.copyOf(types));
-        service.routing.frameworkHeaders = sent;
-    }
-
-    /**
-     * Makes the start call {@link #useJsonOfFormat8} if the service's tables come from that format or an earlier one.
-     *
-     * @param advisedValue the value of {@code warren.json} that has the same effect, or null if the property is set
-     * @hidden
-     */
-    @ApiStatus.Internal
-    public void keepEarlierJson(@Nullable String advisedValue) {
-        jsonDefaults.followOrigin(advisedValue);
-    }
-
-    /**
-     * Makes existing queues and exchanges work as in data format 8. Call it after the codec and the headers are set.
-     *
-     * @hidden
-     */
-    @ApiStatus.Internal
-    public void useJsonOfFormat8() {
-        jsonDefaults.useFormat8();
-    }
-
-    /**
-     * Returns whether a broker is set.
-     *
-     * @hidden
-     */
-    @ApiStatus.Internal
-    public boolean hasBroker() {
-        return engine.broker != null;
-    }
-
-    /**
-     * Lets a framework fail {@link Warren#awaitIdle} where its result would mislead a test.
-     *
-     * @hidden
-     */
-    @ApiStatus.Internal
-    public void beforeAwaitIdle(Runnable check) {
-        service.beforeAwaitIdle = check;
-    }
-
-    /**
-     * Refuses the event classes that {@link #start()} would refuse.
-     *
-     * @hidden
-     */
-    @API(status = API.Status.INTERNAL)
-    public void checkEventClasses() {
-        jsonDefaults.warn();
-        service.check().requireReadableEvents();
-    }
-
     /** Sets the registry for Warren's metrics, which {@link Warren#close} removes. The default is Micrometer's global registry. */
     public WarrenBuilder meterRegistry(MeterRegistry meters) {
         engine.meters = meters;
@@ -610,11 +516,7 @@ public final class WarrenBuilder {
         service.check().requireHandlers();
         jsonDefaults.chooseForStart(startupTimeout);
         service.check().requireReadableEvents();
-        var parts = engine.newParts();
-        parts.startHandlers(startupTimeout, jsonDefaults::record);
-        // Last, so that the caller can store the result before a handler needs it.
-        parts.engine.release();
-        return parts.warren;
+        return new ServiceStarter(service, engine, startupTimeout).startHandlers(jsonDefaults::record);
     }
 
     /**
@@ -643,12 +545,8 @@ public final class WarrenBuilder {
             throws InterruptedException {
         service.check().requireNoHandlers();
         service.check().requireReadableEvents();
-        var parts = engine.newParts();
-        Commands<I, S> commands = parts.start(
-                Optional.of(new Service<>(participant(), contract(), decider, states, effects)), null, startupTimeout);
-        var started = new Saga<>(parts.warren, commands);
-        parts.engine.release();
-        return started;
+        return new ServiceStarter(service, engine, startupTimeout)
+                .startDecider(new Service<>(participant(), contract(), decider, states, effects));
     }
 
     /**
@@ -657,8 +555,7 @@ public final class WarrenBuilder {
      * calls this method.
      */
     public String asyncApi() {
-        return ServiceEvents.asyncApi(participant(), service.events().definitions(), service.json)
-                .toPrettyString();
+        return inspector.asyncApi();
     }
 
     /**
@@ -667,7 +564,7 @@ public final class WarrenBuilder {
      * user's password. The virtual host must exist.
      */
     public String definitions(String vhost) {
-        return engine.definitions(vhost);
+        return inspector.definitions(vhost);
     }
 
     /** Returns the description of the service from which its exchanges, queues and bindings are derived. */

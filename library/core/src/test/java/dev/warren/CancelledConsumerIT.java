@@ -1,5 +1,8 @@
 package dev.warren;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ConnectionFactory;
@@ -7,7 +10,6 @@ import com.rabbitmq.client.NoOpMetricsCollector;
 import com.rabbitmq.client.impl.AMQCommand;
 import com.rabbitmq.client.impl.ChannelN;
 import dev.warren.Workshop.Job;
-import dev.warren.messaging.broker.Listener;
 import dev.warren.messaging.broker.Subscription;
 import java.sql.SQLException;
 import java.util.List;
@@ -15,9 +17,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static dev.warren.Workshop.store;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /** The broker's cancellation has no reason, so the log must not claim one that is false. */
 @Tag("slow")
@@ -38,7 +37,8 @@ class CancelledConsumerIT {
 
     @Test
     void the_log_tells_a_timeout_from_a_deleted_queue_and_consuming_continues() throws Exception {
-        ConnectionFactory broker = EngineOptions.connectionFactory(workshop.vhost.amqpUri().toString());
+        ConnectionFactory broker =
+                EngineOptions.connectionFactory(workshop.vhost.amqpUri().toString());
         broker.setMetricsCollector(new NoOpMetricsCollector() {
             @Override
             public void basicConsume(Channel channel, String tag, boolean autoAck) {
@@ -47,20 +47,30 @@ class CancelledConsumerIT {
                 }
             }
         });
-        workshop.start(workshop.service().broker(broker).on(Job.class, (it, transaction) -> Workshop.store(transaction, it.name())));
+        workshop.start(workshop.service()
+                .broker(broker)
+                .on(Job.class, (it, transaction) -> Workshop.store(transaction, it.name())));
 
         // Only RabbitMQ 4.3 and newer cancel after a consumer timeout, so the client is given their command.
         Registration first = consumers.getLast();
-        first.channel().processAsync(new AMQCommand(new AMQP.Basic.Cancel.Builder().consumerTag(first.tag()).nowait().build()));
+        first.channel()
+                .processAsync(new AMQCommand(new AMQP.Basic.Cancel.Builder()
+                        .consumerTag(first.tag())
+                        .nowait()
+                        .build()));
         await().until(() -> !first.equals(consumers.getLast()));
         workshop.publish(new Job("later"));
 
         await().until(() -> workshop.done().equals(List.of("later")));
-        assertThat(warnings.containing("although the queue exists")).last().asString().contains(QUEUE, "consumer timeout");
+        assertThat(warnings.containing("although the queue exists"))
+                .last()
+                .asString()
+                .contains(QUEUE, "consumer timeout");
 
         try (var setup = new BrokerSetup(workshop.vhost)) {
             setup.channel().queueDelete(QUEUE);
         }
-        await().until(() -> !warnings.containing("because the queue was deleted").isEmpty());
+        await().until(() ->
+                !warnings.containing("because the queue was deleted").isEmpty());
     }
 }

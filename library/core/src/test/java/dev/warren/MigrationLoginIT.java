@@ -1,12 +1,13 @@
 package dev.warren;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** A pool for short-lived tokens, such as those of RDS IAM, has no password of its own. */
 @Tag("slow")
@@ -23,7 +24,10 @@ class MigrationLoginIT {
                     }
                 }) {
             pool.setJdbcUrl(database.jdbcUrl());
-            try (Warren warren = Warren.service("tokens").database(pool).broker(broker.amqpUri().toString()).start()) {
+            try (Warren warren = Warren.service("tokens")
+                    .database(pool)
+                    .broker(broker.amqpUri().toString())
+                    .start()) {
                 assertThat(warren.health()).containsEntry("database", "up");
             }
         }

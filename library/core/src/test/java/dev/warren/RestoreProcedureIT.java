@@ -1,5 +1,10 @@
 package dev.warren;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
 import dev.warren.Warehouse.Arrived;
 import dev.warren.local.Await;
 import dev.warren.messaging.NonRetryableException;
@@ -12,10 +17,6 @@ import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 /** What the manual's procedures need: the facts for a purge, periods for some types, and a true audit log. */
 @Tag("slow")
@@ -42,9 +43,13 @@ class RestoreProcedureIT {
     RestoreProcedureIT() throws Exception {}
 
     private WarrenBuilder stock() {
-        return warehouse.stock()
+        return warehouse
+                .stock()
                 .on(Counted.class, (it, transaction) -> Workshop.store(transaction, it.name()))
-                .handler("signatures", Signed.class, handler -> handler.transactional((it, transaction) -> Workshop.store(transaction, it.name())));
+                .handler(
+                        "signatures",
+                        Signed.class,
+                        handler -> handler.transactional((it, transaction) -> Workshop.store(transaction, it.name())));
     }
 
     /** Publishes while the consumer is stopped. */
@@ -80,13 +85,19 @@ class RestoreProcedureIT {
         warehouse.publish(new Arrived("later"));
 
         List<QueueReport> queues = stock().inspectQueues();
-        assertThat(queues).map(QueueReport::toString).satisfiesExactly(
-                it -> assertThat(it).startsWith("MAY PURGE stock.events [pallet.arrived.v1, stock.counted.v1]: 3 messages"),
-                it -> assertThat(it).startsWith("KEEP stock.handler.signatures.events").endsWith("does not keep stock.signed.v1"));
+        assertThat(queues)
+                .map(QueueReport::toString)
+                .satisfiesExactly(
+                        it -> assertThat(it)
+                                .startsWith("MAY PURGE stock.events [pallet.arrived.v1, stock.counted.v1]: 3 messages"),
+                        it -> assertThat(it)
+                                .startsWith("KEEP stock.handler.signatures.events")
+                                .endsWith("does not keep stock.signed.v1"));
         purge();
         Warren warren = warehouse.start(stock());
         var untilSnapshot = new RecoveryPeriod(queues.getFirst().oldest().minusSeconds(1), snapshot);
-        assertThat(warren.recovery().forecast(untilNow(), OTHERS).warnings()).contains("Events that stock would get: 1");
+        assertThat(warren.recovery().forecast(untilNow(), OTHERS).warnings())
+                .contains("Events that stock would get: 1");
         warren.recovery().recover(untilSnapshot, OWN, "alice");
         warren.recovery().recover(untilNow(), OTHERS, "alice");
         warren.awaitIdle(Await.LIMIT);
@@ -111,7 +122,8 @@ class RestoreProcedureIT {
         channel.queueDelete("events.journal");
         assertThat(warehouse.stock().inspectQueues()).singleElement().matches(it -> !it.mayPurge());
         channel.queueDeclare("events.journal", true, false, false, Map.of("x-queue-type", "stream"));
-        assertThat(warehouse.stock().inspectQueues().getFirst().reasonsToKeep()).contains("The journal lacks its first message");
+        assertThat(warehouse.stock().inspectQueues().getFirst().reasonsToKeep())
+                .contains("The journal lacks its first message");
     }
 
     @Test
@@ -135,7 +147,8 @@ class RestoreProcedureIT {
         Warren.Handler<Object> failing = (it, transaction) -> {
             throw new NonRetryableException("always");
         };
-        Warren warren = warehouse.start(warehouse.service()
+        Warren warren = warehouse.start(warehouse
+                .service()
                 .on(Arrived.class, failing)
                 .on(Counted.class, failing)
                 .handler("export", Arrived.class, it -> it.transactional(failing)));

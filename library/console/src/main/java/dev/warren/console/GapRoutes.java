@@ -1,6 +1,5 @@
 package dev.warren.console;
 
-import java.util.Set;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.warren.console.Call.Route;
 import dev.warren.messaging.broker.BrokerTrouble;
@@ -12,6 +11,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 
 /** The routes for the events that are missing after a restore, a fail-over or a move to another broker. */
 final class GapRoutes {
@@ -57,14 +57,20 @@ final class GapRoutes {
                     time(call, "from"),
                     time(call, "to"),
                     call.parameters().optional("handler").orElse(null));
-            Set<String> types = call.parameters().optional("types")
+            Set<String> types = call.parameters()
+                    .optional("types")
                     .map(it -> Set.copyOf(List.of(it.strip().split("[,\\s]+"))))
                     .orElse(null);
             if (delivers) {
-                return types == null ? recovery(call).recover(period, call.actor()) : recovery(call).recover(period, types, call.actor());
+                return types == null
+                        ? recovery(call).recover(period, call.actor())
+                        : recovery(call).recover(period, types, call.actor());
             }
             call.operations().log().record("FORECAST", "missing events", call.actor());
-            return BulkRoutes.ForecastView.of(types == null ? recovery(call).forecast(period) : recovery(call).forecast(period, types));
+            return BulkRoutes.ForecastView.of(
+                    types == null
+                            ? recovery(call).forecast(period)
+                            : recovery(call).forecast(period, types));
         } catch (IllegalArgumentException | IllegalStateException e) {
             throw Problem.invalid(Failures.inWords(e));
         } catch (IOException e) {

@@ -1,18 +1,18 @@
 package dev.warren.micronaut;
 
-import java.io.IOException;
-import dev.warren.messaging.recovery.QueueReport;
-import dev.warren.WarrenBuilder;
 import static org.apiguardian.api.API.Status.STABLE;
 
+import dev.warren.WarrenBuilder;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.handlers.Listener;
+import dev.warren.messaging.recovery.QueueReport;
 import dev.warren.recording.TestDelivery;
 import dev.warren.saga.SagaDefinition;
 import io.micronaut.context.BeanContext;
 import io.micronaut.context.annotation.Requires;
 import jakarta.inject.Singleton;
+import java.io.IOException;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.sql.SQLException;
 import java.util.List;

@@ -51,7 +51,8 @@ record Application(ConfigurableListableBeanFactory beans, Environment environmen
             QueueListenerChecks.checkContainerFactories(beans);
         }
         builder.watchQueues(new QueueBeans(beans).needingConsumers());
-        beans.getBeanProvider(DeclarableBeans.class).ifUnique(it -> builder.healthDetail("declarations", it.refused::problem));
+        beans.getBeanProvider(DeclarableBeans.class)
+                .ifUnique(it -> builder.healthDetail("declarations", it.refused::problem));
         var consumed = new HashSet<>(new SagaBeans(beans, awaitStart).addTo(builder));
         listeners.forEach(listener -> consumed.addAll(listener.signature().events()));
         Class<?>[] published = new DeclaredEvents(beans, environment).published(consumed);

@@ -34,7 +34,7 @@ final class DeclarableBeans implements SmartLifecycle, AutoCloseable {
 
     DeclarableBeans(ConfigurableListableBeanFactory beans) {
         this.beans = beans;
- refused = new RefusedQueueBeans(new QueueBeans(beans));
+        refused = new RefusedQueueBeans(new QueueBeans(beans));
     }
 
     /** Waits for the first attempt, but an unavailable broker does not prevent the start. */
@@ -91,7 +91,7 @@ final class DeclarableBeans implements SmartLifecycle, AutoCloseable {
                 problems.allEnded("The application's Queue, Exchange and Binding beans are declared");
             } catch (RuntimeException e) {
                 hasFailed = true;
- refusing = QueueRefusals.reason(e).isPresent() ? current : null;
+                refusing = QueueRefusals.reason(e).isPresent() ? current : null;
                 if (e instanceof AmqpConnectException) {
                     // An exclusive queue has ended with its connection, and Warren may own it by the next attempt.
                     takenOver.clear();

@@ -1,9 +1,7 @@
 package dev.warren.spring;
 
-import com.rabbitmq.client.Channel;
 import dev.warren.messaging.Routes;
 import dev.warren.messaging.handlers.ListenerAttributes;
-import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.warren.spring;
 
-import dev.warren.WarrenBuilder;
 import dev.warren.Event;
 import dev.warren.Warren;
+import dev.warren.WarrenBuilder;
 import dev.warren.messaging.PublishInterceptor;
 import dev.warren.recording.DisabledService;
 import dev.warren.recording.RecordedEvents;

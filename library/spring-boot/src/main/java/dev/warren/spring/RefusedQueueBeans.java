@@ -30,9 +30,11 @@ final class RefusedQueueBeans {
 
     /** Declares each queue alone, because the broker's reason does not name it. */
     void exclude(RabbitAdmin admin) {
-        List<Queue> queues = beans.all(Queue.class).stream().filter(Queue::shouldDeclare).toList();
+        List<Queue> queues =
+                beans.all(Queue.class).stream().filter(Queue::shouldDeclare).toList();
         var accepted = new ArrayList<AbstractDeclarable>(queues);
-        queues.forEach(queue -> beans.bindings(queue).stream().filter(Binding::shouldDeclare).forEach(accepted::add));
+        queues.forEach(queue ->
+                beans.bindings(queue).stream().filter(Binding::shouldDeclare).forEach(accepted::add));
         // Otherwise the admin would declare them all again on each new connection.
         accepted.forEach(it -> it.setShouldDeclare(false));
         try {

@@ -1,14 +1,14 @@
 package dev.warren.spring;
 
-import java.io.IOException;
-import dev.warren.messaging.recovery.QueueReport;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.handlers.Listener;
+import dev.warren.messaging.recovery.QueueReport;
 import dev.warren.recording.TestDelivery;
 import dev.warren.saga.SagaDefinition;
+import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;

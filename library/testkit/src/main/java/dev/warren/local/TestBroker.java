@@ -95,9 +95,11 @@ public record TestBroker(String host, int port, RabbitAdmin admin, boolean endsW
      * @throws LocalException {@code BROKER_NOT_INSTALLED} if RabbitMQ is not installed on this machine
      */
     public static RabbitNode dedicatedNode() {
-        return dedicatedNode(RabbitInstallation.find()
-                .orElseThrow(() -> RabbitInstallation.notInstalled(
-                        "This test stops and starts the broker, so it needs a local RabbitMQ installation.")), "");
+        return dedicatedNode(
+                RabbitInstallation.find()
+                        .orElseThrow(() -> RabbitInstallation.notInstalled(
+                                "This test stops and starts the broker, so it needs a local RabbitMQ installation.")),
+                "");
     }
 
     private static RabbitNode dedicatedNode(RabbitInstallation installation, String settings) {

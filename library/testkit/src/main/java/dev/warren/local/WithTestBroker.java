@@ -82,7 +82,8 @@ public final class WithTestBroker {
                 checkSelectedBroker(leftOut);
             }
         } else if (current.isPresent()) {
-            servers.add(() -> share(TestBroker.start(current.get(), AS_NEWER_BROKERS), MAIN, "All tests share one broker"));
+            servers.add(
+                    () -> share(TestBroker.start(current.get(), AS_NEWER_BROKERS), MAIN, "All tests share one broker"));
         } else if (!missing.contains(TestTool.RABBITMQ) || Docker.maybeThere() || Ports.answers(5672)) {
             servers.add(() -> share(TestBroker.get(), MAIN, "All tests share one broker"));
         } else {

@@ -53,6 +53,28 @@ class CoreLayersTest {
     }
 
     @Test
+    void no_part_reaches_another_through_the_service() {
+        List<String> assembling = List.of("Engine", "RunningService", "ServiceAssembly", "ServiceStarter");
+        var users = CORE.stream()
+                .filter(it -> assembling.contains(it.getSimpleName()))
+                .flatMap(it -> it.getAccessesToSelf().stream())
+                .filter(it -> !assembling.contains(it.getOriginOwner().getSimpleName()))
+                .map(it -> it.getOriginOwner().getSimpleName() + " uses "
+                        + it.getTargetOwner().getSimpleName());
+
+        // The released facade Messaging exists before its service. The others only have a service created or started.
+        assertThat(users)
+                .containsOnly(
+                        "Messaging uses Engine",
+                        "Messaging uses RunningService",
+                        "ServiceRuntime uses Engine",
+                        "Warren uses ServiceAssembly",
+                        "WarrenBuilder uses ServiceStarter",
+                        "ContractServiceBuilder uses ServiceStarter",
+                        "JsonDefaults uses ServiceStarter");
+    }
+
+    @Test
     void only_the_failure_policy_and_its_test_write_tell_an_outage_from_another_failure() {
         assertThat(callers(Failures.class, "of|isAmbiguous|isLostConnection"))
                 .containsOnly("FailurePolicy", "Availability", "Failures");

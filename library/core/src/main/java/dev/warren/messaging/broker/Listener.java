@@ -190,8 +190,9 @@ public final class Listener implements AutoCloseable {
     private static String causeOfCancellation(Connection connection, String queue) throws IOException {
         return switch (Sight.ofQueue(connection, queue).outcome()) {
             case MISSING -> " because the queue was deleted or moved";
-            case THERE -> ", although the queue exists. The usual cause is a delivery that exceeded the broker's"
-                    + " consumer timeout. Check for a slow handler, or raise consumer_timeout";
+            case THERE ->
+                ", although the queue exists. The usual cause is a delivery that exceeded the broker's"
+                        + " consumer timeout. Check for a slow handler, or raise consumer_timeout";
             case HIDDEN -> "; its log has the cause";
         };
     }

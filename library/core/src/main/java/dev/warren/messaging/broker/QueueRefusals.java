@@ -16,7 +16,8 @@ public final class QueueRefusals {
     public static Optional<String> reason(Throwable failure) {
         return Failures.deepest(failure) instanceof ShutdownSignalException closed
                         && closed.getReason() instanceof AMQP.Connection.Close close
-                        && close.getClassId() == new AMQP.Queue.Declare.Builder().build().protocolClassId()
+                        && close.getClassId()
+                                == new AMQP.Queue.Declare.Builder().build().protocolClassId()
                 ? Optional.of(close.getReplyText().replaceAll("\\s+", " "))
                 : Optional.empty();
     }

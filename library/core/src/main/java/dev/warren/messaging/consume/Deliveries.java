@@ -86,16 +86,16 @@ public final class Deliveries {
     }
 
     public void add(String type, Route route) {
-        router.add(type, route);
+        router.table.add(type, route);
     }
 
     /** Adds the decider of a service that has no handlers. */
     public void addForAllTypes(Route route) {
-        router.addForAllTypes(route);
+        router.table.addForAllTypes(route);
     }
 
     public List<Route> routes(String type) {
-        return List.copyOf(router.routes(type));
+        return List.copyOf(router.table.routes(type));
     }
 
     /** Takes a delivery from one of the service's queues. Never blocks. */

@@ -3,7 +3,7 @@ package dev.warren.messaging.consume;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What happens to a decoded delivery for which this instance has a handler. */
+/** The {@link Dispatcher}'s rules for a decoded delivery for which this instance has a handler. */
 sealed interface Dispatch {
 
     /** Its only handler takes it from this queue. */

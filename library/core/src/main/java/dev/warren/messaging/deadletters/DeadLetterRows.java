@@ -1,7 +1,5 @@
 package dev.warren.messaging.deadletters;
 
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.broker.MessageSize;
@@ -20,10 +18,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The table of dead letters. Stateless; the caller owns the transaction. */
 final class DeadLetterRows {
@@ -142,7 +142,14 @@ final class DeadLetterRows {
         settle(transaction);
         String park = "update /*warren.*/dead_letters set status = 'PARKED', version = version + 1 where " + IS_OWN
                 + "status = 'REDRIVEN' and handler <> ? and handler = coalesce(?::text, handler) and (? or type = any(?))";
-        Sql.update(transaction, park, participant.name(), unpublished.label(), handler, types.isEmpty(), new Sql.Values("text", types.toArray()));
+        Sql.update(
+                transaction,
+                park,
+                participant.name(),
+                unpublished.label(),
+                handler,
+                types.isEmpty(),
+                new Sql.Values("text", types.toArray()));
     }
 
     Optional<DeadLetter> find(Connection connection, UUID id, int shown) throws SQLException {

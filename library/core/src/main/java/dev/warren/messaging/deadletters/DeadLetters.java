@@ -1,6 +1,5 @@
 package dev.warren.messaging.deadletters;
 
-import java.util.Set;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
@@ -17,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -133,7 +133,9 @@ public final class DeadLetters implements AutoCloseable {
      * @hidden
      */
     @ApiStatus.Internal
-    public static void parkRedriven(Connection transaction, Participant service, @Nullable String handler, Set<String> types) throws SQLException {
+    public static void parkRedriven(
+            Connection transaction, Participant service, @Nullable String handler, Set<String> types)
+            throws SQLException {
         new DeadLetterRows(service).parkRedriven(transaction, handler, types);
     }
 

@@ -22,7 +22,6 @@ import dev.warren.messaging.health.Unfinished;
 import dev.warren.messaging.instances.InstanceDeclarations;
 import dev.warren.messaging.instances.Peers;
 import dev.warren.messaging.limit.Guard;
-import dev.warren.messaging.limit.RateLimit;
 import dev.warren.messaging.ordering.CatchUpOrder;
 import dev.warren.messaging.ordering.CatchUpOrder.OrderedHandler;
 import dev.warren.messaging.ordering.HeldEventSweep;
@@ -30,39 +29,25 @@ import dev.warren.messaging.ordering.Turns;
 import dev.warren.messaging.outbox.WaitingRetries;
 import dev.warren.messaging.replay.CatchUp;
 import dev.warren.messaging.retry.UnknownTypes;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.SQLException;
-import java.time.Clock;
-import java.time.Duration;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apiguardian.api.API;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** The handlers of a running service. Thread-safe. */
+/** Connects the handlers of a service to their queues and threads. Thread-safe. */
 @API(status = INTERNAL)
 public final class Handlers implements QueueConsumer {
 
-    private static final Logger log = LoggerFactory.getLogger(Handlers.class);
     private static final String HAS_ORDER =
             "select from /*warren.*/ordered_types union all select from /*warren.*/held_events limit 1";
-
-    /** The key of the default handlers' workers; no handler has an empty name. */
-    private static final String DEFAULT = "";
 
     /**
      * What the application provides.
@@ -104,12 +89,11 @@ public final class Handlers implements QueueConsumer {
     private final Participant service;
     private final Application application;
     private final Environment environment;
-    private final Duration shutdownTimeout;
+    private final HandlerShutdown shutdown;
     private final CountDownLatch stopping = new CountDownLatch(1);
-    private final Map<String, Workers> workers = new HashMap<>();
+    private final WorkerPools workers;
     private final Deliveries deliveries;
     private volatile boolean ownsDeliveries;
-    private long stopBy;
     private boolean isClosed;
     private final HandlerQueues queues;
     private final SourceQueues sources;
@@ -119,7 +103,8 @@ public final class Handlers implements QueueConsumer {
     private final HandlerCatchUp journal;
     private volatile boolean hasOrderedTypes;
     private volatile Sql.Work<Peers> peers = transaction -> Peers.NONE;
-    private final Map<String, Guard> guards = new HashMap<>();
+    private final HandlerGuards guards;
+    private final HandlerHealth health;
 
     /** @deprecated The runtime owns the path of deliveries and passes it to the other constructor. */
     @Deprecated
@@ -170,7 +155,6 @@ public final class Handlers implements QueueConsumer {
         this.application = application;
         this.environment = environment;
         service = environment.service();
-        shutdownTimeout = settings.shutdownTimeout();
         this.deliveries = deliveries;
         hasOrderedTypes = !orderedHandlers().isEmpty();
         journal = new HandlerCatchUp(
@@ -196,41 +180,21 @@ public final class Handlers implements QueueConsumer {
                                         && manager.acceptsConnection()))
                         && application.interceptors().isEmpty());
         pauses = new ServicePauses(service.name(), environment.database(), queues::pauseEverywhere);
-        var rates = new IdentityHashMap<Object, RateLimit>();
-        application.handlers().stream()
-                .filter(it -> !it.limits().isEmpty())
-                .forEach(it -> guards.computeIfAbsent(
-                        application.newestName(it),
-                        name -> new Guard(
-                                "handler " + name,
-                                it.limits(),
-                                GuardedExecution.LONGEST_WAIT,
-                                Clock.systemUTC(),
-                                rates)));
-        guards.values().forEach(it -> it.measure(meters));
-        var guarded = new HashMap<String, GuardedExecution>();
-        for (var handler : application.handlers()) {
-            Guard guard = guards.get(application.newestName(handler));
-            if (guard != null) {
-                guarded.put(handler.name(), new GuardedExecution(guard, executions, monitor, configuration.prefetch()));
-            }
-        }
+        guards = new HandlerGuards(application, meters);
+        var guarded = guards.around(executions, monitor, configuration.prefetch());
         var shared = new Workers.Shared(executions, queues::isPaused, guarded, chained);
-        createWorkers(
+        workers = new WorkerPools(
                 application.handlers(), ConnectionBudget.of(environment.database(), settings.connections()), shared);
         for (var handler : application.handlers()) {
             deliveries.add(
                     handler.type(),
                     application.batched().contains(handler.name())
                             ? sagas.of(handler.recipient(service), handler.queue(service))
-                            : new HandlerRoute(environment, handler, workers(handler), invoker));
+                            : new HandlerRoute(environment, handler, workers.of(handler), invoker));
         }
-        for (String name : queues.names()) {
-            Gauge.builder("warren.handler.paused", queues, it -> it.isPaused(name) ? 1 : 0)
-                    .description("1 while a handler is paused in this instance")
-                    .tag("handler", name)
-                    .register(meters);
-        }
+        health = new HandlerHealth(application.handlers(), queues, monitor, guards);
+        health.measure(meters);
+        shutdown = new HandlerShutdown(workers, invoker, settings.shutdownTimeout(), this::stopConsuming);
         if (startsThreads) {
             startThreads();
         }
@@ -238,8 +202,7 @@ public final class Handlers implements QueueConsumer {
 
     @ApiStatus.Internal
     public void startThreads() {
-        workers.values().forEach(Workers::start);
-        Waits.thread("handler-timer", this::inspect).start();
+        workers.start(monitor, stopping);
     }
 
     @ApiStatus.Internal
@@ -284,49 +247,6 @@ public final class Handlers implements QueueConsumer {
         }
         Waits.thread("pauses", () -> pauses.follow(environment.machine(), stopping))
                 .start();
-    }
-
-    private void createWorkers(List<HandlerDefinition> handlers, ConnectionBudget budget, Workers.Shared shared) {
-        for (var handler : handlers) {
-            int threads = Math.max(1, handler.execution().concurrency());
-            workers.computeIfAbsent(
-                    group(handler),
-                    name -> new Workers(
-                            name.equals(DEFAULT) ? "handlers" : "handler-" + name, threads, budget.newShare(), shared));
-        }
-        String advice = "Enlarge the connection pool, or set messaging.handlers.connections";
-        if (!handlers.isEmpty() && budget.mostForOneGroup() == 0) {
-            log.warn(
-                    "There are too few database connections to give one to each of the {}"
-                            + " handler thread pools, so handlers may block each other. {}",
-                    workers.size(),
-                    advice);
-            return;
-        }
-        handlers.stream()
-                .filter(it -> it.execution().transactional() && it.execution().concurrency() > budget.mostForOneGroup())
-                .forEach(it -> log.warn(
-                        "Handler {} has concurrency {} but can get only {} database connections. {}",
-                        it.name(),
-                        it.execution().concurrency(),
-                        budget.mostForOneGroup(),
-                        advice));
-    }
-
-    private static String group(HandlerDefinition handler) {
-        return handler.execution().concurrency() > 0 ? handler.name() : DEFAULT;
-    }
-
-    private Workers workers(HandlerDefinition handler) {
-        return Objects.requireNonNull(
-                workers.get(group(handler)), "Internal error: no thread pool was created for the handler");
-    }
-
-    private void inspect() throws InterruptedException {
-        while (!stopping.await(1, TimeUnit.SECONDS)) {
-            monitor.logOverdue();
-            workers.values().forEach(group -> group.backlog.removeStale());
-        }
     }
 
     @Override
@@ -380,19 +300,7 @@ public final class Handlers implements QueueConsumer {
 
     @Override
     public boolean mayWait(String consumed) {
-        var reserved = service.routes().reserved().get(consumed);
-        String queue = reserved == null ? consumed : reserved.returnQueue();
-        return monitor.hasLongCall(queue)
-                || (application.handlers().isEmpty() && queue.equals(service.queue()))
-                || application.handlers().stream()
-                        .anyMatch(it -> it.hasOwnQueue()
-                                && isHeldBack(it)
-                                && it.queue(service).equals(queue));
-    }
-
-    private boolean isHeldBack(HandlerDefinition handler) {
-        Guard guard = guards.get(application.newestName(handler));
-        return queues.isPaused(handler.name()) || (guard != null && guard.holdsBack());
+        return health.mayWait(service, consumed);
     }
 
     public ServicePauses pauses() {
@@ -400,7 +308,7 @@ public final class Handlers implements QueueConsumer {
     }
 
     public Collection<Guard> guards() {
-        return guards.values();
+        return guards.all();
     }
 
     public List<Unfinished> unfinished() {
@@ -408,15 +316,8 @@ public final class Handlers implements QueueConsumer {
     }
 
     /** Adds the state of each handler to the service's health details. */
-    public void describe(Map<String, Object> health) {
-        var overdue = monitor.describeOverdue();
-        var states = new TreeMap<String, String>();
-        queues.names()
-                .forEach(name -> states.put(name, overdue.getOrDefault(name, queues.isPaused(name) ? "paused" : "up")));
-        health.put("handlers", states);
-        if (!overdue.isEmpty() && "yes".equals(health.get("consuming"))) {
-            health.put("consuming", "stalled: handlers %s have exceeded their timeout".formatted(overdue.keySet()));
-        }
+    public void describe(Map<String, Object> details) {
+        health.describe(details);
     }
 
     /**
@@ -427,30 +328,17 @@ public final class Handlers implements QueueConsumer {
         if (isClosed) {
             return;
         }
-        if (!invoker.isStopping()) {
-            stopping.countDown();
-            stopBy = System.nanoTime() + shutdownTimeout.toNanos();
-            deliveries.outages().stop();
-            queues.close();
-            sources.close();
-            workers.values().forEach(group -> group.backlog.close());
-        }
-        if (!awaitWorkers(Duration.ofNanos(stopBy - System.nanoTime()))) {
-            invoker.abortRunning();
-            awaitWorkers(Duration.ofSeconds(1));
-        }
+        shutdown.run();
         if (ownsDeliveries) {
             deliveries.close();
         }
         isClosed = true;
     }
 
-    private boolean awaitWorkers(Duration timeout) throws InterruptedException {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        boolean ended = true;
-        for (Workers group : workers.values()) {
-            ended &= group.awaitEnd(deadline);
-        }
-        return ended;
+    private void stopConsuming() {
+        stopping.countDown();
+        deliveries.outages().stop();
+        queues.close();
+        sources.close();
     }
 }

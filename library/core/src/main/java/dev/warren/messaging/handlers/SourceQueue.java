@@ -75,7 +75,7 @@ final class SourceQueue implements Listener.Upkeep {
         Channel channel = Link.channel(connection);
         try {
             declaration.declare(channel);
- declaration.bind(channel);
+            declaration.bind(channel);
         } finally {
             Link.abort(channel);
         }

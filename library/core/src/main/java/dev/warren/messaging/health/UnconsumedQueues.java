@@ -6,7 +6,6 @@ import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.messaging.broker.BrokerTrouble;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.broker.Waits;
-import java.util.function.UnaryOperator;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -18,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
@@ -131,12 +131,7 @@ public final class UnconsumedQueues implements AutoCloseable {
         var now = waiting.merge(queue, new Waiting(messages, 0), (it, first) -> new Waiting(messages, it.checks() + 1));
         // Without reminders, because a parking queue is meant to have no consumer.
         if (now.checks() == CHECKS) {
-            log.warn(
-                    "Queue {} has {} messages and no consumer. {}{}",
-                    queue,
-                    messages,
-                    REMEDY,
-                    retries.apply(queue));
+            log.warn("Queue {} has {} messages and no consumer. {}{}", queue, messages, REMEDY, retries.apply(queue));
         }
     }
 

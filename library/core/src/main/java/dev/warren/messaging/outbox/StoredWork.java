@@ -1,10 +1,10 @@
 package dev.warren.messaging.outbox;
 
-import dev.warren.messaging.health.Unfinished;
-import dev.warren.messaging.health.ProgressMonitor;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.health.ProgressMonitor;
+import dev.warren.messaging.health.Unfinished;
 import dev.warren.messaging.health.Unfinished.Kind;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,18 +1,14 @@
 package dev.warren.messaging.recovery;
 
 import com.rabbitmq.client.Connection;
-import dev.warren.messaging.Privacy;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.erasure.Erasures;
-import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Replays;
 import dev.warren.messaging.instances.Declared;
 import dev.warren.messaging.instances.Peers;
 import dev.warren.messaging.journal.JournalScan;
 import dev.warren.messaging.ordering.Predecessors;
 import dev.warren.messaging.ordering.ReplayOrder;
-import dev.warren.messaging.outbox.WireProperties;
 import dev.warren.messaging.recovery.Tally.Skipped;
 import dev.warren.messaging.topology.Definitions;
 import java.io.IOException;
@@ -28,12 +24,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.function.BinaryOperator;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the selected events of the journal with what the database accounts for, in batches. Use each object once. */
@@ -80,7 +73,9 @@ final class Comparison {
         this.marker = marker;
         scope = selection.scope();
         erased = new ErasedPersons(context.contract().privacy());
-        stored = Sql.transact(context.database(), it -> Subscriptions.read(it, context.service().name()));
+        stored = Sql.transact(
+                context.database(),
+                it -> Subscriptions.read(it, context.service().name()));
         known = new KnownEvents(context.service(), context.database());
         peers = Sql.transact(context.database(), context.instances()::read);
         Instant now = context.clock().instant();
@@ -150,8 +145,7 @@ final class Comparison {
     /** To be called if the journal has no entry from before the selected period. */
     private void checkBeginning(long oldest) throws IOException {
         Instant added = since.values().stream().min(Comparator.naturalOrder()).orElse(Instant.EPOCH);
-        Instant needed =
-                selection.neededSince(added);
+        Instant needed = selection.neededSince(added);
         var witnesses = new QueueWitnesses(context.broker(), context.service().name());
         if (oldest > 0) {
             tally.lacksPeriod(
@@ -172,10 +166,11 @@ final class Comparison {
             journal.read(broker, this::readAhead);
         }
         long oldest = JournalScan.first(broker);
-        return journal.readBatches(broker, afterOffset, entry -> events(entry, oldest, afterOffset), (events, offset) -> {
-            Batch compared = compare(events, offset);
-            return offset <= afterOffset || sink.accept(compared);
-        });
+        return journal.readBatches(
+                broker, afterOffset, entry -> events(entry, oldest, afterOffset), (events, offset) -> {
+                    Batch compared = compare(events, offset);
+                    return offset <= afterOffset || sink.accept(compared);
+                });
     }
 
     /** Finds the later entries that decide about earlier ones: erasures, and the successors of ordered events. */
@@ -232,8 +227,7 @@ final class Comparison {
         return batch;
     }
 
-    private @Nullable Skipped reasonToSkip(Candidate event, Instant time)
-            throws SQLException {
+    private @Nullable Skipped reasonToSkip(Candidate event, Instant time) throws SQLException {
         var properties = event.entry().properties();
         if (!selection.deliversUnsubscribed() && !wasSubscribed(event, time)) {
             return Skipped.NOT_SUBSCRIBED;
@@ -244,8 +238,7 @@ final class Comparison {
             return Skipped.REPLAYED;
         } else if (erased.covers(event)) {
             return Skipped.ERASED;
-        } else if (undone != null
-                && selection.isUndone(undone, event, time)) {
+        } else if (undone != null && selection.isUndone(undone, event, time)) {
             return Skipped.UNDONE;
         } else if (!running.contains(event.subscriber())) {
             return Skipped.NOT_RUNNING;
@@ -275,7 +268,8 @@ final class Comparison {
     }
 
     private boolean isSelected(Candidate event, @Nullable Instant time) {
-        return selection.includes(event.subscriber()) && (time == null || selection.includes(time, wasSubscribed(event, time)));
+        return selection.includes(event.subscriber())
+                && (time == null || selection.includes(time, wasSubscribed(event, time)));
     }
 
     private boolean wasSubscribed(Candidate event, Instant time) {
@@ -288,5 +282,4 @@ final class Comparison {
         }
         return reported.add(candidate.inboxId());
     }
-
 }

@@ -39,7 +39,8 @@ final class ErasedPersons {
 
     /** Call it for each batch, before {@link #covers}. */
     void read(KnownEvents known, List<Candidate> events) throws SQLException {
-        inDatabase = known.erased(events.stream().flatMap(it -> person(it).stream()).toList());
+        inDatabase =
+                known.erased(events.stream().flatMap(it -> person(it).stream()).toList());
     }
 
     boolean covers(Candidate event) {

@@ -1,11 +1,9 @@
 package dev.warren.messaging.recovery;
 
-import dev.warren.messaging.recovery.Gap.Cause;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.UUID;
 
 /** Selects the events of an open gap, whose period Warren has derived from the markers. */
 record GapSelection(OpenGap gap, Scope scope) implements Selection {
@@ -18,9 +16,17 @@ record GapSelection(OpenGap gap, Scope scope) implements Selection {
         boolean isOtherBroker = gap.broker() != null;
         // The progress on the old broker does not apply to the journal of the new one.
         Instant complete = isOtherBroker ? Instant.EPOCH : row.completeUntil();
-        Instant start = Collections.max(List.of(complete, row.dismissedUntil().minus(MarkerTable.MARGIN), Instant.EPOCH));
+        Instant start =
+                Collections.max(List.of(complete, row.dismissedUntil().minus(MarkerTable.MARGIN), Instant.EPOCH));
         return new GapSelection(
-                gap, new Scope(start, row.completeUntil(), gap.noticedAt(), row.dismissedUntil(), isOtherBroker, gap.isUndone()));
+                gap,
+                new Scope(
+                        start,
+                        row.completeUntil(),
+                        gap.noticedAt(),
+                        row.dismissedUntil(),
+                        isOtherBroker,
+                        gap.isUndone()));
     }
 
     /** The markers are equal then, so the database knows when each handler was added or removed. */

@@ -92,8 +92,7 @@ final class JournalScanner {
     /** The routing key decides, as it does for the bindings of the queues. */
     List<Candidate> candidates(Delivery entry, Consumer<Subscriber> unreadable) {
         var subscribers = byType.get(entry.envelope().getRoutingKey());
-        boolean isIgnored = Replays.run(entry.properties()).isPresent()
-                && !service.catchesUp();
+        boolean isIgnored = Replays.run(entry.properties()).isPresent() && !service.catchesUp();
         if (subscribers == null || isIgnored) {
             return List.of();
         }

@@ -5,7 +5,6 @@ import dev.warren.messaging.database.Row;
 import dev.warren.messaging.recovery.Gap.Cause;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -9,10 +9,12 @@ import java.util.concurrent.CompletableFuture;
 /** Delivers the missing events of a period, and records the decision and its outcome in the audit log. */
 record PeriodDelivery(RecoveryContext context, PeriodSelection selection, String actor) {
 
-    Recovery.Result run(Comparison comparison, CompletableFuture<?> stopping) throws SQLException, IOException, InterruptedException {
+    Recovery.Result run(Comparison comparison, CompletableFuture<?> stopping)
+            throws SQLException, IOException, InterruptedException {
         Sql.transact(context.database(), transaction -> {
             // A redriven message may be among the lost ones, and the journal has neither its edits nor its redrive.
-            DeadLetters.parkRedriven(transaction, context.service(), selection.period().handler(), selection.types());
+            DeadLetters.parkRedriven(
+                    transaction, context.service(), selection.period().handler(), selection.types());
             context.table().audit(transaction, "RECOVERED", selection.describe(), actor);
             return true;
         });
@@ -30,7 +32,11 @@ record PeriodDelivery(RecoveryContext context, PeriodSelection selection, String
             throw failure;
         }
         Recovery.Result result = comparison.tally().result();
-        audit("RECOVERY_COMPLETED", result.deliveredByHandler().values().stream().mapToLong(it -> it).sum() + " delivered");
+        audit(
+                "RECOVERY_COMPLETED",
+                result.deliveredByHandler().values().stream()
+                                .mapToLong(it -> it)
+                                .sum() + " delivered");
         return result;
     }
 

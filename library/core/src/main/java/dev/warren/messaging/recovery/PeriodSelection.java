@@ -39,18 +39,26 @@ record PeriodSelection(RecoveryPeriod period, Set<String> types, Scope scope) im
             throw new IllegalArgumentException(
                     "types must be among the consumed types %s, but were %s".formatted(consumed, types));
         }
-        Instant dismissed = Sql.transact(context.database(), it -> context.table().lock(it)).dismissedUntil();
-        Instant complete = Collections.max(List.of(period.from(), Instant.EPOCH)).minus(MarkerTable.MARGIN);
+        Instant dismissed =
+                Sql.transact(context.database(), it -> context.table().lock(it)).dismissedUntil();
+        Instant complete =
+                Collections.max(List.of(period.from(), Instant.EPOCH)).minus(MarkerTable.MARGIN);
         Instant start = Collections.max(List.of(complete, Instant.EPOCH));
         return new PeriodSelection(
-                period, types, new Scope(start, complete, period.to(), dismissed, /* isOtherBroker= */ false, /* repeatsWork= */ true));
+                period,
+                types,
+                new Scope(
+                        start, complete, period.to(), dismissed, /* isOtherBroker= */ false, /* repeatsWork= */ true));
     }
 
     /** Returns the target of its entries in the audit log. */
     String describe() {
-        return "period %s to %s of %s%s".formatted(
-                period.from(), period.to(), Objects.requireNonNullElse(period.handler(), "all handlers"),
-                types.isEmpty() ? "" : ", only " + String.join(", ", types));
+        return "period %s to %s of %s%s"
+                .formatted(
+                        period.from(),
+                        period.to(),
+                        Objects.requireNonNullElse(period.handler(), "all handlers"),
+                        types.isEmpty() ? "" : ", only " + String.join(", ", types));
     }
 
     @Override

@@ -33,7 +33,10 @@ public record QueueInspection(
         var reports = new ArrayList<QueueReport>();
         for (var queue : service.queues().entrySet()) {
             if (!queue.getValue().isEmpty()) {
-                reports.add(inspect(broker, queue.getKey(), queue.getValue().stream().sorted().toList()));
+                reports.add(inspect(
+                        broker,
+                        queue.getKey(),
+                        queue.getValue().stream().sorted().toList()));
             }
         }
         return List.copyOf(reports);
@@ -54,12 +57,17 @@ public record QueueInspection(
             messages = state.getMessageCount();
             GetResponse first = state.getConsumerCount() > 0 ? null : channel.basicGet(queue, false);
             if (first == null) {
-                reasons.add(state.getConsumerCount() > 0 ? "It has a consumer, so stop the service first" : "It is empty");
+                reasons.add(
+                        state.getConsumerCount() > 0 ? "It has a consumer, so stop the service first" : "It is empty");
             } else {
                 channel.basicNack(first.getEnvelope().getDeliveryTag(), false, /* requeue= */ true);
-                oldest = Candidate.statedTime(new Delivery(channel, first.getEnvelope(), first.getProps(), first.getBody()));
-                if (oldest == null || oldest.isBefore(oldestRecoverable) || Replays.run(first.getProps()).isPresent()) {
-                    reasons.add("A recovery would leave out its first message, which is too old, unreadable or replayed");
+                oldest = Candidate.statedTime(
+                        new Delivery(channel, first.getEnvelope(), first.getProps(), first.getBody()));
+                if (oldest == null
+                        || oldest.isBefore(oldestRecoverable)
+                        || Replays.run(first.getProps()).isPresent()) {
+                    reasons.add(
+                            "A recovery would leave out its first message, which is too old, unreadable or replayed");
                 } else if (reasons.isEmpty()) {
                     reasons.addAll(searchJournal(broker, types, first.getProps().getMessageId(), oldest));
                 }
@@ -79,7 +87,8 @@ public record QueueInspection(
     }
 
     /** The publisher decides what the journal keeps, so only an entry shows that it keeps a type. */
-    private static List<String> searchJournal(Connection broker, List<String> types, @Nullable String firstId, Instant oldest)
+    private static List<String> searchJournal(
+            Connection broker, List<String> types, @Nullable String firstId, Instant oldest)
             throws IOException, InterruptedException {
         var unseen = new TreeSet<>(types);
         boolean hasFirst = false;
@@ -88,7 +97,8 @@ public record QueueInspection(
             try (var scan = new JournalScan(broker, oldest.minus(MarkerTable.MARGIN), end)) {
                 for (Delivery it = scan.next(); it != null && !(hasFirst && unseen.isEmpty()); it = scan.next()) {
                     unseen.remove(it.envelope().getRoutingKey());
-                    hasFirst |= firstId != null && firstId.equals(it.properties().getMessageId());
+                    hasFirst |=
+                            firstId != null && firstId.equals(it.properties().getMessageId());
                 }
             }
         }

@@ -1,10 +1,11 @@
 package dev.warren.messaging.recovery;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.time.Instant;
 import java.util.List;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
-import static org.apiguardian.api.API.Status.STABLE;
 
 /**
  * Whether the journal could bring back the messages of one queue after a purge. Immutable.
@@ -17,7 +18,11 @@ import static org.apiguardian.api.API.Status.STABLE;
  */
 @API(status = STABLE)
 public record QueueReport(
-        String queue, List<String> types, long messages, @Nullable Instant oldest, List<String> reasonsToKeep) {
+        String queue,
+        List<String> types,
+        long messages,
+        @Nullable Instant oldest,
+        List<String> reasonsToKeep) {
 
     public QueueReport {
         types = List.copyOf(types);
@@ -32,7 +37,8 @@ public record QueueReport(
     /** Returns one line that begins with {@code MAY PURGE} or {@code KEEP}. */
     @Override
     public String toString() {
-        String facts = "%s %s: %s messages%s".formatted(queue, types, messages, oldest == null ? "" : " since " + oldest);
+        String facts =
+                "%s %s: %s messages%s".formatted(queue, types, messages, oldest == null ? "" : " since " + oldest);
         return mayPurge() ? "MAY PURGE " + facts : "KEEP %s. %s".formatted(facts, String.join(". ", reasonsToKeep));
     }
 }

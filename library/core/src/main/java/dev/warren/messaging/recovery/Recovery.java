@@ -3,7 +3,6 @@ package dev.warren.messaging.recovery;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.deadletters.Forecast;
 import dev.warren.messaging.recovery.Gap.Cause;
 import java.io.IOException;
@@ -13,7 +12,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -109,7 +107,8 @@ public final class Recovery {
     }
 
     /** Like {@link #forecast(RecoveryPeriod)}, for what {@link #recover(RecoveryPeriod, Set, String)} would deliver. */
-    public Forecast forecast(RecoveryPeriod period, Set<String> types) throws SQLException, IOException, InterruptedException {
+    public Forecast forecast(RecoveryPeriod period, Set<String> types)
+            throws SQLException, IOException, InterruptedException {
         return forecastPeriod(PeriodSelection.of(context, period, required(types)));
     }
 
@@ -147,7 +146,8 @@ public final class Recovery {
      * @param types names as they were published, such as {@code order.placed.v1}; list each version
      * @throws IllegalArgumentException also if there is no type, or the period's handlers do not consume one of them
      */
-    public Result recover(RecoveryPeriod period, Set<String> types, String actor) throws SQLException, IOException, InterruptedException {
+    public Result recover(RecoveryPeriod period, Set<String> types, String actor)
+            throws SQLException, IOException, InterruptedException {
         requireActor(actor);
         return deliver(PeriodSelection.of(context, period, required(types)), actor);
     }
@@ -159,7 +159,8 @@ public final class Recovery {
         return new TreeSet<>(types);
     }
 
-    private Result deliver(PeriodSelection period, String actor) throws SQLException, IOException, InterruptedException {
+    private Result deliver(PeriodSelection period, String actor)
+            throws SQLException, IOException, InterruptedException {
         Result result = new PeriodDelivery(context, period, actor).run(comparison(period), watch.stopping);
         watch.changed();
         return result;

@@ -1,9 +1,9 @@
 package dev.warren.messaging.recovery;
 
-import java.time.Duration;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.inbox.Recipient;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

@@ -67,7 +67,8 @@ public final class FailedMessages {
     public static final String REDRIVEN = "warren-redriven";
 
     /** Addresses, which would deliver the copy to every listener again, and what the broker counts anew for every message. */
-    private static final Pattern NOT_COPIED = Pattern.compile("CC|BCC|x-(delivery|acquired)-count|x-(first-|last-)?death.*");
+    private static final Pattern NOT_COPIED =
+            Pattern.compile("CC|BCC|x-(delivery|acquired)-count|x-(first-|last-)?death.*");
 
     private static final int LONGEST_HISTORY = 20;
 

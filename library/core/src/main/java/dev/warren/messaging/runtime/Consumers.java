@@ -149,6 +149,15 @@ public final class Consumers {
         return consuming.awaitNoProblem(this::listenerTrouble, timeout);
     }
 
+    /** Like {@link #awaitConsuming}, but throws {@link IllegalStateException} with the reason. */
+    public void awaitBroker(Duration timeout) throws InterruptedException {
+        String problem = awaitConsuming(timeout);
+        if (problem != null) {
+            throw new IllegalStateException(
+                    "%s did not start consuming within %s: %s".formatted(participant.name(), timeout, problem));
+        }
+    }
+
     /** Whether the broker is there, but what this service needs on it is not, or not heard yet. */
     public boolean lacksTopology() {
         return consuming.trouble() == null && listenerTrouble() != null;

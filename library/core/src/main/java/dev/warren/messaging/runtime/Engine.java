@@ -12,6 +12,7 @@ import dev.warren.messaging.database.Schema;
 import dev.warren.messaging.handlers.Handlers;
 import dev.warren.messaging.health.ProgressMonitor;
 import dev.warren.messaging.health.Unfinished;
+import dev.warren.messaging.instances.InstanceDeclarations;
 import dev.warren.messaging.recurring.Repeats;
 import dev.warren.messaging.replay.CatchUp;
 import dev.warren.messaging.requests.Answer;
@@ -68,16 +69,27 @@ public final class Engine {
         given.broker().setTopologyRecoveryEnabled(false);
     }
 
-    /**
-     * Step 1, on the caller's thread: creates the parts, and starts those that need no tables. Returns at once, because
-     * each of them connects in the background.
-     */
-    @SuppressWarnings("unchecked") // the path is created for this decider
-    public <E, K extends Comparable<K>, S, I, F> Commands<I, S> start(ServiceDefinition<E, K, S, I, F> definition) {
+    /** Creates the parts of a service, and starts none of them. */
+    public RunningService create(ServiceDefinition<?, ?, ?, ?, ?> definition, InstanceDeclarations instances) {
         if (service != null) {
             throw new IllegalStateException("This Messaging instance already runs a service. Call serve only once");
         }
-        var parts = new RunningService(definition, settings, dependencies, progress);
+        return new RunningService(definition, instances, settings, dependencies, progress);
+    }
+
+    /** Creates and starts a service to which the caller adds no parts. */
+    @SuppressWarnings("unchecked") // the path is created for this decider
+    public <E, K extends Comparable<K>, S, I, F> Commands<I, S> start(ServiceDefinition<E, K, S, I, F> definition) {
+        var parts = create(definition, new InstanceDeclarations(definition.participant(), dependencies.database()));
+        start(parts);
+        return (Commands<I, S>) parts.path.commands();
+    }
+
+    /**
+     * Step 1, on the caller's thread: starts the parts that need no tables. Returns at once, because each of them
+     * connects in the background.
+     */
+    public void start(RunningService parts) {
         if (settings.messaging().migrations().only()) {
             migrateAndExit(parts.path);
         }
@@ -97,7 +109,6 @@ public final class Engine {
             parts.announceTables();
             Waits.until(released);
         });
-        return (Commands<I, S>) parts.path.commands();
     }
 
     /**

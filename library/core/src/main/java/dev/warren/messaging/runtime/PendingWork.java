@@ -45,6 +45,10 @@ public record PendingWork(
     private static final int PAUSE_MILLIS = 25;
     private static final int CLOSE_MILLIS = 2000;
 
+    public PendingWork including(Sql.Work<Optional<String>> work) {
+        return new PendingWork(service, infrastructure, deliveries, lastFailure, work);
+    }
+
     /** @param began when the timeout began, by {@link System#nanoTime} */
     public void awaitNone(long began, Duration timeout) throws InterruptedException {
         try {

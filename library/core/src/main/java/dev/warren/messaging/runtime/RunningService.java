@@ -16,7 +16,6 @@ import dev.warren.messaging.handlers.HandlerDefinition;
 import dev.warren.messaging.handlers.Handlers;
 import dev.warren.messaging.health.KnownQueues;
 import dev.warren.messaging.health.ProgressMonitor;
-import dev.warren.messaging.outbox.StoredWork;
 import dev.warren.messaging.health.UnconsumedQueues;
 import dev.warren.messaging.health.Unfinished.Kind;
 import dev.warren.messaging.instances.Declared;
@@ -27,6 +26,7 @@ import dev.warren.messaging.journal.Receiver;
 import dev.warren.messaging.journal.Start;
 import dev.warren.messaging.migrations.LargeTableIndexes;
 import dev.warren.messaging.outbox.OutboxTable;
+import dev.warren.messaging.outbox.StoredWork;
 import dev.warren.messaging.recovery.GapWatch;
 import dev.warren.messaging.recovery.Recovery;
 import dev.warren.messaging.recovery.RecoveryContext;
@@ -56,7 +56,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
-/** Creates and holds the parts of one service, and reports their health. The {@link Engine} starts them. */
+/**
+ * Creates the parts of one service, gives each what it uses, and reports their health. The {@link Engine} starts them.
+ * Only the code that assembles a service may use this class.
+ */
 @ApiStatus.Internal
 public final class RunningService {
 
@@ -92,6 +95,7 @@ public final class RunningService {
 
     <E, K extends Comparable<K>, S, I, F> RunningService(
             ServiceDefinition<E, K, S, I, F> definition,
+            InstanceDeclarations instances,
             EngineSettings settings,
             Dependencies dependencies,
             ProgressMonitor progress) {
@@ -104,7 +108,7 @@ public final class RunningService {
         String name = participant.name();
         DatabaseClock clock = dependencies.clock();
         MeterRegistry meters = dependencies.meters();
-        instances = new InstanceDeclarations(participant, dependencies.database());
+        this.instances = instances;
         boolean hasJournal = settings.topology().journal();
         declaration = settings.topology().declare()
                 ? Optional.of(new Declaration(participant, contract, hasJournal))
@@ -289,19 +293,11 @@ public final class RunningService {
         retry.run(() -> {
             if (Sql.transact(dependencies.database(), order::hasNewType)) {
                 startConsumers.run();
-                awaitBroker(timeout);
+                consumers.awaitBroker(timeout);
             }
         });
         instances.observe(order);
         retry.run(instances::refresh);
-    }
-
-    public void awaitBroker(Duration timeout) throws InterruptedException {
-        String problem = consumers.awaitConsuming(timeout);
-        if (problem != null) {
-            throw new IllegalStateException(
-                    "%s did not start consuming within %s: %s".formatted(participant.name(), timeout, problem));
-        }
     }
 
     /** Blocks until the tables are up to date. The timeout does not end the wait while a migration is running. */

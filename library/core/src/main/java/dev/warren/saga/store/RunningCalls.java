@@ -3,7 +3,6 @@ package dev.warren.saga.store;
 import dev.warren.messaging.States;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.instances.InstanceDeclarations;
-import dev.warren.messaging.instances.Peers;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.Step;
 import dev.warren.saga.StepNames;
@@ -20,7 +19,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * so earlier releases do not make the call, although they may delete the row. Thread-safe.
  */
 @ApiStatus.Internal
-public final class RunningCalls implements InstanceDeclarations.Observer {
+public final class RunningCalls {
 
     static final String IS_RUNNING = "(effect > '(running)' and effect < '(running)!')";
 
@@ -56,15 +54,13 @@ public final class RunningCalls implements InstanceDeclarations.Observer {
     private record Call(SagaKey instance, String attempt, String process) {}
 
     private final Programs programs;
-    private final Supplier<UUID> process;
-    private final Function<Command, CompletableFuture<?>> engine;
+    private final UUID process;
     private final Map<Call, Integer> sightings = new HashMap<>();
     private final Map<Call, CompletableFuture<?>> submitted = new HashMap<>();
 
-    public RunningCalls(Programs programs, Supplier<UUID> process, Function<Command, CompletableFuture<?>> engine) {
+    public RunningCalls(Programs programs, UUID process) {
         this.programs = programs;
         this.process = process;
-        this.engine = engine;
     }
 
     /** Returns the steps whose call is running, by the name of the attempt. */
@@ -98,8 +94,7 @@ public final class RunningCalls implements InstanceDeclarations.Observer {
         for (var change : changes) {
             Set<String> before = attempts(change.before());
             Set<String> after = attempts(change.after());
-            Function<String, Call> call =
-                    it -> new Call(change.after().key(), it, process.get().toString());
+            Function<String, Call> call = it -> new Call(change.after().key(), it, process.toString());
             after.stream().filter(it -> !before.contains(it)).map(call).forEach(begun::add);
             before.stream().filter(it -> !after.contains(it)).map(call).forEach(ended::add);
         }
@@ -128,8 +123,9 @@ public final class RunningCalls implements InstanceDeclarations.Observer {
         }
     }
 
-    @Override
-    public synchronized void observe(Connection transaction, Peers peers) throws SQLException {
+    /** Submits a command for each call whose process is gone. Call it at each heartbeat. */
+    public synchronized void repeatOrphaned(Connection transaction, Function<Command, CompletableFuture<?>> engine)
+            throws SQLException {
         var sagas = programs.names().stream()
                 .map(programs::steps)
                 .filter(it -> it != null && it.hasCalls)

@@ -1,15 +1,15 @@
 package dev.warren.messaging.migrations;
 
-import java.sql.SQLException;
-import dev.warren.messaging.database.Sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.local.TestDatabase;
+import dev.warren.messaging.database.Sql;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +58,8 @@ class MigrationRulesIT {
 
     @ParameterizedTest
     @MethodSource("folders")
-    void released_migrations_stay_as_they_are_and_new_ones_let_others_work(Path scripts) throws IOException, SQLException {
+    void released_migrations_stay_as_they_are_and_new_ones_let_others_work(Path scripts)
+            throws IOException, SQLException {
         Map<String, String> released = released(scripts);
         Flyway flyway = flyway(
                 EVERYTHING, scripts, List.copyOf(released.keySet()), "schema_history_" + HISTORIES.incrementAndGet());
@@ -74,7 +75,11 @@ class MigrationRulesIT {
 
     /** The rules are about full tables, and a migration may index the outbox while it is small. */
     private static void fillOutbox(Flyway flyway) throws SQLException {
-        Flyway.configure().configuration(flyway.getConfiguration()).target("1").load().migrate();
+        Flyway.configure()
+                .configuration(flyway.getConfiguration())
+                .target("1")
+                .load()
+                .migrate();
         Sql.transact(flyway.getConfiguration().getDataSource(), it -> Sql.update(it, """
                 insert into outbox select gen_random_uuid(), '', '', '', repeat('x', 500)::bytea, now(), now()
                 from generate_series(1, 3000)"""));

@@ -1,13 +1,12 @@
 package dev.warren.messaging.outbox;
 
-import dev.warren.messaging.health.Unfinished;
-import dev.warren.messaging.health.ProgressMonitor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Forwarding;
 import dev.warren.messaging.database.RuntimeTables;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.health.Unfinished;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -15,7 +15,14 @@ final class Operators {
     /** Of rabbitmq.com/v1beta1. */
     record RabbitmqCluster(String apiVersion, String kind, ObjectMeta metadata, Broker spec) {}
 
-    record Broker(String image, int replicas, Persistence persistence) {}
+    record Broker(
+            String image,
+            int replicas,
+            Persistence persistence,
+            ResourceRequirements resources,
+            BrokerSettings rabbitmq) {}
+
+    record BrokerSettings(String additionalConfig) {}
 
     record Persistence(Quantity storage, String storageClassName) {}
 

@@ -1,0 +1,107 @@
+package dev.warren;
+
+import dev.warren.messaging.encoding.FrameworkHeaders;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+
+/** The methods of {@link WarrenBuilder} that only the starters call. They are inherited, because they are released there. */
+abstract sealed class FrameworkHooks permits WarrenBuilder {
+    final Description service;
+    final EngineOptions engine;
+    final JsonDefaults jsonDefaults;
+
+    FrameworkHooks(String name) {
+        service = new Description(name);
+        engine = new EngineOptions(service);
+        jsonDefaults = new JsonDefaults(service, engine);
+    }
+
+    /**
+     * Makes health report these queues of the application while they have messages but no consumer.
+     *
+     * @hidden
+     */
+    @ApiStatus.Internal
+    public void watchQueues(List<String> queues) {
+        service.routing.watchedQueues.addAll(queues);
+    }
+
+    /**
+     * Adds a framework's problem to the health details while it lasts.
+     *
+     * @hidden
+     */
+    @ApiStatus.Internal
+    public void healthDetail(String key, Supplier<Optional<String>> problem) {
+        service.healthDetails.put(key, problem);
+    }
+
+    /**
+     * Makes existing queues and exchanges use a framework's headers.
+     *
+     * @param types the class for each name that a received message may state as its type
+     * @hidden
+     */
+    @ApiStatus.Internal
+    public void frameworkHeaders(Map<String, Class<?>> types, FrameworkHeaders sent) {
+        service.routing.typeNames = new TypeNames(Map.copyOf(types));
+        service.routing.frameworkHeaders = sent;
+    }
+
+    /**
+     * Makes the start call {@link #useJsonOfFormat8} if the service's tables come from that format or an earlier one.
+     *
+     * @param advisedValue the value of {@code warren.json} that has the same effect, or null if the property is set
+     * @hidden
+     */
+    @ApiStatus.Internal
+    public void keepEarlierJson(@Nullable String advisedValue) {
+        jsonDefaults.followOrigin(advisedValue);
+    }
+
+    /**
+     * Makes existing queues and exchanges work as in data format 8. Call it after the codec and the headers are set.
+     *
+     * @hidden
+     */
+    @ApiStatus.Internal
+    public void useJsonOfFormat8() {
+        jsonDefaults.useFormat8();
+    }
+
+    /**
+     * Returns whether a broker is set.
+     *
+     * @hidden
+     */
+    @ApiStatus.Internal
+    public boolean hasBroker() {
+        return engine.broker != null;
+    }
+
+    /**
+     * Lets a framework fail {@link Warren#awaitIdle} where its result would mislead a test.
+     *
+     * @hidden
+     */
+    @ApiStatus.Internal
+    public void beforeAwaitIdle(Runnable check) {
+        service.beforeAwaitIdle = check;
+    }
+
+    /**
+     * Refuses the event classes that {@link WarrenBuilder#start()} would refuse.
+     *
+     * @hidden
+     */
+    @API(status = API.Status.INTERNAL)
+    public void checkEventClasses() {
+        jsonDefaults.warn();
+        service.check().requireReadableEvents();
+    }
+}

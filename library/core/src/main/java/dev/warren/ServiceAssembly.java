@@ -1,0 +1,150 @@
+package dev.warren;
+
+import dev.warren.messaging.Commands;
+import dev.warren.messaging.Messaging;
+import dev.warren.messaging.MessagingConfiguration;
+import dev.warren.messaging.check.StartupCheck;
+import dev.warren.messaging.database.Schema;
+import dev.warren.messaging.events.EventMessages;
+import dev.warren.messaging.handlers.CurrentInvocation;
+import dev.warren.messaging.instances.InstanceDeclarations;
+import dev.warren.messaging.limit.Guard;
+import dev.warren.messaging.ordering.Predecessors;
+import dev.warren.messaging.outbox.CallersTransaction;
+import dev.warren.messaging.outbox.CommitWatcher;
+import dev.warren.messaging.outbox.Publisher;
+import dev.warren.messaging.recurring.Repeats;
+import dev.warren.messaging.runtime.Dependencies;
+import dev.warren.messaging.runtime.Engine;
+import dev.warren.messaging.runtime.KeepAlive;
+import dev.warren.messaging.runtime.MessagePath;
+import dev.warren.messaging.runtime.PendingWork;
+import dev.warren.messaging.runtime.RunningService;
+import dev.warren.messaging.supervision.Lifecycle;
+import dev.warren.saga.store.CommandIds;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates what a {@link Warren} adds to the parts of the {@link Engine}, and gives each part what it uses: the publisher,
+ * the operations on sagas and the recurring events. It starts nothing.
+ */
+final class ServiceAssembly {
+    final Warren warren;
+    final CommitWatcher commits;
+    final Repeats repeats;
+    final OnDemandParts onDemand;
+    final KeepAlive keepAlive = new KeepAlive();
+
+    /** @param check null if a framework has created the engine and closes it */
+    ServiceAssembly(
+            Description service, Engine engine, RunningService parts, SagaRuntime sagas, @Nullable StartupCheck check) {
+        Dependencies infrastructure = engine.dependencies();
+        DataSource database = infrastructure.database();
+        MessagingConfiguration configuration = engine.configuration();
+        MessagePath path = parts.path;
+        commits =
+                new CommitWatcher(database, path::relay, configuration.outbox().claimAge());
+        var publisher = new Publisher(
+                new EventMessages<>(
+                        service.participant(), service.contract(configuration.versions()), configuration.encoding()),
+                new Publisher.Declared(
+                        service.contract(),
+                        service.publishInterceptors,
+                        service.ordered(),
+                        Predecessors::name,
+                        CommandIds::parse),
+                commits,
+                new CallersTransaction(Schema.of(database), path.owner()::location),
+                infrastructure.clock(),
+                configuration.outbox().claimAge(),
+                path::relay);
+        repeats = new Repeats(
+                service.name,
+                service.repeats,
+                publisher::requirePublishable,
+                publisher::storeOccurrence,
+                database,
+                infrastructure.clock());
+        var targets = new Operations.Targets(parts.handlers, parts.consumers, parts.deadLetters, parts.instances);
+        onDemand = new OnDemandParts(
+                () -> engine.startRequests(service.requestFormats),
+                () -> new Operations(service, infrastructure, configuration, targets));
+        Lifecycle.Stop stopOwnParts = () -> {
+            onDemand.close();
+            sagas.release.close();
+            commits.close();
+        };
+        engine.addOnDemandParts(stopOwnParts);
+
+        CurrentInvocation invocation = parts.handlers.isPresent() ? parts.handlers.get()::current : () -> null;
+        var sagaOutput = new SagaOutput(publisher, invocation, path::expectDeadline);
+        var heldEvents = new HeldEvents(parts.participant, database, path::relay, infrastructure.clock());
+        var pending = new PendingWork(
+                parts.participant,
+                infrastructure,
+                parts.openDeliveries(),
+                path.deliveries::lastFailure,
+                it -> Optional.empty());
+        warren = new Warren(
+                new Warren.Publishing(publisher, sagas.operations(commands(path), sagaOutput), invocation, database),
+                new Warren.Administration(
+                        service.name,
+                        parts.handlers,
+                        parts.registry,
+                        parts.deadLetters,
+                        parts.recovery,
+                        heldEvents,
+                        onDemand),
+                new Warren.Status(
+                        () -> health(service, parts, sagas, check),
+                        engine::isReady,
+                        path::isAlive,
+                        check == null ? stopOwnParts : engine.lifecycle()::stop),
+                new ServiceWaits(parts.consumers, keepAlive, pending, sagas.pendingCalls, service.beforeAwaitIdle));
+    }
+
+    /** Returns a {@link Warren} for a service that a framework has started. */
+    static Warren attachTo(Messaging messaging) {
+        RunningService parts = messaging
+                .engine()
+                .started()
+                .orElseThrow(() -> new IllegalStateException("The service has not started yet"));
+        return withContract(new Description(parts.participant, parts.contract), messaging.engine(), parts);
+    }
+
+    /** Returns a {@link Warren} for a service with a hand-written contract, which has no sagas. */
+    static Warren withContract(Description service, Engine engine, RunningService parts) {
+        return new ServiceAssembly(service, engine, parts, newSagas(service, engine, parts.instances), null).warren;
+    }
+
+    static SagaRuntime newSagas(Description service, Engine engine, InstanceDeclarations instances) {
+        var sagas = new SagaRuntime(
+                service, engine.dependencies(), engine.configuration().effectConcurrency(), instances.id());
+        sagas.reportTo(engine.progress());
+        return sagas;
+    }
+
+    @SuppressWarnings("unchecked") // the caller has created the path for its decider, or submits no command
+    static <I, S> Commands<I, S> commands(MessagePath path) {
+        return (Commands<I, S>) path.commands();
+    }
+
+    private Map<String, Object> health(
+            Description service, RunningService parts, SagaRuntime sagas, @Nullable StartupCheck check) {
+        var health = parts.health();
+        var guards = new ArrayList<>(sagas.guards());
+        parts.handlers.ifPresent(it -> guards.addAll(it.guards()));
+        Guard.describe(guards, health);
+        sagas.release.describe(health);
+        repeats.describe(health);
+        service.healthDetails.forEach((key, problem) -> problem.get().ifPresent(it -> health.put(key, it)));
+        if (check != null) {
+            check.describe(health);
+        }
+        return health;
+    }
+}

@@ -1,0 +1,82 @@
+package dev.warren;
+
+import com.rabbitmq.client.ShutdownSignalException;
+import dev.warren.messaging.broker.BrokerTrouble;
+import dev.warren.messaging.broker.Connections;
+import dev.warren.messaging.check.Deployment;
+import dev.warren.messaging.check.DeploymentCheck;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.recovery.QueueInspection;
+import dev.warren.messaging.recovery.QueueReport;
+import dev.warren.messaging.retention.RetentionSettings;
+import dev.warren.messaging.topology.Definitions;
+import dev.warren.messaging.topology.TopologySettings;
+import dev.warren.saga.store.ReleaseCheck;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeoutException;
+
+/** Checks and exports a builder's service without starting it. */
+record ServiceInspector(Description service, EngineOptions options) {
+
+    Deployment deployment() {
+        return new Deployment(
+                service.participant(),
+                service.contract(),
+                service.declaredHandlers(),
+                definitions("/"),
+                options.source(),
+                options.tables(),
+                options.given(options.broker, "broker"),
+                options.nodes);
+    }
+
+    List<String> checkSagas() throws SQLException {
+        return Sql.transact(options.tables(), storedSagas()::problems);
+    }
+
+    List<String> check(Duration startupTimeout) throws InterruptedException {
+        if (!service.handlers.isEmpty() || !service.sagas.isEmpty()) {
+            service.check().requireHandlers();
+        }
+        service.check().requireReadableEvents();
+        return DeploymentCheck.run(deployment(), storedSagas()::problems, startupTimeout);
+    }
+
+    List<QueueReport> inspectQueues() throws IOException, InterruptedException {
+        var kept = options.read(RetentionSettings.class);
+        var inspection = new QueueInspection(
+                service.participant(),
+                service.contract(),
+                service.unjournalled().orElse(Set.of()),
+                Instant.now().minus(Collections.min(List.of(kept.inbox(), kept.deadLetters(), kept.audit()))));
+        try (var connection = Connections.open(
+                options.given(options.broker, "broker"), null, options.nodes, service.name + " inspects")) {
+            return inspection.run(connection);
+        } catch (TimeoutException | ShutdownSignalException e) {
+            throw new IOException("The broker is unavailable: " + BrokerTrouble.inWords(e), e);
+        }
+    }
+
+    private ReleaseCheck storedSagas() {
+        return new ReleaseCheck(service.sagas.programs(service.codec, service.events()), service.sagas.removed);
+    }
+
+    String definitions(String vhost) {
+        return Definitions.of(
+                vhost,
+                service.participant(),
+                service.contract(),
+                options.read(TopologySettings.class).journal());
+    }
+
+    String asyncApi() {
+        return ServiceEvents.asyncApi(service.participant(), service.events().definitions(), service.json)
+                .toPrettyString();
+    }
+}

@@ -1,0 +1,40 @@
+package dev.warren;
+
+import dev.warren.messaging.runtime.Consumers;
+import dev.warren.messaging.runtime.KeepAlive;
+import dev.warren.messaging.runtime.PendingWork;
+import dev.warren.saga.store.PendingCalls;
+import java.time.Duration;
+
+/**
+ * Lets a job or a test wait until its service consumes, or has nothing left to do.
+ *
+ * @param beforeIdle a framework's check that the result would not mislead
+ */
+record ServiceWaits(
+        Consumers consumers, KeepAlive keepAlive, PendingWork messages, PendingCalls calls, Runnable beforeIdle) {
+
+    void awaitBroker(Duration timeout) throws InterruptedException {
+        try {
+            consumers.awaitBroker(timeout);
+        } catch (IllegalStateException e) {
+            keepAlive.releaseIfMainDiesOf(e);
+            throw e;
+        }
+    }
+
+    void awaitIdle(Duration timeout) throws InterruptedException {
+        awaitNone(messages, timeout);
+    }
+
+    void awaitSagaCalls(Duration timeout) throws InterruptedException {
+        awaitNone(messages.including(calls::findAny), timeout);
+    }
+
+    private void awaitNone(PendingWork work, Duration timeout) throws InterruptedException {
+        long began = System.nanoTime();
+        beforeIdle.run();
+        awaitBroker(timeout);
+        work.awaitNone(began, timeout);
+    }
+}

@@ -1,0 +1,180 @@
+package dev.warren.messaging.consume;
+
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.Retries;
+import dev.warren.messaging.broker.Delivery;
+import dev.warren.messaging.consume.Dispatch.Origin;
+import dev.warren.messaging.consume.Dispatch.Target;
+import dev.warren.messaging.events.EventMessages;
+import dev.warren.messaging.events.Heard;
+import dev.warren.messaging.events.Replays;
+import dev.warren.messaging.events.UnreadableMessageException;
+import dev.warren.messaging.inbox.Recipient;
+import dev.warren.messaging.retry.FailedMessages.Failure;
+import dev.warren.messaging.retry.UnknownTypes;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/** Makes every decision about a delivery, and performs none. Never blocks. Thread-safe. */
+record Dispatcher(
+        Participant service,
+        RouteTable table,
+        PeerRouting peers,
+        EventMessages<?> messages,
+        UnknownTypes unknownTypes) {
+    private static final Failure FOR_PEER = Failure.postponed("another instance has its handler");
+
+    Action decide(String queue, Delivery delivered) {
+        boolean isReplay = Replays.run(delivered.properties()).isPresent();
+        if (isReplay && !service.catchesUp()) {
+            return forUnwantedReplay(queue, delivered);
+        }
+        Delivery delivery = messages.identified(delivered);
+        String type = UnknownTypes.typeOf(delivery);
+        boolean isUnknown = type != null && !service.consumes().contains(type);
+        // A decider's contract may be able to read a type that only a newer release consumes.
+        Optional<Action> postponed =
+                isUnknown && table.hasRouteForAllTypes() ? postponement(queue, delivery) : Optional.empty();
+        if (postponed.isPresent()) {
+            return postponed.get();
+        }
+        Heard event;
+        try {
+            event = messages.read(delivery.properties(), delivery.body());
+        } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
+            return forUnreadable(queue, delivery, isUnknown, e);
+        }
+        return Redeliveries.needsCopy(delivery)
+                ? new Action.Replace(delivery)
+                : new Action.AwaitCopies(delivery, () -> forEvent(queue, delivery, event, isReplay));
+    }
+
+    private Action forUnreadable(String queue, Delivery delivery, boolean isUnknown, Throwable thrown) {
+        if (peers.mayRead(delivery)) {
+            return leaveToPeer(queue, delivery, Optional.empty());
+        }
+        Optional<Action> postponed = isUnknown ? postponement(queue, delivery) : Optional.empty();
+        return postponed.orElseGet(() -> {
+            Throwable failure = isUnknown && thrown instanceof UnreadableMessageException
+                    ? new UnreadableMessageException(withRemedy(String.valueOf(thrown.getMessage()), queue, delivery))
+                    : thrown;
+            return new Action.Fail(delivery, Outcome.Failed.thrown(failure, Retries.DEFAULT));
+        });
+    }
+
+    private Action forEvent(String queue, Delivery delivery, Heard event, boolean isReplay) {
+        var routes = receivers(queue, delivery, event.type(), isReplay);
+        if (routes.isEmpty()) {
+            return withoutHandler(queue, delivery, event.type(), isReplay);
+        }
+        var here = routes.stream()
+                .filter(it -> !table.hasOwnQueue(it) || it.queue().equals(queue))
+                .findFirst();
+        var local = routes.stream()
+                .filter(it -> here.filter(it::equals).isEmpty())
+                .map(it -> new Destination(it.recipient(), it.queue()))
+                .toList();
+        var ofPeers = peers.sharing(delivery, event.type());
+        // Recognizing a foreign message can take a second parse, and matters only for peers.
+        Origin origin = isReplay
+                ? table.isCopy(delivery) ? Origin.REPLAY : Origin.CATCH_UP
+                : !ofPeers.isEmpty() && messages.isForeign(delivery) ? Origin.FOREIGN : Origin.EVENT;
+        return switch (Dispatch.decide(
+                origin, target(queue, delivery), table.unnamed(event.type()).isPresent(), local, ofPeers)) {
+            case Dispatch.Handle handle -> new Action.Handle(delivery, event, here.orElseThrow());
+            case Dispatch.LeaveToPeer leave -> leaveToPeer(queue, delivery, Optional.empty());
+            case Dispatch.Forward(var destinations, var entry) -> {
+                UUID inboxId = switch (entry) {
+                    case NONE -> null;
+                    case EVENT -> event.id();
+                    case EVENT_AND_DESTINATIONS -> forwardedId(event, destinations);
+                };
+                yield new Action.Forward(delivery, event, destinations, inboxId, here);
+            }
+        };
+    }
+
+    private Action withoutHandler(String queue, Delivery delivery, String type, boolean isReplay) {
+        if (isReplay && !table.routes(type).isEmpty()) {
+            // The handlers of the type have reserved queues, or the message names another one.
+            return forUnwantedReplay(queue, delivery);
+        }
+        return postponement(queue, delivery).orElseGet(() -> {
+            String problem = noHandler(table.recipient(queue, delivery).label(), type);
+            boolean needsBinding =
+                    table.routes(type).stream().anyMatch(it -> it.queue().equals(queue));
+            String reason = needsBinding ? problem : withRemedy(problem, queue, delivery);
+            return new Action.Fail(delivery, new Outcome.Failed(reason, null, Retries.NONE, false));
+        });
+    }
+
+    private Target target(String queue, Delivery delivery) {
+        if (table.recipient(queue, delivery).name() != null) {
+            return Target.NAMED_HANDLER;
+        }
+        return table.isAddressed(queue, delivery) ? Target.UNNAMED_HANDLER : Target.ALL_HANDLERS;
+    }
+
+    private UUID forwardedId(Heard event, List<Destination> handlers) {
+        String queues = handlers.stream().map(Destination::queue).sorted().collect(Collectors.joining(" "));
+        return new Recipient(service, queues).inboxId(event.id());
+    }
+
+    /**
+     * Each handler normally gets its own copy from the broker. The service's queue also gets events for other queues:
+     * from the journal, from a release in which the type had a default handler, and from bindings made by hand.
+     */
+    private List<Route> receivers(String queue, Delivery delivery, String type, boolean isReplay) {
+        String name = table.recipient(queue, delivery).name();
+        var owner = table.ofReservedQueue(delivery, type);
+        if (name != null || owner.isPresent()) {
+            return table.named(name, type).filter(it -> name != null).or(() -> owner).stream()
+                    .toList();
+        }
+        var all = table.routes(type).stream()
+                .filter(it -> !service.routes().isReturnQueue(it.queue()))
+                .toList();
+        // No handler's queue is bound to the publishers of plain messages and aliases.
+        boolean isOnlyCopy = isReplay || (all.size() > 1 && messages.isForeign(delivery));
+        return table.unnamed(type)
+                .filter(it -> table.isAddressed(queue, delivery) || (!table.hasOwnQueue(it) && !isOnlyCopy))
+                .map(List::of)
+                .orElse(all);
+    }
+
+    /** Returns empty unless another instance or a newer release may have the handler. */
+    private Optional<Action> postponement(String queue, Delivery delivery) {
+        var returning = table.ofQueue(queue).flatMap(route -> route.returning(delivery));
+        return peers.mayHandle(table.recipient(queue, delivery), delivery)
+                ? Optional.of(leaveToPeer(queue, delivery, returning))
+                : unknownTypes.postponement(delivery).map(it -> new Action.Postpone(delivery, it, returning));
+    }
+
+    /** A retry or a redrive of a past event can reach any instance. */
+    private Action forUnwantedReplay(String queue, Delivery delivery) {
+        boolean mayBeFromJournal = service.catchesUp() && !table.isCopy(delivery);
+        return !mayBeFromJournal && peers.mayHandle(table.recipient(queue, delivery), delivery)
+                ? leaveToPeer(queue, delivery, Optional.empty())
+                : new Action.IgnoreReplay(delivery);
+    }
+
+    private Action leaveToPeer(String queue, Delivery delivery, Optional<ReturningMessage> returning) {
+        if (queue.equals(service.queue()) && peers.passesOn(table.recipient(queue, delivery), delivery)) {
+            return new Action.PassOn(delivery);
+        }
+        peers.reportIfLate(delivery);
+        return new Action.Postpone(delivery, FOR_PEER, returning);
+    }
+
+    private static String withRemedy(String reason, String queue, Delivery delivery) {
+        return UnknownTypes.howToUnbind(delivery, queue)
+                .map(it -> reason + ". " + it)
+                .orElse(reason);
+    }
+
+    static String noHandler(String recipient, String type) {
+        return "%s has no handler for %s".formatted(recipient, type);
+    }
+}
