@@ -95,7 +95,7 @@ class WaitingRetriesIT {
     }
 
     @Test
-    void the_retries_for_deleted_queues_go_to_the_main_queue() throws Exception {
+    void the_retries_for_deleted_queues_follow_their_handler_or_become_dead_letters() throws Exception {
         Warren.Handler<Job> fails = (job, transaction) -> {
             throw new IllegalStateException("not yet");
         };
@@ -120,9 +120,7 @@ class WaitingRetriesIT {
             for (var retry : waiting.list(ScheduledEvents.Kind.RETRY, ScheduledEvents.Position.START, 10)) {
                 after.transact(it -> waiting.retryNow(it, retry.id()));
             }
-            // From there they become dead letters after a minute, like any message without a handler.
-            await().until(() ->
-                    !warnings.containing("export.events has been deleted").isEmpty());
+            await().untilAsserted(() -> assertThat(shop.texts("select handler from dead_letters")).containsExactly("workshop/export", "workshop/export"));
         }
 
         await().untilAsserted(() -> assertThat(shop.done()).containsExactlyInAnyOrder("a", "b"));

@@ -161,10 +161,22 @@ public final class OutboxTable {
     static final String COUNT_COPIES =
             "select count(*) as messages from " + TABLE + " where " + COPY + " and routing_key = ?";
 
-    /** Gives the copies for one queue that were created since a time, in seconds, another queue. */
-    public static final String REDIRECT_COPIES = """
-            update /*warren.*/outbox set routing_key = ? where id = any (array(
-                select id from /*warren.*/outbox where %s and routing_key = ? and %s >= ? limit ? for update skip locked))""".formatted(COPY, CREATED_SECONDS);
+    /** Locks some of the copies for one queue that were created since a time, in seconds. */
+    public static final String LOCK_COPIES = """
+            select id, properties from /*warren.*/outbox
+            where %s and routing_key = ? and %s >= ? limit ? for update skip locked""".formatted(COPY, CREATED_SECONDS);
+
+    public static final String REDIRECT = "update " + TABLE + " set routing_key = ?, properties = ? where id = ?";
+
+    public static final String PAGE_OF_COPIES =
+            "select id, properties from " + TABLE + " where " + COPY + " and id > ? order by id limit 1000";
+
+    public static final String LOCK_RECURRING = """
+            select id, properties, said_at from /*warren.*/outbox
+            where %s and %s
+            order by said_at, id for update""".formatted(WAITING, RECURRING);
+
+    public static final String DELETE_ONE = "delete from " + TABLE + " where id = ?";
 
     /** A constant of {@code ScheduledEvents.Kind}, by the current time and the service's own exchange. */
     private static final String KIND =

@@ -1,5 +1,6 @@
 package dev.warren.messaging.recovery;
 
+import dev.warren.messaging.outbox.OutboxTable;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
@@ -23,9 +24,6 @@ import org.jspecify.annotations.Nullable;
 final class KnownEvents {
 
     static final int MOST_RETRIES = 200_000;
-
-    private static final String RETRIES =
-            "select id, properties from /*warren.*/outbox where exchange = ? and id > ? order by id limit 1000";
 
     /** Scalar subqueries use the indexes, whatever the planner assumes about the tables after a restore. */
     private static final String NOT_HANDLED_OR_HELD = """
@@ -53,7 +51,7 @@ final class KnownEvents {
         this.database = database;
         List<UUID> page = List.of(new UUID(0, 0));
         while (!page.isEmpty() && hasAllRetries()) {
-            page = Sql.select(database, RETRIES, this::addRetry, service.ownExchange(), page.getLast());
+            page = Sql.select(database, OutboxTable.PAGE_OF_COPIES, this::addRetry, service.ownExchange(), page.getLast());
         }
     }
 

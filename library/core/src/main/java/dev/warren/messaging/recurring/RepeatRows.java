@@ -29,10 +29,7 @@ final class RepeatRows {
      * Recurring events have name-based ids (UUID version 3), and {@code publishAt} uses version 7. The sweep skips the
      * locked rows, so none is published while it is being replaced.
      */
-    private static final String SELECT = """
-            select id, properties, said_at from /*warren.*/outbox
-            where said_at > ? and %s
-            order by said_at, id for update""".formatted(IS_RECURRING);
+    private static final String SELECT = OutboxTable.LOCK_RECURRING;
 
     /**
      * An occurrence in the outbox.
@@ -92,6 +89,6 @@ final class RepeatRows {
     }
 
     static void delete(Connection transaction, UUID id) throws SQLException {
-        Sql.update(transaction, "delete from /*warren.*/outbox where id = ?", id);
+        Sql.update(transaction, OutboxTable.DELETE_ONE, id);
     }
 }

@@ -1,5 +1,13 @@
 package dev.warren.messaging.runtime;
 
+import java.util.Objects;
+import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.messaging.outbox.WireProperties;
+import dev.warren.messaging.retry.UnknownTypes;
+import dev.warren.messaging.retry.FailedMessages;
+import dev.warren.messaging.broker.Delivery;
+import dev.warren.messaging.broker.Headers;
+import dev.warren.messaging.inbox.Recipient;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import dev.warren.messaging.Participant;
@@ -27,15 +35,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Redirects the retries whose queue has been deleted, which the broker would refuse for ever. A retry names its handler,
- * so from the service's queue it reaches that handler, or becomes a dead letter if there is none. Thread-safe.
+ * Redirects the retries whose queue has been deleted, which the broker would refuse for ever. They follow a
+ * handler that has moved to the service's queue, and otherwise become dead letters. Thread-safe.
  */
 final class StrandedRetries {
 
     private static final Logger log = LoggerFactory.getLogger(StrandedRetries.class);
 
     private static final Duration INTERVAL = Duration.ofSeconds(2);
-    private static final int BATCH = 5_000;
+    private static final int BATCH = 1_000;
 
     /** @param createdSince only these retries are redirected */
     record Redirect(String queue, Instant createdSince) {}
@@ -87,8 +95,8 @@ final class StrandedRetries {
         if (peers.lacking().stream().anyMatch(it -> it.queue().equals(queue))) {
             return Optional.empty();
         }
-        // A queue that this broker never had was not deleted. A reserved queue may have been for one instance only.
-        return brokerSince.map(since -> new Redirect(isReserved ? service.deadQueue() : service.queue(), since));
+        // A queue that this broker never had was not deleted.
+        return brokerSince.map(since -> new Redirect(service.deadQueue(), since));
     }
 
     void start() {
@@ -115,7 +123,7 @@ final class StrandedRetries {
             long moved = broker.isPresent() && isMissing(broker.get(), queue) ? redirect(queue, to) : 0;
             if (moved > 0) {
                 log.warn(
-                        "Queue {} has been deleted, so its {} retries go to {}. Those without a handler become dead letters",
+                        "Queue {} has been deleted, so its {} retries go to {}",
                         queue,
                         moved,
                         to.queue());
@@ -141,15 +149,34 @@ final class StrandedRetries {
 
     private long redirect(String queue, Redirect to) throws SQLException {
         Object[] values = {
-            to.queue(), service.ownExchange(), queue, to.createdSince().toEpochMilli() / 1000.0, BATCH
+            service.ownExchange(), queue, to.createdSince().toEpochMilli() / 1000.0, BATCH
         };
         long total = 0;
         int moved;
         do {
-            moved = Sql.transact(database, it -> Sql.update(it, OutboxTable.REDIRECT_COPIES, values));
+            moved = Sql.transact(database, transaction -> {
+                var copies = Sql.select(transaction, OutboxTable.LOCK_COPIES, it -> Map.entry(it.id("id"), it.bytes("properties")), values);
+                for (var copy : copies) {
+                    BasicProperties properties = addressed(service, queue, WireProperties.read(copy.getValue()));
+                    Sql.update(transaction, OutboxTable.REDIRECT, to.queue(), WireProperties.write(properties), copy.getKey());
+                }
+                return copies.size();
+            });
             total += moved;
         } while (moved == BATCH && !closing.isDone());
         return total;
+    }
+
+    /** A message that was only postponed has no reason, and only its queue has named its handler. */
+    static BasicProperties addressed(Participant service, String queue, BasicProperties properties) {
+        String prefix = service.name() + ".handler.";
+        String name = queue.startsWith(prefix) ? queue.substring(prefix.length()).replaceFirst("\\.events$", "") : null;
+        // The queue of an unnamed handler has the name of its type.
+        String type = UnknownTypes.typeOf(Delivery.stored(properties, new byte[0]));
+        var headers = new HashMap<>(Headers.of(properties));
+        headers.putIfAbsent(Recipient.HEADER, new Recipient(service, Objects.equals(name, type) ? null : name).label());
+        headers.putIfAbsent(FailedMessages.REASON, "its queue %s was deleted".formatted(queue));
+        return properties.builder().headers(headers).build();
     }
 
     void close() {

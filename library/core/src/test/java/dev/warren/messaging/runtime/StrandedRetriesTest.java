@@ -1,5 +1,6 @@
 package dev.warren.messaging.runtime;
 
+import com.rabbitmq.client.AMQP.BasicProperties;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.messaging.Participant;
@@ -35,7 +36,7 @@ class StrandedRetriesTest {
     @Test
     void a_stopped_worker_keeps_its_retries_until_it_counts_as_removed() {
         assertThat(decide(EXPORT.queue(), Set.of(), Set.of(EXPORT))).isEmpty();
-        assertThat(decide(EXPORT.queue(), Set.of(), Set.of())).contains(new Redirect(SHOP.queue(), BROKER_SINCE));
+        assertThat(decide(EXPORT.queue(), Set.of(), Set.of())).contains(new Redirect(SHOP.deadQueue(), BROKER_SINCE));
     }
 
     @Test
@@ -58,6 +59,16 @@ class StrandedRetriesTest {
     void the_queues_that_every_instance_declares_are_never_given_up() {
         assertThat(decide(SHOP.queue(), Set.of(), Set.of())).isEmpty();
         assertThat(decide(SHOP.deadQueue(), Set.of(), Set.of())).isEmpty();
+    }
+
+    @Test
+    void a_postponed_message_gets_the_handler_that_its_queue_has_named() {
+        var postponed = new BasicProperties.Builder().type(TYPE).build();
+
+        assertThat(StrandedRetries.addressed(SHOP, EXPORT.queue(), postponed).getHeaders())
+                .containsEntry("warren-handler", "shop/export")
+                .containsEntry("warren-reason", "its queue shop.handler.export.events was deleted");
+        assertThat(StrandedRetries.addressed(SHOP, ON_OWN_QUEUE.queue(), postponed).getHeaders()).containsEntry("warren-handler", "shop");
     }
 
     private static Optional<Redirect> decide(String queue, Set<Declared> running, Set<Declared> lacking) {
