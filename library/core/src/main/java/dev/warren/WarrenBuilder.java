@@ -259,7 +259,7 @@ public final class WarrenBuilder extends FrameworkHooks {
     /**
      * Reports for each event queue whether the journal could bring its messages back after a purge. Call it during a
      * restore, while the service is stopped, on a builder that has all its handlers. It needs only the {@link #broker},
-     * and blocks while it reads the journal. It removes no message, but the first of each queue counts as redelivered.
+     * and blocks while it reads the journal. It removes no message, but up to 2,000 of each queue count as redelivered.
      *
      * @throws IOException if the broker is unavailable
      */

@@ -116,14 +116,44 @@ class RestoreProcedureIT {
         warehouse.publish(new Arrived("a"));
         publish(new Signed("signed"));
         assertThat(stock.inspectQueues().getFirst().reasonsToKeep())
-                .containsExactly("The journal has no recent event of stock.signed.v1");
+                .containsExactly("The journal lacks 1 of its messages", "The journal has no recent event of stock.signed.v1");
 
         var channel = warehouse.add(new BrokerSetup(warehouse.vhost)).channel();
         channel.queueDelete("events.journal");
         assertThat(warehouse.stock().inspectQueues()).singleElement().matches(it -> !it.mayPurge());
         channel.queueDeclare("events.journal", true, false, false, Map.of("x-queue-type", "stream"));
         assertThat(warehouse.stock().inspectQueues().getFirst().reasonsToKeep())
-                .contains("The journal lacks its first message");
+                .contains("The journal lacks 2 of its messages");
+    }
+
+    @Test
+    void the_period_until_the_snapshot_delivers_what_a_slow_non_transactional_handler_has_published() throws Exception {
+        WarrenBuilder stock = warehouse.service()
+                .publishes(Counted.class)
+                .on(Counted.class, (it, transaction) -> Workshop.store(transaction, it.name()))
+                .handler(Arrived.class, it -> it.nonTransactionalWithWarren((event, message, warren) -> warren.transact(transaction -> {
+                    warren.publish(transaction, new Counted(event.pallet()));
+                    return event;
+                })));
+        try (Warren before = warehouse.start(stock)) {
+            warehouse.publish(new Arrived("a"));
+            warehouse.awaitDone(1);
+            before.awaitIdle(Await.LIMIT);
+        }
+        // As in a snapshot in which the handler has ended late, and its event is still queued.
+        Instant published = Instant.now();
+        await().until(() -> Instant.now().isAfter(published.plusMillis(200)));
+        warehouse.execute("""
+                delete from done;
+                delete from inbox where message_id = (select message_id from inbox order by 1 desc limit 1);
+                update inbox set handled_at = now()""");
+        RecoveryPeriod untilSnapshot = untilNow();
+        Warren warren = warehouse.start(stock);
+
+        assertThat(warren.recovery().forecast(untilSnapshot).matching()).isZero();
+        assertThat(warren.recovery().forecast(untilNow(), OWN).matching()).isZero();
+        warren.recovery().recover(untilSnapshot, OWN, "alice");
+        await().until(() -> warehouse.done().equals(List.of("a")));
     }
 
     @Test

@@ -13,11 +13,12 @@ import java.util.TreeSet;
  * Selects the events of a period that an operator has stated.
  *
  * @param types the selected event types, or empty for all
+ * @param snapshot the period's end if that is taken for the time of the backup, and otherwise the epoch
  */
-record PeriodSelection(RecoveryPeriod period, Set<String> types, Scope scope) implements Selection {
+record PeriodSelection(RecoveryPeriod period, Set<String> types, Instant snapshot, Scope scope) implements Selection {
 
     /** @throws IllegalArgumentException if it begins in the future, or names a handler or a type that is not running */
-    static PeriodSelection of(RecoveryContext context, RecoveryPeriod period, Set<String> types) throws SQLException {
+    static PeriodSelection of(RecoveryContext context, RecoveryPeriod period, Set<String> types, Instant startedAt) throws SQLException {
         Instant now = context.clock().instant();
         if (period.from().isAfter(now)) {
             throw new IllegalArgumentException(
@@ -44,9 +45,9 @@ record PeriodSelection(RecoveryPeriod period, Set<String> types, Scope scope) im
         Instant complete =
                 Collections.max(List.of(period.from(), Instant.EPOCH)).minus(MarkerTable.MARGIN);
         Instant start = Collections.max(List.of(complete, Instant.EPOCH));
-        return new PeriodSelection(
-                period,
-                types,
+        // A period that ends while this instance runs can include work that was repeated after the restore.
+ Instant snapshot = !types.isEmpty() && period.to().isBefore(startedAt) ? period.to() : Instant.EPOCH;
+ return new PeriodSelection(period, types, snapshot,
                 new Scope(
                         start, complete, period.to(), dismissed, /* isOtherBroker= */ false, /* repeatsWork= */ true));
     }
@@ -98,7 +99,7 @@ record PeriodSelection(RecoveryPeriod period, Set<String> types, Scope scope) im
 
     @Override
     public boolean isUndone(UndoneWork work, Candidate event, Instant time) {
-        return work.seemsUndone(event, time);
+        return work.seemsUndone(event, time, snapshot);
     }
 
     @Override

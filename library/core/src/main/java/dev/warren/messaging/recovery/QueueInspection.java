@@ -1,5 +1,8 @@
 package dev.warren.messaging.recovery;
 
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.stream.Stream;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.GetResponse;
@@ -20,7 +23,7 @@ import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the queues of a stopped service with the journal. It reads the first message of each, and returns it.
+ * Compares the queues of a stopped service with the journal. It reads the first messages of each, and returns them.
  *
  * @param unjournalled the consumed types that the service declares with {@code journal = false}
  * @param oldestRecoverable a recovery leaves out earlier events, because the inbox may have forgotten them
@@ -28,6 +31,11 @@ import org.jspecify.annotations.Nullable;
 @ApiStatus.Internal
 public record QueueInspection(
         Participant service, Contract<?> contract, Set<String> unjournalled, Instant oldestRecoverable) {
+
+    /** The oldest message need not be the first, because a stopped consumer returns its prefetched ones in any order. */
+    private static final int MOST_READ = 2_000;
+
+    private record Message(String id, @Nullable Instant time, boolean isLeftOut) {}
 
     public List<QueueReport> run(Connection broker) throws IOException, InterruptedException {
         var reports = new ArrayList<QueueReport>();
@@ -55,22 +63,14 @@ public record QueueInspection(
         try {
             var state = channel.queueDeclarePassive(queue);
             messages = state.getMessageCount();
-            GetResponse first = state.getConsumerCount() > 0 ? null : channel.basicGet(queue, false);
-            if (first == null) {
-                reasons.add(
-                        state.getConsumerCount() > 0 ? "It has a consumer, so stop the service first" : "It is empty");
-            } else {
-                channel.basicNack(first.getEnvelope().getDeliveryTag(), false, /* requeue= */ true);
-                oldest = Candidate.statedTime(
-                        new Delivery(channel, first.getEnvelope(), first.getProps(), first.getBody()));
-                if (oldest == null
-                        || oldest.isBefore(oldestRecoverable)
-                        || Replays.run(first.getProps()).isPresent()) {
-                    reasons.add(
-                            "A recovery would leave out its first message, which is too old, unreadable or replayed");
-                } else if (reasons.isEmpty()) {
-                    reasons.addAll(searchJournal(broker, types, first.getProps().getMessageId(), oldest));
-                }
+            List<Message> first = state.getConsumerCount() > 0 ? List.of() : peek(channel, queue);
+            oldest = first.stream().flatMap(it -> Stream.ofNullable(it.time())).min(Instant::compareTo).orElse(null);
+            if (first.isEmpty()) {
+                reasons.add(state.getConsumerCount() > 0 ? "It has a consumer, so stop the service first" : "It is empty");
+            } else if (oldest == null || oldest.isBefore(oldestRecoverable) || first.stream().anyMatch(Message::isLeftOut)) {
+                reasons.add("A recovery would leave out a message that is too old, unreadable or replayed");
+            } else if (reasons.isEmpty()) {
+                reasons.addAll(searchJournal(broker, types, first, oldest));
             }
         } catch (IOException e) {
             reasons.add("It cannot be compared with the journal: " + BrokerTrouble.inWords(e));
@@ -78,6 +78,17 @@ public record QueueInspection(
             Link.abort(channel);
         }
         return new QueueReport(queue, types, messages, oldest, reasons);
+    }
+
+    private static List<Message> peek(Channel channel, String queue) throws IOException {
+        var messages = new ArrayList<Message>();
+        while (messages.size() < MOST_READ && channel.basicGet(queue, false) instanceof GetResponse it) {
+            Instant time = Candidate.statedTime(new Delivery(channel, it.getEnvelope(), it.getProps(), it.getBody()));
+            String id = Objects.requireNonNullElse(it.getProps().getMessageId(), "");
+            messages.add(new Message(id, time, id.isEmpty() || time == null || Replays.run(it.getProps()).isPresent()));
+        }
+        channel.basicNack(0, /* multiple= */ true, /* requeue= */ true);
+        return messages;
     }
 
     private boolean bypassesJournal(String type) {
@@ -88,23 +99,22 @@ public record QueueInspection(
 
     /** The publisher decides what the journal keeps, so only an entry shows that it keeps a type. */
     private static List<String> searchJournal(
-            Connection broker, List<String> types, @Nullable String firstId, Instant oldest)
+            Connection broker, List<String> types, List<Message> messages, Instant oldest)
             throws IOException, InterruptedException {
         var unseen = new TreeSet<>(types);
-        boolean hasFirst = false;
+        var missing = new HashSet<>(messages.stream().map(Message::id).toList());
         long end = JournalScan.end(broker);
         if (end >= 0) {
             try (var scan = new JournalScan(broker, oldest.minus(MarkerTable.MARGIN), end)) {
-                for (Delivery it = scan.next(); it != null && !(hasFirst && unseen.isEmpty()); it = scan.next()) {
+                for (Delivery it = scan.next(); it != null && !(missing.isEmpty() && unseen.isEmpty()); it = scan.next()) {
                     unseen.remove(it.envelope().getRoutingKey());
-                    hasFirst |=
-                            firstId != null && firstId.equals(it.properties().getMessageId());
+                    missing.remove(it.properties().getMessageId());
                 }
             }
         }
         var reasons = new ArrayList<String>();
-        if (!hasFirst) {
-            reasons.add("The journal lacks its first message");
+        if (!missing.isEmpty()) {
+            reasons.add("The journal lacks %s of its messages".formatted(missing.size()));
         }
         if (!unseen.isEmpty()) {
             reasons.add("The journal has no recent event of " + String.join(", ", unseen));

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Whether the journal could bring back the messages of one queue after a purge. Immutable.
  *
  * @param types the event types that the queue receives
- * @param oldest when its first message was published, or null if it is empty or that is unknown
+ * @param oldest when the oldest of its first 2,000 messages was published, or null if it is empty or that is unknown
  * @param reasonsToKeep why a purge could destroy events, as sentences
  * @see dev.warren.WarrenBuilder#inspectQueues
  * @since 0.1.0
@@ -29,7 +29,7 @@ public record QueueReport(
         reasonsToKeep = List.copyOf(reasonsToKeep);
     }
 
-    /** Returns whether the queue has messages, and the journal keeps all its types and still has its first message. */
+    /** Returns whether the queue has messages, and the journal keeps all its types and still has its first messages. */
     public boolean mayPurge() {
         return reasonsToKeep.isEmpty();
     }

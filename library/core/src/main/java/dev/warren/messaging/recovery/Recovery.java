@@ -39,6 +39,7 @@ public final class Recovery {
     private final RecoveryContext context;
     private final GapWatch watch;
     private final Forecast.Trial trial;
+    private final Instant startedAt;
 
     /**
      * Called by Warren.
@@ -50,6 +51,7 @@ public final class Recovery {
         this.context = context;
         this.watch = watch;
         this.trial = trial;
+ startedAt = context.clock().instant();
     }
 
     /**
@@ -103,13 +105,13 @@ public final class Recovery {
 
     /** Like {@link #forecast()}, for a period. Its warnings count what each handler would get, and would not get. */
     public Forecast forecast(RecoveryPeriod period) throws SQLException, IOException, InterruptedException {
-        return forecastPeriod(PeriodSelection.of(context, period, Set.of()));
+        return forecastPeriod(PeriodSelection.of(context, period, Set.of(), startedAt));
     }
 
     /** Like {@link #forecast(RecoveryPeriod)}, for what {@link #recover(RecoveryPeriod, Set, String)} would deliver. */
     public Forecast forecast(RecoveryPeriod period, Set<String> types)
             throws SQLException, IOException, InterruptedException {
-        return forecastPeriod(PeriodSelection.of(context, period, required(types)));
+        return forecastPeriod(PeriodSelection.of(context, period, required(types), startedAt));
     }
 
     private Forecast forecastPeriod(PeriodSelection period) throws SQLException, IOException, InterruptedException {
@@ -137,11 +139,12 @@ public final class Recovery {
      */
     public Result recover(RecoveryPeriod period, String actor) throws SQLException, IOException, InterruptedException {
         requireActor(actor);
-        return deliver(PeriodSelection.of(context, period, Set.of()), actor);
+        return deliver(PeriodSelection.of(context, period, Set.of(), startedAt), actor);
     }
 
     /**
-     * Like {@link #recover(RecoveryPeriod, String)}, for only some event types.
+     * Like {@link #recover(RecoveryPeriod, String)}, for only some event types. After a restore, end the period of the
+     * service's own types at the snapshot, because their later events describe undone work.
      *
      * @param types names as they were published, such as {@code order.placed.v1}; list each version
      * @throws IllegalArgumentException also if there is no type, or the period's handlers do not consume one of them
@@ -149,12 +152,12 @@ public final class Recovery {
     public Result recover(RecoveryPeriod period, Set<String> types, String actor)
             throws SQLException, IOException, InterruptedException {
         requireActor(actor);
-        return deliver(PeriodSelection.of(context, period, required(types)), actor);
+        return deliver(PeriodSelection.of(context, period, required(types), startedAt), actor);
     }
 
     private static Set<String> required(Set<String> types) {
         if (types.isEmpty()) {
-            throw new IllegalArgumentException("types must name an event type, but was empty. Omit it to select all");
+            throw new IllegalArgumentException("types must name an event type, but was empty. Skip a period that has none");
         }
         return new TreeSet<>(types);
     }

@@ -94,13 +94,15 @@ final class UndoneWork {
      * An estimate for a period, which does not know when the database was restored. If the cause's inbox row is as old as
      * the event, the event's transaction is probably in the backup. The row can be another handler's, and a
      * non-transactional handler writes its row later, so the estimate can be wrong in both directions.
+     *
+     * @param snapshot an inbox row from before this time is in the backup too
      */
-    boolean seemsUndone(Candidate event, Instant time) {
+    boolean seemsUndone(Candidate event, Instant time, Instant snapshot) {
         return event.cause().isPresent()
                 && event.isPublishedBy(context.service())
                 && inboxIdsOfCause(event)
                         .flatMap(it -> Stream.ofNullable(handledAt.get(it)))
-                        .noneMatch(time.plus(TOLERANCE)::isAfter);
+                        .noneMatch(it -> it.isBefore(time.plus(TOLERANCE)) || it.isBefore(snapshot));
     }
 
     private Stream<UUID> inboxIdsOfCause(Candidate event) {
