@@ -116,7 +116,8 @@ class RestoreProcedureIT {
         warehouse.publish(new Arrived("a"));
         publish(new Signed("signed"));
         assertThat(stock.inspectQueues().getFirst().reasonsToKeep())
-                .containsExactly("The journal lacks 1 of its messages", "The journal has no recent event of stock.signed.v1");
+                .containsExactly(
+                        "The journal lacks 1 of its messages", "The journal has no recent event of stock.signed.v1");
 
         var channel = warehouse.add(new BrokerSetup(warehouse.vhost)).channel();
         channel.queueDelete("events.journal");
@@ -128,13 +129,16 @@ class RestoreProcedureIT {
 
     @Test
     void the_period_until_the_snapshot_delivers_what_a_slow_non_transactional_handler_has_published() throws Exception {
-        WarrenBuilder stock = warehouse.service()
+        WarrenBuilder stock = warehouse
+                .service()
                 .publishes(Counted.class)
                 .on(Counted.class, (it, transaction) -> Workshop.store(transaction, it.name()))
-                .handler(Arrived.class, it -> it.nonTransactionalWithWarren((event, message, warren) -> warren.transact(transaction -> {
-                    warren.publish(transaction, new Counted(event.pallet()));
-                    return event;
-                })));
+                .handler(
+                        Arrived.class,
+                        it -> it.nonTransactionalWithWarren((event, message, warren) -> warren.transact(transaction -> {
+                            warren.publish(transaction, new Counted(event.pallet()));
+                            return event;
+                        })));
         try (Warren before = warehouse.start(stock)) {
             warehouse.publish(new Arrived("a"));
             warehouse.awaitDone(1);

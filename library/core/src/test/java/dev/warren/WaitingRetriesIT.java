@@ -120,7 +120,8 @@ class WaitingRetriesIT {
             for (var retry : waiting.list(ScheduledEvents.Kind.RETRY, ScheduledEvents.Position.START, 10)) {
                 after.transact(it -> waiting.retryNow(it, retry.id()));
             }
-            await().untilAsserted(() -> assertThat(shop.texts("select handler from dead_letters")).containsExactly("workshop/export", "workshop/export"));
+            await().untilAsserted(() -> assertThat(shop.texts("select handler from dead_letters"))
+                    .containsExactly("workshop/export", "workshop/export"));
         }
 
         await().untilAsserted(() -> assertThat(shop.done()).containsExactlyInAnyOrder("a", "b"));

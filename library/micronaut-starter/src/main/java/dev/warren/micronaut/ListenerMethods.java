@@ -68,9 +68,18 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
     List<Listener> all() {
         var beans = new ReplacedBeans(context);
         return candidates()
-                .filter(it -> beans.replacementOf(it.bean()).isEmpty())
-                .map(it -> listener(it.bean(), it.method()))
+                .flatMap(it -> receiver(it.bean(), beans).map(bean -> listener(bean, it.method())).stream())
                 .toList();
+    }
+
+    /** A factory can replace a bean with another of its class, whose methods Micronaut does not report. */
+    private Optional<BeanDefinition<?>> receiver(BeanDefinition<?> bean, ReplacedBeans beans) {
+        Optional<BeanDefinition<?>> replacement = beans.replacementOf(bean);
+        return replacement.isEmpty()
+                ? Optional.of(bean)
+                : replacement.filter(it -> it.isSingleton()
+                        && classOf(it).equals(classOf(bean))
+                        && found.stream().noneMatch(other -> other.bean().equals(it)));
     }
 
     /** Adds the listeners to a service, and warns of each event that only a replaced bean listens to. */
@@ -79,6 +88,7 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
         var replaced = new ArrayList<Listener>();
         var beans = new ReplacedBeans(context);
         candidates()
+                .filter(it -> receiver(it.bean(), beans).isEmpty())
                 .forEach(it -> beans.replacementOf(it.bean()).ifPresent(replacement -> {
                     Listener listener = listener(it.bean(), it.method());
                     replaced.add(listener);

@@ -97,8 +97,18 @@ class ReplacedListenersTest {
         }
     }
 
+    @Factory
+    @Requires(property = "mailer", value = "factory")
+    static class Configured {
+        @Singleton
+        @Replaces(Mailer.class)
+        Mailer configured(Calls calls) {
+            return new Stub(calls);
+        }
+    }
+
     @ParameterizedTest
-    @CsvSource({"subclass, Stub", "interface, Printer", "secondary, Fallback Mailer", "alone, Mailer"})
+    @CsvSource({"subclass, Stub", "interface, Printer", "secondary, Fallback Mailer", "alone, Mailer", "factory, Stub"})
     void only_the_listeners_that_micronaut_keeps_are_called(String mailer, String called) {
         try (var application = start(mailer)) {
             application.getBean(WarrenTester.class).deliver(new Ordered(1));

@@ -92,7 +92,7 @@ final class DeclarableBeans implements SmartLifecycle, AutoCloseable {
             } catch (RuntimeException e) {
                 hasFailed = true;
                 refusing = QueueRefusals.reason(e).isPresent() ? current : null;
-                if (e instanceof AmqpConnectException) {
+                if (e instanceof AmqpConnectException || refusing != null) {
                     // An exclusive queue has ended with its connection, and Warren may own it by the next attempt.
                     takenOver.clear();
                 }

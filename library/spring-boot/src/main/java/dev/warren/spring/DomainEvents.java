@@ -43,6 +43,7 @@ final class DomainEvents implements ApplicationListener<ApplicationEvent>, Order
     private final Map<Class<?>, Boolean> leftToApplication = new ConcurrentHashMap<>();
 
     private final Set<Class<?>> mayBeDoubled = ConcurrentHashMap.newKeySet();
+    private final Set<Class<?>> mayLoop = ConcurrentHashMap.newKeySet();
 
     /** The number of singletons at the last search for late forwarders. */
     private final AtomicInteger searchedAmong = new AtomicInteger();
@@ -82,6 +83,13 @@ final class DomainEvents implements ApplicationListener<ApplicationEvent>, Order
                 reportUnsent(event.getClass());
             }
         } else if (!origins.is(event, Origin.WARREN) && !isLeftToApplication(event.getClass())) {
+            if (origins.isBeingHandled(event) && mayLoop.add(event.getClass())) {
+                log.warn(
+                        "A shared instance of {} is sent to the broker while its listener runs on another thread. If that"
+                                + " listener has passed it on, it gets it again without end. Then call publishEvent on the"
+                                + " listener's thread, or set warren.domain-events=never",
+                        event.getClass().getName());
+            }
             target.publishInAnyTransaction(event);
             origins.remember(event, Origin.SPRING);
         }

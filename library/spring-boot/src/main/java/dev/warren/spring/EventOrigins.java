@@ -54,7 +54,16 @@ final class EventOrigins {
     void receive(Object event, UUID message, ConsumeInterceptor.Next call) throws Exception {
         messages.merge(new Key(event, collected), message, (first, next) -> first.equals(next) ? first : SEVERAL);
         rememberOrdinary(event, Origin.WARREN);
-        shared.inListenerCall(event, call);
+        if (isShared(event)) {
+            shared.receive(event, call);
+        } else {
+            shared.inListenerCall(event, call);
+        }
+    }
+
+    /** Returns whether a listener is handling this shared instance at the moment, on any thread. */
+    boolean isBeingHandled(Object event) {
+        return shared.isBeingHandled(event);
     }
 
     private boolean isShared(Object event) {

@@ -52,13 +52,20 @@ record Jackson3Codec(ObjectMapper mapper, Jackson3Reader reader) implements Chec
         return of(defaults().build());
     }
 
+    /** Reads enum constants as Jackson 2 writes them. */
+    static CheckedCodec withEnumNames() {
+        return of(defaults().disable(EnumFeature.READ_ENUMS_USING_TO_STRING).build());
+    }
+
     /**
      * Also reads what Jackson 2 writes without its Kotlin module.
      *
      * @param usesFormats whether {@code @JsonFormat} on a parameter applies, which that writer does not see
      */
     static CheckedCodec after(CheckedCodec jackson2, boolean usesFormats) {
-        var mapper = defaults().disable(EnumFeature.READ_ENUMS_USING_TO_STRING);
+        var mapper = defaults()
+                .disable(EnumFeature.READ_ENUMS_USING_TO_STRING)
+                .addModule(Jackson3ValueClasses.inCollections());
         return of(
                 mapper.annotationIntrospector(new Jackson2Names(mapper.annotationIntrospector(), jackson2, usesFormats))
                         .build());
@@ -78,7 +85,7 @@ record Jackson3Codec(ObjectMapper mapper, Jackson3Reader reader) implements Chec
     private static JsonMapper.Builder defaults() {
         var mapper = JsonMapper.builder()
                 .findAndAddModules()
-                .addModules(Jackson3EventSources.module(), Jackson3ValueClasses.module())
+                .addModules(Jackson3EventSources.module(), Jackson3ValueClasses.durations())
                 .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
                 .disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE);
         return mapper.annotationIntrospector(

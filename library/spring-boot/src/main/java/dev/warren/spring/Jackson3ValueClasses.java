@@ -3,7 +3,6 @@ package dev.warren.spring;
 import dev.warren.messaging.encoding.EventClass;
 import dev.warren.messaging.encoding.KotlinTypes;
 import java.lang.reflect.Field;
-import java.util.Map;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.BeanDescription;
@@ -20,8 +19,19 @@ import tools.jackson.databind.util.TokenBuffer;
 /** Lets Jackson 3 read Kotlin's value classes in the forms that Warren writes. */
 final class Jackson3ValueClasses extends ValueDeserializerModifier {
 
-    static JacksonModule module() {
-        return new SimpleModule("warren-value-classes").setDeserializerModifier(new Jackson3ValueClasses());
+    private final boolean unwraps;
+
+    private Jackson3ValueClasses(boolean unwraps) {
+        this.unwraps = unwraps;
+    }
+
+    static JacksonModule durations() {
+        return new SimpleModule("warren-durations").setDeserializerModifier(new Jackson3ValueClasses(false));
+    }
+
+    /** Only for the classes that Jackson 2 writes. */
+    static JacksonModule inCollections() {
+        return new SimpleModule("warren-value-classes").setDeserializerModifier(new Jackson3ValueClasses(true));
     }
 
     @Override
@@ -31,7 +41,10 @@ final class Jackson3ValueClasses extends ValueDeserializerModifier {
         if (KotlinTypes.isDuration(type) && usual instanceof BeanDeserializer) {
             return new DurationReader(type);
         }
-        return KotlinTypes.isValueClass(type) && !(usual instanceof BeanDeserializer)
+        return unwraps
+                        && KotlinTypes.isValueClass(type)
+                        && !KotlinTypes.isAmbiguous(type)
+                        && !(usual instanceof BeanDeserializer)
                 ? EventClass.fields(type)
                         .findFirst()
                         .<ValueDeserializer<?>>map(it -> new Unwrapping(usual, it))
@@ -78,19 +91,13 @@ final class Jackson3ValueClasses extends ValueDeserializerModifier {
             }
             TokenBuffer object = context.bufferAsCopyOfValue(json);
             JsonParser wrapped = object.asParserOnFirstToken(context);
-            if (value.getName().equals(wrapped.nextName()) && !isAlsoInside()) {
+            String name = wrapped.nextName();
+            // Jackson 2 changes the case and drops "is".
+            if (value.getName().equalsIgnoreCase(name) || value.getName().equalsIgnoreCase("is" + name)) {
                 wrapped.nextToken();
                 return super.deserialize(wrapped, context);
             }
             return super.deserialize(object.asParserOnFirstToken(context), context);
-        }
-
-        /** The object may then be the value itself, as Jackson 3 writes it. */
-        private boolean isAlsoInside() {
-            return Map.class.isAssignableFrom(value.getType())
-                    || value.getType() == Object.class
-                    || EventClass.fields(value.getType())
-                            .anyMatch(it -> it.getName().equals(value.getName()));
         }
     }
 }

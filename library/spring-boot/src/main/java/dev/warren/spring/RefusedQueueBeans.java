@@ -28,10 +28,12 @@ final class RefusedQueueBeans {
         this.beans = beans;
     }
 
-    /** Declares each queue alone, because the broker's reason does not name it. */
+    /** Declares each queue with a deprecated feature alone, because the broker's reason does not name it. */
     void exclude(RabbitAdmin admin) {
-        List<Queue> queues =
-                beans.all(Queue.class).stream().filter(Queue::shouldDeclare).toList();
+        List<Queue> queues = beans.all(Queue.class).stream()
+                .filter(Queue::shouldDeclare)
+                .filter(it -> !it.isDurable() || it.getArguments().containsKey("x-queue-master-locator"))
+                .toList();
         var accepted = new ArrayList<AbstractDeclarable>(queues);
         queues.forEach(queue ->
                 beans.bindings(queue).stream().filter(Binding::shouldDeclare).forEach(accepted::add));

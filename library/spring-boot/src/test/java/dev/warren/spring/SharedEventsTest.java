@@ -11,6 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** The rules about an event's identity, for instances that stand for many events. */
@@ -38,6 +40,12 @@ class SharedEventsTest {
         @WarrenListener
         void on(Signal signal) {
             context.publishEvent(signal);
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void beforeCommit(boolean readOnly) {
+                    context.publishEvent(signal);
+                }
+            });
         }
 
         @WarrenListener(transactional = false)

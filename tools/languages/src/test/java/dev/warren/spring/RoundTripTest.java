@@ -13,6 +13,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.warren.languages.JavaShapes;
+import dev.warren.languages.ParamRenamed;
 import dev.warren.languages.ShapesKt;
 import dev.warren.messaging.encoding.CheckedCodec;
 import dev.warren.messaging.encoding.EventClassCheck;
@@ -79,6 +80,13 @@ class RoundTripTest {
                         tuple("MapOfValues", "{\"seats\":{\"a\":{\"label\":\"1A\"}}}"),
                         tuple("Formatted", "{\"order\":\"A\",\"day\":\"2027-03-04\"}"),
                         tuple("Timed", "{\"wait\":180000000014}"));
+    }
+
+    @Test
+    void a_declared_name_wins_over_the_name_that_warren_writes() throws IOException {
+        byte[] json = "{\"order\":\"A\",\"coupon\":\"TEN\",\"discountCode\":\"other\"}".getBytes(UTF_8);
+
+        assertThat(new BothJacksonsCodec(true).read(json, ParamRenamed.class)).isEqualTo(new ParamRenamed("A", "TEN"));
     }
 
     private static List<Result> roundTrips(Mappers mappers) throws IOException {

@@ -49,6 +49,15 @@ data class NullableNumber(val price: Cents?)
 data class Mixed(val seat: Seat, val others: List<Seat>, @param:JsonProperty("coupon") val discountCode: String? = null)
 data class Coded(val codes: List<Code>)
 data class Secrets(val secrets: List<Secret>)
+@JvmInline value class ETag(val eTag: String)
+@JvmInline value class Switch(val isOn: Boolean)
+@JvmInline value class Word(val value: String)
+@JvmInline value class Attributes(val all: Map<String, String>)
+data class Amount(@param:JsonProperty("value") @get:JsonProperty("value") val cents: Int)
+@JvmInline value class Sum(val value: Amount)
+data class OddNames(val tags: List<ETag>, val switches: List<Switch>, val words: List<Word>)
+data class Attributed(val attributes: List<Attributes>)
+data class Summed(val sum: Sum)
 data class Timed(val wait: Duration)
 data class MaybeTimed(val wait: Duration?)
 data class TimedList(val waits: List<Duration>)
@@ -92,6 +101,8 @@ fun shapes(): List<Any> {
         Valued(seat, Cents(5), Ref(id)), ValueList(listOf(seat), setOf(Cents(5)), listOf(Ref(id), null)),
         ValueMap(mapOf(seat to 1)), MapOfValues(mapOf("a" to seat)), NullableNumber(Cents(5)), Mixed(seat, listOf(seat), "TEN"),
         Coded(listOf(Code("c"))), Secrets(listOf(Secret("s"))),
+        OddNames(listOf(ETag("e")), listOf(Switch(true)), listOf(Word("w"))),
+        Attributed(listOf(Attributes(mapOf("k" to "v")))), Summed(Sum(Amount(5))),
         Timed(90.seconds + 7.nanoseconds), MaybeTimed(90.seconds), TimedList(listOf(90.seconds, Duration.INFINITE)),
         Unsigned(UInt.MAX_VALUE, ULong.MAX_VALUE), UnsignedList(listOf(UInt.MAX_VALUE)),
         Paired("a" to 1, Triple("b", 2, true)), Ranged(1..5),

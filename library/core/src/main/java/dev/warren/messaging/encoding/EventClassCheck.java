@@ -126,6 +126,23 @@ public final class EventClassCheck {
         }
     }
 
+    /** Warns of numbers that only Warren's own mapper writes in the form that it reads. */
+    public static void ofOtherPublisher(CheckedCodec codec, Type type) {
+        var durations = new EventClass(type)
+                .parts().stream()
+                        .flatMap(EventClass::fields)
+                        .filter(RoundTrip::hasKotlinDuration)
+                        .map(it -> it.getName())
+                        .toList();
+        if (codec.isDefault() && !durations.isEmpty()) {
+            log.warn(
+                    "{} reads {} as the internal number of a kotlin.time.Duration, so a number of seconds would get a wrong"
+                            + " value. Use java.time.Duration or Long, unless the publisher uses Warren's mapper too",
+                    type.getTypeName(),
+                    durations);
+        }
+    }
+
     private static Stream<String> ignoredAnnotations(CheckedCodec codec, Class<?> event, EventClass shape) {
         int version = codec.jacksonVersion(event);
         int other = version == 2 ? 3 : 2;

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import java.io.IOException;
 import java.lang.reflect.Method;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,17 @@ public final class KotlinTypes {
 
     public static boolean isValueClass(Class<?> type) {
         return hasAnnotation(type, "kotlin.jvm.JvmInline");
+    }
+
+    /** Returns whether an object with a value class's one property could also be the value itself. */
+    public static boolean isAmbiguous(Class<?> valueClass) {
+        return EventClass.fields(valueClass)
+                .anyMatch(value -> Map.class.isAssignableFrom(value.getType())
+                        || value.getType() == Object.class
+                        || value.getType().getName().contains("jackson.databind")
+                        || (!value.getType().getName().startsWith("java.")
+                                && EventClass.fields(value.getType())
+                                        .anyMatch(it -> it.getName().equalsIgnoreCase(value.getName()))));
     }
 
     public static boolean isDuration(Class<?> type) {

@@ -72,12 +72,19 @@ record RoundTrip(CheckedCodec codec, Class<?> event) {
     }
 
     private boolean hasUnreadableType(Field field, JsonFields written, JsonFields read) {
-        // The suffix of a getter depends only on the value class that it returns.
-        boolean isDuration =
-                getter(field).filter(it -> it.getName().endsWith("-UwyO8pc")).isPresent()
-                        && field.getType() == long.class;
-        return isDuration && !readsDurations(field.getDeclaringClass())
+        return isInlineDuration(field) && !readsDurations(field.getDeclaringClass())
                 || isUnreadable(field.getGenericType(), written, read);
+    }
+
+    /** The suffix of a getter depends only on the value class that it returns. */
+    private static boolean isInlineDuration(Field field) {
+        return field.getType() == long.class
+                && getter(field).filter(it -> it.getName().endsWith("-UwyO8pc")).isPresent();
+    }
+
+    static boolean hasKotlinDuration(Field field) {
+        return isInlineDuration(field)
+                || field.getGenericType().getTypeName().matches(".*\\bkotlin\\.time\\.Duration\\b.*");
     }
 
     private boolean isUnreadable(Type type, JsonFields written, JsonFields read) {
@@ -97,6 +104,8 @@ record RoundTrip(CheckedCodec codec, Class<?> event) {
             case Class<?> own
             when own.getName().startsWith("kotlin.") ->
                 !own.isEnum() && (!written.knowsKotlin() || KotlinTypes.isDuration(own) && !readsDurations(own));
+            case Class<?> value
+            when KotlinTypes.isValueClass(value) -> !written.knowsKotlin() && KotlinTypes.isAmbiguous(value);
             default -> false;
         };
     }

@@ -192,7 +192,8 @@ public final class GapWatch implements RestoreStatus {
     private String nextStep() {
         return Schema.of(context.database())
                 .resolve(
-                        "Recover missing events in the console or with Warren.recovery(), and then dismiss the gap there." + " After a restore, follow the manual's procedure, which leaves out undone events."
+                        "Recover missing events in the console or with Warren.recovery(), and then dismiss the gap there."
+                                + " After a restore, follow the manual's procedure, which leaves out undone events."
                                 + " To give up all earlier events, as with a new database in development, run:"
                                 + " update /*warren.*/warren_markers set ignored_until = now()");
     }

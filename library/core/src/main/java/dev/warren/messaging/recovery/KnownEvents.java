@@ -1,11 +1,11 @@
 package dev.warren.messaging.recovery;
 
-import dev.warren.messaging.outbox.OutboxTable;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.erasure.Erasures;
 import dev.warren.messaging.inbox.Recipient;
+import dev.warren.messaging.outbox.OutboxTable;
 import dev.warren.messaging.outbox.WireProperties;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -51,7 +51,8 @@ final class KnownEvents {
         this.database = database;
         List<UUID> page = List.of(new UUID(0, 0));
         while (!page.isEmpty() && hasAllRetries()) {
-            page = Sql.select(database, OutboxTable.PAGE_OF_COPIES, this::addRetry, service.ownExchange(), page.getLast());
+            page = Sql.select(
+                    database, OutboxTable.PAGE_OF_COPIES, this::addRetry, service.ownExchange(), page.getLast());
         }
     }
 

@@ -18,7 +18,8 @@ import java.util.TreeSet;
 record PeriodSelection(RecoveryPeriod period, Set<String> types, Instant snapshot, Scope scope) implements Selection {
 
     /** @throws IllegalArgumentException if it begins in the future, or names a handler or a type that is not running */
-    static PeriodSelection of(RecoveryContext context, RecoveryPeriod period, Set<String> types, Instant startedAt) throws SQLException {
+    static PeriodSelection of(RecoveryContext context, RecoveryPeriod period, Set<String> types, Instant startedAt)
+            throws SQLException {
         Instant now = context.clock().instant();
         if (period.from().isAfter(now)) {
             throw new IllegalArgumentException(
@@ -46,8 +47,11 @@ record PeriodSelection(RecoveryPeriod period, Set<String> types, Instant snapsho
                 Collections.max(List.of(period.from(), Instant.EPOCH)).minus(MarkerTable.MARGIN);
         Instant start = Collections.max(List.of(complete, Instant.EPOCH));
         // A period that ends while this instance runs can include work that was repeated after the restore.
- Instant snapshot = !types.isEmpty() && period.to().isBefore(startedAt) ? period.to() : Instant.EPOCH;
- return new PeriodSelection(period, types, snapshot,
+        Instant snapshot = !types.isEmpty() && period.to().isBefore(startedAt) ? period.to() : Instant.EPOCH;
+        return new PeriodSelection(
+                period,
+                types,
+                snapshot,
                 new Scope(
                         start, complete, period.to(), dismissed, /* isOtherBroker= */ false, /* repeatsWork= */ true));
     }

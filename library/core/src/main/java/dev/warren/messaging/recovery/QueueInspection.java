@@ -1,8 +1,5 @@
 package dev.warren.messaging.recovery;
 
-import java.util.HashSet;
-import java.util.Objects;
-import java.util.stream.Stream;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.GetResponse;
@@ -16,9 +13,12 @@ import dev.warren.messaging.journal.JournalScan;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -64,10 +64,16 @@ public record QueueInspection(
             var state = channel.queueDeclarePassive(queue);
             messages = state.getMessageCount();
             List<Message> first = state.getConsumerCount() > 0 ? List.of() : peek(channel, queue);
-            oldest = first.stream().flatMap(it -> Stream.ofNullable(it.time())).min(Instant::compareTo).orElse(null);
+            oldest = first.stream()
+                    .flatMap(it -> Stream.ofNullable(it.time()))
+                    .min(Instant::compareTo)
+                    .orElse(null);
             if (first.isEmpty()) {
-                reasons.add(state.getConsumerCount() > 0 ? "It has a consumer, so stop the service first" : "It is empty");
-            } else if (oldest == null || oldest.isBefore(oldestRecoverable) || first.stream().anyMatch(Message::isLeftOut)) {
+                reasons.add(
+                        state.getConsumerCount() > 0 ? "It has a consumer, so stop the service first" : "It is empty");
+            } else if (oldest == null
+                    || oldest.isBefore(oldestRecoverable)
+                    || first.stream().anyMatch(Message::isLeftOut)) {
                 reasons.add("A recovery would leave out a message that is too old, unreadable or replayed");
             } else if (reasons.isEmpty()) {
                 reasons.addAll(searchJournal(broker, types, first, oldest));
@@ -85,7 +91,10 @@ public record QueueInspection(
         while (messages.size() < MOST_READ && channel.basicGet(queue, false) instanceof GetResponse it) {
             Instant time = Candidate.statedTime(new Delivery(channel, it.getEnvelope(), it.getProps(), it.getBody()));
             String id = Objects.requireNonNullElse(it.getProps().getMessageId(), "");
-            messages.add(new Message(id, time, id.isEmpty() || time == null || Replays.run(it.getProps()).isPresent()));
+            messages.add(new Message(
+                    id,
+                    time,
+                    id.isEmpty() || time == null || Replays.run(it.getProps()).isPresent()));
         }
         channel.basicNack(0, /* multiple= */ true, /* requeue= */ true);
         return messages;
@@ -106,7 +115,9 @@ public record QueueInspection(
         long end = JournalScan.end(broker);
         if (end >= 0) {
             try (var scan = new JournalScan(broker, oldest.minus(MarkerTable.MARGIN), end)) {
-                for (Delivery it = scan.next(); it != null && !(missing.isEmpty() && unseen.isEmpty()); it = scan.next()) {
+                for (Delivery it = scan.next();
+                        it != null && !(missing.isEmpty() && unseen.isEmpty());
+                        it = scan.next()) {
                     unseen.remove(it.envelope().getRoutingKey());
                     missing.remove(it.properties().getMessageId());
                 }

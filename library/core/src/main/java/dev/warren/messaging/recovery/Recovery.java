@@ -51,7 +51,7 @@ public final class Recovery {
         this.context = context;
         this.watch = watch;
         this.trial = trial;
- startedAt = context.clock().instant();
+        startedAt = context.clock().instant();
     }
 
     /**
@@ -157,7 +157,8 @@ public final class Recovery {
 
     private static Set<String> required(Set<String> types) {
         if (types.isEmpty()) {
-            throw new IllegalArgumentException("types must name an event type, but was empty. Skip a period that has none");
+            throw new IllegalArgumentException(
+                    "types must name an event type, but was empty. Skip a period that has none");
         }
         return new TreeSet<>(types);
     }

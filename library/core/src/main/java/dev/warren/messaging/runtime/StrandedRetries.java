@@ -1,24 +1,23 @@
 package dev.warren.messaging.runtime;
 
-import java.util.Objects;
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.messaging.outbox.WireProperties;
-import dev.warren.messaging.retry.UnknownTypes;
-import dev.warren.messaging.retry.FailedMessages;
-import dev.warren.messaging.broker.Delivery;
-import dev.warren.messaging.broker.Headers;
-import dev.warren.messaging.inbox.Recipient;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.broker.BrokerTrouble;
+import dev.warren.messaging.broker.Delivery;
+import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.inbox.Recipient;
 import dev.warren.messaging.instances.Declared;
 import dev.warren.messaging.instances.Peers;
 import dev.warren.messaging.outbox.Every;
 import dev.warren.messaging.outbox.OutboxTable;
+import dev.warren.messaging.outbox.WireProperties;
+import dev.warren.messaging.retry.FailedMessages;
+import dev.warren.messaging.retry.UnknownTypes;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -26,6 +25,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -122,11 +122,7 @@ final class StrandedRetries {
             Optional<Connection> broker = link.current();
             long moved = broker.isPresent() && isMissing(broker.get(), queue) ? redirect(queue, to) : 0;
             if (moved > 0) {
-                log.warn(
-                        "Queue {} has been deleted, so its {} retries go to {}",
-                        queue,
-                        moved,
-                        to.queue());
+                log.warn("Queue {} has been deleted, so its {} retries go to {}", queue, moved, to.queue());
             }
         } catch (IOException | SQLException | RuntimeException e) {
             // Health reports the refused retries meanwhile.
@@ -148,17 +144,24 @@ final class StrandedRetries {
     }
 
     private long redirect(String queue, Redirect to) throws SQLException {
-        Object[] values = {
-            service.ownExchange(), queue, to.createdSince().toEpochMilli() / 1000.0, BATCH
-        };
+        Object[] values = {service.ownExchange(), queue, to.createdSince().toEpochMilli() / 1000.0, BATCH};
         long total = 0;
         int moved;
         do {
             moved = Sql.transact(database, transaction -> {
-                var copies = Sql.select(transaction, OutboxTable.LOCK_COPIES, it -> Map.entry(it.id("id"), it.bytes("properties")), values);
+                var copies = Sql.select(
+                        transaction,
+                        OutboxTable.LOCK_COPIES,
+                        it -> Map.entry(it.id("id"), it.bytes("properties")),
+                        values);
                 for (var copy : copies) {
                     BasicProperties properties = addressed(service, queue, WireProperties.read(copy.getValue()));
-                    Sql.update(transaction, OutboxTable.REDIRECT, to.queue(), WireProperties.write(properties), copy.getKey());
+                    Sql.update(
+                            transaction,
+                            OutboxTable.REDIRECT,
+                            to.queue(),
+                            WireProperties.write(properties),
+                            copy.getKey());
                 }
                 return copies.size();
             });
@@ -170,7 +173,8 @@ final class StrandedRetries {
     /** A message that was only postponed has no reason, and only its queue has named its handler. */
     static BasicProperties addressed(Participant service, String queue, BasicProperties properties) {
         String prefix = service.name() + ".handler.";
-        String name = queue.startsWith(prefix) ? queue.substring(prefix.length()).replaceFirst("\\.events$", "") : null;
+        String name =
+                queue.startsWith(prefix) ? queue.substring(prefix.length()).replaceFirst("\\.events$", "") : null;
         // The queue of an unnamed handler has the name of its type.
         String type = UnknownTypes.typeOf(Delivery.stored(properties, new byte[0]));
         var headers = new HashMap<>(Headers.of(properties));

@@ -1,8 +1,8 @@
 package dev.warren.messaging.runtime;
 
-import com.rabbitmq.client.AMQP.BasicProperties;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.instances.Declared;
 import dev.warren.messaging.instances.Peers;
@@ -68,7 +68,9 @@ class StrandedRetriesTest {
         assertThat(StrandedRetries.addressed(SHOP, EXPORT.queue(), postponed).getHeaders())
                 .containsEntry("warren-handler", "shop/export")
                 .containsEntry("warren-reason", "its queue shop.handler.export.events was deleted");
-        assertThat(StrandedRetries.addressed(SHOP, ON_OWN_QUEUE.queue(), postponed).getHeaders()).containsEntry("warren-handler", "shop");
+        assertThat(StrandedRetries.addressed(SHOP, ON_OWN_QUEUE.queue(), postponed)
+                        .getHeaders())
+                .containsEntry("warren-handler", "shop");
     }
 
     private static Optional<Redirect> decide(String queue, Set<Declared> running, Set<Declared> lacking) {
