@@ -301,7 +301,6 @@ public final class ServicePart {
         return new LocalTokens(home).ours(state).map(edge::with).orElse(edge);
     }
 
-    /** What keeps a service from being ready, in its own words after a colon; empty when it is ready or says nothing. */
     /** An added service gets the operator's token only if it asks for one, because it may be unable to verify it. */
     public boolean isReady(Service service, int port, State state) {
         if (service.described().isOfEngine()) {
@@ -319,6 +318,7 @@ public final class ServicePart {
         }
     }
 
+    /** What keeps a service from being ready, in its own words after a colon; empty when it is ready or says nothing. */
     private static String trouble(Edge edge) {
         try {
             return trouble(edge.get("/health/readiness").body());

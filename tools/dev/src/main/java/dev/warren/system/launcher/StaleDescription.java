@@ -34,10 +34,11 @@ public record StaleDescription(Home home, Service service) {
         return missing()
                 .filter(it -> !it.lines().isEmpty())
                 .map(it ->
-                        "the code of %s uses more than %s allows. Add these lines, in place of any with the same keys, and run ./warren restart %1$s:%n%n%s%n"
+                        "the code of %s uses more than %s allows. Add these lines, in place of any with the same keys, and run ./warren restart %1$s%s:%n%n%s%n"
                                 .formatted(
                                         service.label(),
                                         service.described().folder().resolve("service.yml"),
+                                        new Handover(home, service).exists() ? " --ide" : "",
                                         String.join("\n", it.lines())));
     }
 
