@@ -31,9 +31,6 @@ record DescriptionCheck(Description service) {
             Type type = service.genericTypes.getOrDefault(event, event);
             if (!checked.usesFramework(type, isForeign)) {
                 EventClassCheck.consumed(checked, event, type, isForeign);
-                if (isForeign || !service.published.contains(event)) {
-                    EventClassCheck.ofOtherPublisher(checked, type);
-                }
             }
         }
         var written = service.published.stream()

@@ -35,7 +35,7 @@ final class BothJacksonsCodec implements CheckedCodec {
     private final Supplier<CheckedCodec> threeWithoutFormats = lazy(() -> Jackson3Codec.after(two, false));
     private final Supplier<CheckedCodec> threeForOthers = lazy(Jackson3Codec::forOtherPublishers);
     private final Map<Type, Choice> choices = new ConcurrentHashMap<>();
-    private final Map<Type, AliasConflicts> conflicts = new ConcurrentHashMap<>();
+    private final Map<Type, DeclaredNames> declaredNames = new ConcurrentHashMap<>();
     private final Map<Type, Boolean> fitsBoth = new ConcurrentHashMap<>();
     private final boolean othersUseJackson3;
 
@@ -138,21 +138,19 @@ final class BothJacksonsCodec implements CheckedCodec {
             return two.read(json, type);
         }
         boolean isWrittenByTwo = choice.writer().equals(two);
-        boolean hasConflict = isWrittenByTwo
-                && choice.reader() instanceof Jackson3Codec
-                && conflicts
-                        .computeIfAbsent(type, it -> AliasConflicts.of(choice.reader(), it))
-                        .occurIn(json, two.mapper());
         try {
-            Object event = (hasConflict ? threeWithoutAliases.get() : choice.reader()).read(json, type);
+            Object event = choice.reader().read(json, type);
+            if (event != null && isWrittenByTwo && choice.reader() instanceof Jackson3Codec
+                    && declaredNames.computeIfAbsent(type, it -> DeclaredNames.of(choice.reader(), it)).areUsedIn(json, event, two)) {
+                return threeWithoutAliases.get().read(json, type);
+            }
             return event == null || isWrittenByTwo ? event : orAsWrittenBefore(event, json, type);
         } catch (IOException failure) {
             if (!isWrittenByTwo && !(failure instanceof MisnamedFieldException)) {
                 throw failure;
             }
             // Another publisher, or an earlier release, may have used the other version.
-            var ofThree = hasConflict ? List.of(three) : List.of(three, threeWithoutFormats);
-            for (var other : isWrittenByTwo ? ofThree : List.of(twoWithNames)) {
+                        for (var other : isWrittenByTwo ? List.of(three, threeWithoutFormats) : List.of(twoWithNames)) {
                 try {
                     return other.get().read(json, type);
                 } catch (IOException alsoUnreadable) {

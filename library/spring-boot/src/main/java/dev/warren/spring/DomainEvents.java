@@ -83,12 +83,10 @@ final class DomainEvents implements ApplicationListener<ApplicationEvent>, Order
                 reportUnsent(event.getClass());
             }
         } else if (!origins.is(event, Origin.WARREN) && !isLeftToApplication(event.getClass())) {
-            if (origins.isBeingHandled(event) && mayLoop.add(event.getClass())) {
-                log.warn(
-                        "A shared instance of {} is sent to the broker while its listener runs on another thread. If that"
-                                + " listener has passed it on, it gets it again without end. Then call publishEvent on the"
-                                + " listener's thread, or set warren.domain-events=never",
-                        event.getClass().getName());
+            if (origins.isSharedAndReceived(event) && mayLoop.add(event.getClass())) {
+                log.warn("A shared instance of {} that a listener has received is sent to the broker as a new event. If the"
+                        + " listener has only passed it to another thread, it gets it again without end. Then call"
+                        + " publishEvent on the listener's thread, or set warren.domain-events=never", event.getClass().getName());
             }
             target.publishInAnyTransaction(event);
             origins.remember(event, Origin.SPRING);

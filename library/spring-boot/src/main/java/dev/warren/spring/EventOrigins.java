@@ -55,15 +55,14 @@ final class EventOrigins {
         messages.merge(new Key(event, collected), message, (first, next) -> first.equals(next) ? first : SEVERAL);
         rememberOrdinary(event, Origin.WARREN);
         if (isShared(event)) {
-            shared.receive(event, call);
-        } else {
-            shared.inListenerCall(event, call);
+            // The callbacks of the listener's transaction run after its call.
+            shared.remember(event, Origin.WARREN);
         }
+        shared.inListenerCall(event, call);
     }
 
-    /** Returns whether a listener is handling this shared instance at the moment, on any thread. */
-    boolean isBeingHandled(Object event) {
-        return shared.isBeingHandled(event);
+    boolean isSharedAndReceived(Object event) {
+        return isShared(event) && messages.containsKey(new Key(event, null));
     }
 
     private boolean isShared(Object event) {

@@ -85,7 +85,7 @@ record Jackson3Codec(ObjectMapper mapper, Jackson3Reader reader) implements Chec
     private static JsonMapper.Builder defaults() {
         var mapper = JsonMapper.builder()
                 .findAndAddModules()
-                .addModules(Jackson3EventSources.module(), Jackson3ValueClasses.durations())
+                .addModule(Jackson3EventSources.module())
                 .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
                 .disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE);
         return mapper.annotationIntrospector(

@@ -19,30 +19,16 @@ import tools.jackson.databind.util.TokenBuffer;
 /** Lets Jackson 3 read Kotlin's value classes in the forms that Warren writes. */
 final class Jackson3ValueClasses extends ValueDeserializerModifier {
 
-    private final boolean unwraps;
-
-    private Jackson3ValueClasses(boolean unwraps) {
-        this.unwraps = unwraps;
-    }
-
-    static JacksonModule durations() {
-        return new SimpleModule("warren-durations").setDeserializerModifier(new Jackson3ValueClasses(false));
-    }
-
     /** Only for the classes that Jackson 2 writes. */
     static JacksonModule inCollections() {
-        return new SimpleModule("warren-value-classes").setDeserializerModifier(new Jackson3ValueClasses(true));
+        return new SimpleModule("warren-value-classes").setDeserializerModifier(new Jackson3ValueClasses());
     }
 
     @Override
     public ValueDeserializer<?> modifyDeserializer(
             DeserializationConfig config, BeanDescription.Supplier description, ValueDeserializer<?> usual) {
         Class<?> type = description.getBeanClass();
-        if (KotlinTypes.isDuration(type) && usual instanceof BeanDeserializer) {
-            return new DurationReader(type);
-        }
-        return unwraps
-                        && KotlinTypes.isValueClass(type)
+        return  KotlinTypes.isValueClass(type)
                         && !KotlinTypes.isAmbiguous(type)
                         && !(usual instanceof BeanDeserializer)
                 ? EventClass.fields(type)
@@ -50,23 +36,6 @@ final class Jackson3ValueClasses extends ValueDeserializerModifier {
                         .<ValueDeserializer<?>>map(it -> new Unwrapping(usual, it))
                         .orElse(usual)
                 : usual;
-    }
-
-    /** Jackson writes the internal number of a {@code kotlin.time.Duration}, but cannot read it. */
-    private static final class DurationReader extends ValueDeserializer<Object> {
-
-        private final Class<?> type;
-
-        DurationReader(Class<?> type) {
-            this.type = type;
-        }
-
-        @Override
-        public Object deserialize(JsonParser json, DeserializationContext context) {
-            return json.hasToken(JsonToken.VALUE_NUMBER_INT)
-                    ? KotlinTypes.box(type, json.getLongValue())
-                    : context.handleUnexpectedToken(type, json);
-        }
     }
 
     /** In a collection, Jackson 2 writes a value class as an object with its one property. */

@@ -2,7 +2,6 @@ package dev.warren.spring;
 
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.spring.EventOrigins.Origin;
-import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,26 +18,10 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 final class SharedEvents {
 
     private final ThreadLocal<Map<Object, Origin>> inCall = new ThreadLocal<>();
-    private final Map<Object, Integer> calls = Collections.synchronizedMap(new IdentityHashMap<>());
 
     /** Spring suspends a transaction's synchronizations with it, and discards them at its end. */
     private static final class InTransaction implements TransactionSynchronization {
         final Map<Object, Origin> origins = new IdentityHashMap<>(2);
-    }
-
-    /** Runs the listener of a shared instance. The callbacks of its transaction run after that call. */
-    void receive(Object received, ConsumeInterceptor.Next call) throws Exception {
-        remember(received, Origin.WARREN);
-        calls.merge(received, 1, Integer::sum);
-        try {
-            inListenerCall(received, call);
-        } finally {
-            calls.computeIfPresent(received, (it, running) -> running == 1 ? null : running - 1);
-        }
-    }
-
-    boolean isBeingHandled(Object event) {
-        return calls.containsKey(event);
     }
 
     void inListenerCall(Object received, ConsumeInterceptor.Next call) throws Exception {

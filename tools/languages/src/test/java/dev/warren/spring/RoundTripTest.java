@@ -78,8 +78,7 @@ class RoundTripTest {
                 .contains(
                         tuple("ParamRenamed", "{\"order\":\"A\",\"discountCode\":\"TEN\"}"),
                         tuple("MapOfValues", "{\"seats\":{\"a\":{\"label\":\"1A\"}}}"),
-                        tuple("Formatted", "{\"order\":\"A\",\"day\":\"2027-03-04\"}"),
-                        tuple("Timed", "{\"wait\":180000000014}"));
+                        tuple("Formatted", "{\"order\":\"A\",\"day\":\"2027-03-04\"}"));
     }
 
     @Test

@@ -58,6 +58,7 @@ data class Amount(@param:JsonProperty("value") @get:JsonProperty("value") val ce
 data class OddNames(val tags: List<ETag>, val switches: List<Switch>, val words: List<Word>)
 data class Attributed(val attributes: List<Attributes>)
 data class Summed(val sum: Sum)
+data class SameNames(val coupon: String, val discountCode: String, val line: ParamRenamed)
 data class Timed(val wait: Duration)
 data class MaybeTimed(val wait: Duration?)
 data class TimedList(val waits: List<Duration>)
@@ -103,6 +104,7 @@ fun shapes(): List<Any> {
         Coded(listOf(Code("c"))), Secrets(listOf(Secret("s"))),
         OddNames(listOf(ETag("e")), listOf(Switch(true)), listOf(Word("w"))),
         Attributed(listOf(Attributes(mapOf("k" to "v")))), Summed(Sum(Amount(5))),
+        SameNames("a", "b", ParamRenamed("A", "TEN")),
         Timed(90.seconds + 7.nanoseconds), MaybeTimed(90.seconds), TimedList(listOf(90.seconds, Duration.INFINITE)),
         Unsigned(UInt.MAX_VALUE, ULong.MAX_VALUE), UnsignedList(listOf(UInt.MAX_VALUE)),
         Paired("a" to 1, Triple("b", 2, true)), Ranged(1..5),

@@ -121,25 +121,8 @@ public final class EventClassCheck {
                     event,
                     lost,
                     codec.isDefault()
-                            ? "Change these properties, or use your own mapper with a starter's warren.json=application, which changes the JSON. Kotlin needs jackson-module-kotlin"
+                            ? "Change these properties, or use your own mapper with a starter's warren.json=application, which changes the JSON. Kotlin needs jackson-module-kotlin, and java.time.Duration in place of its own"
                             : "Change these properties, or configure the mapper for them");
-        }
-    }
-
-    /** Warns of numbers that only Warren's own mapper writes in the form that it reads. */
-    public static void ofOtherPublisher(CheckedCodec codec, Type type) {
-        var durations = new EventClass(type)
-                .parts().stream()
-                        .flatMap(EventClass::fields)
-                        .filter(RoundTrip::hasKotlinDuration)
-                        .map(it -> it.getName())
-                        .toList();
-        if (codec.isDefault() && !durations.isEmpty()) {
-            log.warn(
-                    "{} reads {} as the internal number of a kotlin.time.Duration, so a number of seconds would get a wrong"
-                            + " value. Use java.time.Duration or Long, unless the publisher uses Warren's mapper too",
-                    type.getTypeName(),
-                    durations);
         }
     }
 

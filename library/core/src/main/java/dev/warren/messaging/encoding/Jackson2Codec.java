@@ -85,8 +85,7 @@ public final class Jackson2Codec implements CheckedCodec {
                         new Jdk8Module(),
                         new JavaTimeModule(),
                         ZoneIds.module(),
-                        EventSources.module(),
-                        KotlinTypes.durations())
+                        EventSources.module())
                 .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
                 .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
                 .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
-/** Recognizes and creates Kotlin's types by reflection, because Kotlin is optional. */
+/** Recognizes Kotlin's types by reflection, because Kotlin is optional. */
 @ApiStatus.Internal
 public final class KotlinTypes {
 
@@ -42,7 +42,7 @@ public final class KotlinTypes {
                                         .anyMatch(it -> it.getName().equalsIgnoreCase(value.getName()))));
     }
 
-    public static boolean isDuration(Class<?> type) {
+    static boolean isDuration(Class<?> type) {
         return type.getName().equals("kotlin.time.Duration");
     }
 
@@ -57,48 +57,5 @@ public final class KotlinTypes {
     private static boolean hasAnnotation(Class<?> type, String name) {
         return Stream.of(type.getDeclaredAnnotations())
                 .anyMatch(it -> it.annotationType().getName().equals(name));
-    }
-
-    /** Returns the instance of a value class for a value that its own {@code init} block has accepted before. */
-    public static Object box(Class<?> valueClass, @Nullable Object value) {
-        Method box = Stream.of(valueClass.getDeclaredMethods())
-                .filter(it -> it.getName().equals("box-impl"))
-                .findFirst()
-                .orElseThrow();
-        try {
-            box.setAccessible(true);
-            return box.invoke(null, value);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalArgumentException("Cannot create " + valueClass.getName(), e);
-        }
-    }
-
-    /** Jackson writes the internal number of a {@code kotlin.time.Duration}, but cannot read it. */
-    static Module durations() {
-        return new SimpleModule("warren-durations").setDeserializerModifier(new BeanDeserializerModifier() {
-            @Override
-            public JsonDeserializer<?> modifyDeserializer(
-                    DeserializationConfig config, BeanDescription type, JsonDeserializer<?> usual) {
-                return isDuration(type.getBeanClass()) && usual instanceof BeanDeserializer
-                        ? new DurationReader(type.getBeanClass())
-                        : usual;
-            }
-        });
-    }
-
-    private static final class DurationReader extends JsonDeserializer<Object> {
-
-        private final Class<?> type;
-
-        DurationReader(Class<?> type) {
-            this.type = type;
-        }
-
-        @Override
-        public Object deserialize(JsonParser json, DeserializationContext context) throws IOException {
-            return json.hasToken(JsonToken.VALUE_NUMBER_INT)
-                    ? box(type, json.getLongValue())
-                    : context.handleUnexpectedToken(type, json);
-        }
     }
 }

@@ -72,19 +72,12 @@ record RoundTrip(CheckedCodec codec, Class<?> event) {
     }
 
     private boolean hasUnreadableType(Field field, JsonFields written, JsonFields read) {
-        return isInlineDuration(field) && !readsDurations(field.getDeclaringClass())
+        // The suffix of a getter depends only on the value class that it returns.
+        boolean isDuration =
+                getter(field).filter(it -> it.getName().endsWith("-UwyO8pc")).isPresent()
+                        && field.getType() == long.class;
+        return isDuration && !readsDurations(field.getDeclaringClass())
                 || isUnreadable(field.getGenericType(), written, read);
-    }
-
-    /** The suffix of a getter depends only on the value class that it returns. */
-    private static boolean isInlineDuration(Field field) {
-        return field.getType() == long.class
-                && getter(field).filter(it -> it.getName().endsWith("-UwyO8pc")).isPresent();
-    }
-
-    static boolean hasKotlinDuration(Field field) {
-        return isInlineDuration(field)
-                || field.getGenericType().getTypeName().matches(".*\\bkotlin\\.time\\.Duration\\b.*");
     }
 
     private boolean isUnreadable(Type type, JsonFields written, JsonFields read) {
@@ -104,8 +97,7 @@ record RoundTrip(CheckedCodec codec, Class<?> event) {
             case Class<?> own
             when own.getName().startsWith("kotlin.") ->
                 !own.isEnum() && (!written.knowsKotlin() || KotlinTypes.isDuration(own) && !readsDurations(own));
-            case Class<?> value
-            when KotlinTypes.isValueClass(value) -> !written.knowsKotlin() && KotlinTypes.isAmbiguous(value);
+            case Class<?> value when KotlinTypes.isValueClass(value) -> !written.knowsKotlin() && KotlinTypes.isAmbiguous(value);
             default -> false;
         };
     }
@@ -113,7 +105,7 @@ record RoundTrip(CheckedCodec codec, Class<?> event) {
     private boolean readsDurations(Class<?> neighbour) {
         try {
             Class<?> duration = Class.forName("kotlin.time.Duration", false, neighbour.getClassLoader());
-            return codec.isDefault() || codec.read("0".getBytes(UTF_8), duration) != null;
+            return codec.read("0".getBytes(UTF_8), duration) != null;
         } catch (IOException | ClassNotFoundException unreadable) {
             return false;
         }

@@ -1,5 +1,6 @@
 package dev.warren.messaging.recurring;
 
+import dev.warren.messaging.outbox.OutboxTable;
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.health.Unfinished;
@@ -34,7 +35,7 @@ public final class Repeats implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Repeats.class);
 
     /** The index on the outbox with which a check skips the delayed events. */
-    public static final String INDEX = "(said_at) where " + RepeatRows.IS_RECURRING;
+    public static final String INDEX = "(said_at) where " + OutboxTable.RECURRING;
 
     /** The clock may be adjusted, and an instance of an older release may store rows. */
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);

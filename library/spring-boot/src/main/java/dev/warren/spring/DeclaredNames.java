@@ -1,0 +1,50 @@
+package dev.warren.spring;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.warren.messaging.encoding.CheckedCodec;
+import dev.warren.messaging.encoding.EventClass;
+import dev.warren.messaging.encoding.Jackson2Codec;
+import dev.warren.messaging.encoding.JsonFields;
+import java.io.IOException;
+import java.lang.reflect.Type;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The declared names of the properties that have an alias from {@link Jackson2Names}. Warren's writer does not use them,
+ * so a message that does is another writer's, and is read without the aliases.
+ */
+record DeclaredNames(Set<String> names) {
+
+    static DeclaredNames of(CheckedCodec reader, Type event) {
+        return new DeclaredNames(new EventClass(event).parts().stream()
+                .flatMap(part -> reader.readFields(part, part).properties().stream())
+                .filter(it -> it.aliases().stream().anyMatch(alias -> !alias.equals(it.name())))
+                .map(JsonFields.Property::name)
+                .collect(Collectors.toSet()));
+    }
+
+    /** Writes the event again, because a map or another class may have the same name in Warren's own message. */
+    boolean areUsedIn(byte[] json, Object event, Jackson2Codec writer) throws IOException {
+        if (names.isEmpty()) {
+            return false;
+        }
+        JsonNode received = writer.mapper().readTree(json);
+        if (names.stream().allMatch(it -> received.findValue(it) == null)) {
+            return false;
+        }
+        try {
+            return areUsedIn(received, writer.mapper().readTree(writer.write(event)));
+        } catch (IOException notOfThisWriter) {
+            return true;
+        }
+    }
+
+    private boolean areUsedIn(JsonNode received, JsonNode written) {
+        if (received.isArray()) {
+            return IntStream.range(0, Math.min(received.size(), written.size())).anyMatch(i -> areUsedIn(received.get(i), written.path(i)));
+        }
+        return received.properties().stream().anyMatch(it -> written.has(it.getKey()) ? areUsedIn(it.getValue(), written.get(it.getKey())) : names.contains(it.getKey()));
+    }
+}
