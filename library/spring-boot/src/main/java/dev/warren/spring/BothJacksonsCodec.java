@@ -9,6 +9,7 @@ import dev.warren.messaging.encoding.JsonFields;
 import dev.warren.messaging.encoding.MisnamedFieldException;
 import java.io.IOException;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -139,25 +140,44 @@ final class BothJacksonsCodec implements CheckedCodec {
         }
         boolean isWrittenByTwo = choice.writer().equals(two);
         try {
-            Object event = choice.reader().read(json, type);
-            if (event != null && isWrittenByTwo && choice.reader() instanceof Jackson3Codec
-                    && declaredNames.computeIfAbsent(type, it -> DeclaredNames.of(choice.reader(), it)).areUsedIn(json, event, two)) {
-                return threeWithoutAliases.get().read(json, type);
+            if (isWrittenByTwo && choice.reader() instanceof Jackson3Codec) {
+                return readWithAliases(json, type);
             }
+            Object event = choice.reader().read(json, type);
             return event == null || isWrittenByTwo ? event : orAsWrittenBefore(event, json, type);
         } catch (IOException failure) {
             if (!isWrittenByTwo && !(failure instanceof MisnamedFieldException)) {
                 throw failure;
             }
             // Another publisher, or an earlier release, may have used the other version.
-                        for (var other : isWrittenByTwo ? List.of(three, threeWithoutFormats) : List.of(twoWithNames)) {
-                try {
-                    return other.get().read(json, type);
-                } catch (IOException alsoUnreadable) {
-                    failure.addSuppressed(alsoUnreadable);
-                }
+            try {
+                return (isWrittenByTwo ? three.get() : twoWithNames.get()).read(json, type);
+            } catch (IOException alsoUnreadable) {
+                throw failure;
             }
-            throw failure;
+        }
+    }
+
+    /** Reads the forms of Warren's own writer, and any other message by the names and formats that its class declares. */
+    private Object readWithAliases(byte[] json, Type type) throws IOException {
+        DeclaredNames declared = declaredNames.computeIfAbsent(type, it -> DeclaredNames.of(threeLikeTwo.get(), it));
+        var failures = new ArrayList<IOException>();
+        for (var reader : List.of(threeLikeTwo, threeWithoutFormats)) {
+            try {
+                Object event = reader.get().read(json, type);
+                if (event == null || !declared.areUsedIn(json, event, two)) {
+                    return event;
+                }
+                break;
+            } catch (IOException e) {
+                failures.add(e);
+            }
+        }
+        try {
+            return threeWithoutAliases.get().read(json, type);
+        } catch (IOException e) {
+            failures.forEach(e::addSuppressed);
+            throw e;
         }
     }
 

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.lang.reflect.Type;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * The declared names of the properties that have an alias from {@link Jackson2Names}. Warren's writer does not use them,
@@ -18,11 +17,12 @@ import java.util.stream.IntStream;
 record DeclaredNames(Set<String> names) {
 
     static DeclaredNames of(CheckedCodec reader, Type event) {
-        return new DeclaredNames(new EventClass(event).parts().stream()
-                .flatMap(part -> reader.readFields(part, part).properties().stream())
-                .filter(it -> it.aliases().stream().anyMatch(alias -> !alias.equals(it.name())))
-                .map(JsonFields.Property::name)
-                .collect(Collectors.toSet()));
+        return new DeclaredNames(new EventClass(event)
+                .parts().stream()
+                        .flatMap(part -> reader.readFields(part, part).properties().stream())
+                        .filter(it -> it.aliases().stream().anyMatch(alias -> !alias.equals(it.name())))
+                        .map(JsonFields.Property::name)
+                        .collect(Collectors.toSet()));
     }
 
     /** Writes the event again, because a map or another class may have the same name in Warren's own message. */
@@ -35,16 +35,18 @@ record DeclaredNames(Set<String> names) {
             return false;
         }
         try {
-            return areUsedIn(received, writer.mapper().readTree(writer.write(event)));
+            JsonNode written = writer.mapper().readTree(writer.write(event));
+            return names.stream().anyMatch(it -> count(received, it) > count(written, it));
         } catch (IOException notOfThisWriter) {
             return true;
         }
     }
 
-    private boolean areUsedIn(JsonNode received, JsonNode written) {
-        if (received.isArray()) {
-            return IntStream.range(0, Math.min(received.size(), written.size())).anyMatch(i -> areUsedIn(received.get(i), written.path(i)));
+    private static long count(JsonNode node, String name) {
+        long found = node.has(name) ? 1 : 0;
+        for (JsonNode child : node) {
+            found += count(child, name);
         }
-        return received.properties().stream().anyMatch(it -> written.has(it.getKey()) ? areUsedIn(it.getValue(), written.get(it.getKey())) : names.contains(it.getKey()));
+        return found;
     }
 }

@@ -84,9 +84,11 @@ final class DomainEvents implements ApplicationListener<ApplicationEvent>, Order
             }
         } else if (!origins.is(event, Origin.WARREN) && !isLeftToApplication(event.getClass())) {
             if (origins.isSharedAndReceived(event) && mayLoop.add(event.getClass())) {
-                log.warn("A shared instance of {} that a listener has received is sent to the broker as a new event. If the"
-                        + " listener has only passed it to another thread, it gets it again without end. Then call"
-                        + " publishEvent on the listener's thread, or set warren.domain-events=never", event.getClass().getName());
+                log.warn(
+                        "A shared instance of {} that a listener has received is sent to the broker as a new event. If the"
+                                + " listener has only passed it to another thread, it gets it again without end. Then call"
+                                + " publishEvent on the listener's thread, or set warren.domain-events=never",
+                        event.getClass().getName());
             }
             target.publishInAnyTransaction(event);
             origins.remember(event, Origin.SPRING);

@@ -2,6 +2,7 @@ package dev.warren.spring;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import dev.warren.messaging.encoding.CheckedCodec;
+import dev.warren.messaging.encoding.JsonFields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -38,10 +39,12 @@ final class Jackson2Names extends AnnotationIntrospectorPair {
         var aliases = new ArrayList<>(Objects.requireNonNullElse(declared, List.<PropertyName>of()));
         if (name != null) {
             Class<?> owner = parameter.getDeclaringClass();
-            writer.writtenFields(owner, owner)
-                    .nameOf(name)
-                    .map(PropertyName::new)
-                    .ifPresent(aliases::add);
+            JsonFields written = writer.writtenFields(owner, owner);
+            PropertyName own = findNameForDeserialization(config, parameter);
+            // Otherwise two fields of Warren's own message would set the parameter.
+            if (own == null || written.properties().stream().noneMatch(it -> own.hasSimpleName(it.name()))) {
+                written.nameOf(name).map(PropertyName::new).ifPresent(aliases::add);
+            }
         }
         return aliases;
     }

@@ -28,9 +28,7 @@ final class Jackson3ValueClasses extends ValueDeserializerModifier {
     public ValueDeserializer<?> modifyDeserializer(
             DeserializationConfig config, BeanDescription.Supplier description, ValueDeserializer<?> usual) {
         Class<?> type = description.getBeanClass();
-        return  KotlinTypes.isValueClass(type)
-                        && !KotlinTypes.isAmbiguous(type)
-                        && !(usual instanceof BeanDeserializer)
+        return KotlinTypes.isValueClass(type) && !KotlinTypes.isAmbiguous(type) && !(usual instanceof BeanDeserializer)
                 ? EventClass.fields(type)
                         .findFirst()
                         .<ValueDeserializer<?>>map(it -> new Unwrapping(usual, it))

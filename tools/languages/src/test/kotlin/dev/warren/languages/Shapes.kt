@@ -59,6 +59,8 @@ data class OddNames(val tags: List<ETag>, val switches: List<Switch>, val words:
 data class Attributed(val attributes: List<Attributes>)
 data class Summed(val sum: Sum)
 data class SameNames(val coupon: String, val discountCode: String, val line: ParamRenamed)
+data class RenamedDay(val order: String, @param:JsonProperty("on") @param:JsonFormat(pattern = "dd.MM.yyyy") val day: LocalDate? = null)
+data class Price(@param:JsonProperty("amount") val cents: Long, val note: String?) { val amount get() = cents / 100 }
 data class Timed(val wait: Duration)
 data class MaybeTimed(val wait: Duration?)
 data class TimedList(val waits: List<Duration>)
@@ -105,6 +107,7 @@ fun shapes(): List<Any> {
         OddNames(listOf(ETag("e")), listOf(Switch(true)), listOf(Word("w"))),
         Attributed(listOf(Attributes(mapOf("k" to "v")))), Summed(Sum(Amount(5))),
         SameNames("a", "b", ParamRenamed("A", "TEN")),
+        RenamedDay("A", day), Price(500, "n"),
         Timed(90.seconds + 7.nanoseconds), MaybeTimed(90.seconds), TimedList(listOf(90.seconds, Duration.INFINITE)),
         Unsigned(UInt.MAX_VALUE, ULong.MAX_VALUE), UnsignedList(listOf(UInt.MAX_VALUE)),
         Paired("a" to 1, Triple("b", 2, true)), Ranged(1..5),

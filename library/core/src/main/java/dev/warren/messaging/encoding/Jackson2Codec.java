@@ -81,11 +81,7 @@ public final class Jackson2Codec implements CheckedCodec {
         var mapper = JsonMapper.builder()
                 .findAndAddModules()
                 // A shaded jar may have lost the service files of these two. Jackson ignores a second registration.
-                .addModules(
-                        new Jdk8Module(),
-                        new JavaTimeModule(),
-                        ZoneIds.module(),
-                        EventSources.module())
+                .addModules(new Jdk8Module(), new JavaTimeModule(), ZoneIds.module(), EventSources.module())
                 .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
                 .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
                 .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)

@@ -97,7 +97,8 @@ record RoundTrip(CheckedCodec codec, Class<?> event) {
             case Class<?> own
             when own.getName().startsWith("kotlin.") ->
                 !own.isEnum() && (!written.knowsKotlin() || KotlinTypes.isDuration(own) && !readsDurations(own));
-            case Class<?> value when KotlinTypes.isValueClass(value) -> !written.knowsKotlin() && KotlinTypes.isAmbiguous(value);
+            case Class<?> value
+            when KotlinTypes.isValueClass(value) -> !written.knowsKotlin() && KotlinTypes.isAmbiguous(value);
             default -> false;
         };
     }

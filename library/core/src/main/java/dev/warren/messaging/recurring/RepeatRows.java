@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 /** Finds the outbox rows that hold the next occurrences of recurring events. The caller owns the transaction. */
 final class RepeatRows {
 
-
     private static final String NAME = "warren-repeat";
     private static final String INSTANCE_START = "warren-repeat-instance-start";
 

@@ -1,6 +1,5 @@
 package dev.warren.messaging.recurring;
 
-import dev.warren.messaging.outbox.OutboxTable;
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.health.Unfinished;
@@ -8,6 +7,7 @@ import dev.warren.messaging.instances.Declared;
 import dev.warren.messaging.instances.InstanceDeclarations;
 import dev.warren.messaging.instances.Peers;
 import dev.warren.messaging.log.ProblemLog;
+import dev.warren.messaging.outbox.OutboxTable;
 import dev.warren.messaging.recurring.RepeatPlanner.Plan;
 import dev.warren.messaging.time.DatabaseClock;
 import java.sql.Connection;
