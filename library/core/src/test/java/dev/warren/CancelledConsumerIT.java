@@ -36,7 +36,7 @@ class CancelledConsumerIT {
     CancelledConsumerIT() throws SQLException {}
 
     @Test
-    void the_log_tells_a_timeout_from_a_deleted_queue_and_consuming_continues() throws Exception {
+    void the_log_names_the_timeout_if_the_queue_exists_and_consuming_continues() throws Exception {
         ConnectionFactory broker =
                 EngineOptions.connectionFactory(workshop.vhost.amqpUri().toString());
         broker.setMetricsCollector(new NoOpMetricsCollector() {
@@ -63,14 +63,6 @@ class CancelledConsumerIT {
 
         await().until(() -> workshop.done().equals(List.of("later")));
         assertThat(warnings.containing("although the queue exists"))
-                .last()
-                .asString()
-                .contains(QUEUE, "consumer timeout");
-
-        try (var setup = new BrokerSetup(workshop.vhost)) {
-            setup.channel().queueDelete(QUEUE);
-        }
-        await().until(() ->
-                !warnings.containing("because the queue was deleted").isEmpty());
+                .anyMatch(it -> it.contains(QUEUE) && it.contains("consumer timeout"));
     }
 }

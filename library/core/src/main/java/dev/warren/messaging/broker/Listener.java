@@ -192,7 +192,8 @@ public final class Listener implements AutoCloseable {
             case MISSING -> " because the queue was deleted or moved";
             case THERE ->
                 ", although the queue exists. The usual cause is a delivery that exceeded the broker's"
-                        + " consumer timeout. Check for a slow handler, or raise consumer_timeout";
+                        + " consumer timeout. Check for a slow handler, or raise consumer_timeout. The other cause"
+                        + " is a queue that is being deleted or replaced";
             case HIDDEN -> "; its log has the cause";
         };
     }

@@ -24,9 +24,9 @@ final class HandlerShutdown {
             stopConsuming.run();
             workers.stop();
         }
-        if (!workers.awaitEnd(Duration.ofNanos(deadline - System.nanoTime()))) {
+        if (!workers.awaitWorkers(Duration.ofNanos(deadline - System.nanoTime()))) {
             invoker.abortRunning();
-            workers.awaitEnd(Duration.ofSeconds(1));
+            workers.awaitWorkers(Duration.ofSeconds(1));
         }
     }
 }

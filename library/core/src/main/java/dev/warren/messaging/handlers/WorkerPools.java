@@ -73,7 +73,7 @@ final class WorkerPools {
         workers.values().forEach(group -> group.backlog.close());
     }
 
-    boolean awaitEnd(Duration timeout) throws InterruptedException {
+    boolean awaitWorkers(Duration timeout) throws InterruptedException {
         long deadline = System.nanoTime() + timeout.toNanos();
         boolean ended = true;
         for (Workers group : workers.values()) {

@@ -96,7 +96,8 @@ public record QueueInspection(
                     time,
                     id.isEmpty() || time == null || Replays.run(it.getProps()).isPresent()));
         }
-        channel.basicNack(0, /* multiple= */ true, /* requeue= */ true);
+        // This returns the messages to their queue.
+        Link.abort(channel);
         return messages;
     }
 
