@@ -17,7 +17,7 @@ const onDisk = (file) => path.join(project, file);
 const read = (file) => readFileSync(onDisk(file), 'utf8');
 const isFolder = (file) => statSync(onDisk(file)).isDirectory();
 const isImage = (file) => /\.(png|jpe?g|gif|svg|webp)$/i.test(file);
-const isManualPage = (file) => /^docs\/.*\.md$/.test(file);
+const isManualPage = (file) => /^docs\/.*\.md$/.test(file) && !read(file).startsWith('# This page has moved\n');
 const textOf = (inline) =>
   inline.children
     .filter((token) => token.type === 'text' || token.type === 'code_inline')
@@ -67,7 +67,8 @@ export function sections() {
 
 /**
  * Returns the content of the site's pages and images by site path, and the problems found.
- * Each file or folder outside docs/ that a page links to gets a page too, so the site needs no repository URL.
+ * Each other file or folder that a page links to gets a page too, so the site needs no repository URL. Such a page is
+ * left out of the search.
  */
 export function readManual() {
   const manual = readdirSync(onDisk('docs'), { recursive: true })

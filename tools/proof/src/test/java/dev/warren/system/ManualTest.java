@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
@@ -67,20 +68,14 @@ class ManualTest {
     @MethodSource("pages")
     void its_links_lead_somewhere(String page) throws IOException {
         for (String link : found("]\\((?!http)([^)]+)\\)", text(page))) {
-            String[] parts = link.split("#", 2);
-            String target = parts[0].isEmpty()
-                    ? page
-                    : Path.of(page).resolveSibling(parts[0]).toString();
-            assertThat(PROJECT.resolve(target)).as("%s in %s", link, page).exists();
-            if (parts.length == 2) {
-                assertThat(found("(?m)^#+ (.*)", text(target)))
-                        .as("%s in %s", link, page)
-                        .map(it -> it.toLowerCase(Locale.ROOT)
-                                .replaceAll("[^\\w\\- ]", "")
-                                .replace(' ', '-'))
-                        .contains(parts[1]);
-            }
+            assertResolves(link, page);
         }
+    }
+
+    @ParameterizedTest
+    @CsvFileSource(resources = "/released-links.txt")
+    void a_link_in_a_released_message_or_alert_leads_somewhere(String link) throws IOException {
+        assertResolves(link, "released-links.txt");
     }
 
     @ParameterizedTest
@@ -111,6 +106,22 @@ class ManualTest {
     @Test
     void every_event_is_in_the_table() throws IOException {
         assertThat(text("docs/shop/events.md")).contains(Catalogue.names());
+    }
+
+    private static void assertResolves(String link, String page) throws IOException {
+        String[] parts = link.split("#", 2);
+        String target = parts[0].isEmpty()
+                ? page
+                : Path.of(page).resolveSibling(parts[0]).toString();
+        assertThat(PROJECT.resolve(target)).as("%s in %s", link, page).exists();
+        if (parts.length == 2) {
+            assertThat(found("(?m)^#+ (.*)", text(target)))
+                    .as("%s in %s", link, page)
+                    .map(it -> it.toLowerCase(Locale.ROOT)
+                            .replaceAll("[^\\w\\- ]", "")
+                            .replace(' ', '-'))
+                    .contains(parts[1]);
+        }
     }
 
     private static String withoutLinkTargets(String markdown) {
