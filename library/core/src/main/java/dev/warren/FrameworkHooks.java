@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 /** The methods of {@link WarrenBuilder} that only the starters call. They are inherited, because they are released there. */
 abstract sealed class FrameworkHooks permits WarrenBuilder {
     final Description service;
-    final EngineOptions engine;
+    final EngineOptions engineOptions;
     final JsonDefaults jsonDefaults;
 
     FrameworkHooks(String name) {
         service = new Description(name);
-        engine = new EngineOptions(service);
-        jsonDefaults = new JsonDefaults(service, engine);
+        engineOptions = new EngineOptions(service);
+        jsonDefaults = new JsonDefaults(service, engineOptions);
     }
 
     /**
@@ -81,7 +81,7 @@ abstract sealed class FrameworkHooks permits WarrenBuilder {
      */
     @ApiStatus.Internal
     public boolean hasBroker() {
-        return engine.broker != null;
+        return engineOptions.broker != null;
     }
 
     /**

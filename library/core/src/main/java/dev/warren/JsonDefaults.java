@@ -24,16 +24,16 @@ final class JsonDefaults {
     private static final Logger log = LoggerFactory.getLogger(JsonDefaults.class);
 
     private final Description service;
-    private final EngineOptions engine;
+    private final EngineOptions engineOptions;
     private boolean needsOrigin;
     private boolean isFromFormat8;
 
     /** The value of {@code warren.json} that keeps the JSON of format 8, or null if the property is set. */
     private @Nullable String advisedValue;
 
-    JsonDefaults(Description service, EngineOptions engine) {
+    JsonDefaults(Description service, EngineOptions engineOptions) {
         this.service = service;
-        this.engine = engine;
+        this.engineOptions = engineOptions;
     }
 
     void followOrigin(@Nullable String advisedValue) {
@@ -43,7 +43,7 @@ final class JsonDefaults {
 
     /** Chooses only once, so that a service that is stopped and started again stays the same. */
     void chooseForStart(Duration timeout) throws InterruptedException {
-        if (needsOrigin && engine.onlyMigrates()) {
+        if (needsOrigin && engineOptions.onlyMigrates()) {
             // The event classes are still checked, and another mapper could refuse them.
             chooseForCheck();
         } else if (needsOrigin) {
@@ -61,7 +61,7 @@ final class JsonDefaults {
 
     private Optional<ServiceOrigin> read() {
         try {
-            return Optional.of(Sql.transact(engine.tables(), it -> ServiceOrigin.read(it, service.name)));
+            return Optional.of(Sql.transact(engineOptions.tables(), it -> ServiceOrigin.read(it, service.name)));
         } catch (SQLException | RuntimeException e) {
             log.debug("The tables cannot be read before the migrations: {}", Failures.reason(e));
             return Optional.empty();
@@ -75,7 +75,7 @@ final class JsonDefaults {
     private ServiceOrigin readAfterMigrations(Duration timeout) throws InterruptedException {
         var origin = new CompletableFuture<ServiceOrigin>();
         try {
-            new ServiceStarter(service, engine, timeout).startHandlers(transaction -> {
+            new ServiceStarter(service, engineOptions, timeout).startHandlers(transaction -> {
                 origin.complete(ServiceOrigin.read(transaction, service.name));
                 return List.of("the mapper is not chosen yet");
             });

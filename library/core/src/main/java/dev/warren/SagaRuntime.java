@@ -46,6 +46,7 @@ final class SagaRuntime {
 
     private final Description service;
     private final DataSource database;
+    private final SagaServices services;
     private final SagaEngine engine;
     private final SagaTable table;
 
@@ -54,7 +55,7 @@ final class SagaRuntime {
         this.service = service;
         database = infrastructure.database();
         Programs programs = service.sagas.programs(service.codec, service.events());
-        var services = SagaServices.of(
+        services = SagaServices.of(
                 effectConcurrency,
                 programs.definitions(),
                 new SagaInterceptors(service.publishInterceptors, service.consumeInterceptors));
@@ -62,7 +63,10 @@ final class SagaRuntime {
         services.calls().guards().forEach(it -> it.measure(infrastructure.meters()));
         engine = new SagaEngine(programs, infrastructure.clock(), services);
         release = new SagaReleaseCheck(
-                new ReleaseCheck(programs, service.sagas.removed), engine, infrastructure.database());
+                new ReleaseCheck(programs, service.sagas.removed),
+                services.definitions(),
+                infrastructure.clock(),
+                database);
         runningCalls = new RunningCalls(programs, instance);
         pendingCalls = new PendingCalls(programs, infrastructure.clock());
         table = new SagaTable(
@@ -106,7 +110,7 @@ final class SagaRuntime {
 
     void reportTo(ProgressMonitor progress) {
         if (!service.sagas.isEmpty()) {
-            progress.add(Unfinished.Kind.DUE, engine.services()::unfinished);
+            progress.add(Unfinished.Kind.DUE, services::unfinished);
         }
     }
 
@@ -115,7 +119,7 @@ final class SagaRuntime {
     }
 
     Collection<Guard> guards() {
-        return engine.services().calls().guards();
+        return services.calls().guards();
     }
 
     /** Returns the operations on the sagas, whose commands go to the path of the {@link #decider}. */

@@ -53,7 +53,7 @@ import org.apiguardian.api.API;
 @API(status = STABLE)
 public final class WarrenBuilder extends FrameworkHooks {
 
-    private final ServiceInspector inspector = new ServiceInspector(service, engine);
+    private final ServiceInspector inspector = new ServiceInspector(service, engineOptions);
     private Duration startupTimeout = Duration.ofMinutes(1);
 
     WarrenBuilder(String name) {
@@ -62,7 +62,7 @@ public final class WarrenBuilder extends FrameworkHooks {
 
     /** Sets the service's PostgreSQL database. Warren creates its outbox, inbox and other tables there. */
     public WarrenBuilder database(DataSource database) {
-        engine.database = database;
+        engineOptions.database = database;
         return this;
     }
 
@@ -71,7 +71,7 @@ public final class WarrenBuilder extends FrameworkHooks {
      * database as {@link #database}. The default is plain JDBC.
      */
     public WarrenBuilder transactions(Transactions transactions) {
-        engine.transactions = transactions;
+        engineOptions.transactions = transactions;
         service.managesTransactions = transactions != null;
         return this;
     }
@@ -101,8 +101,8 @@ public final class WarrenBuilder extends FrameworkHooks {
      */
     public WarrenBuilder broker(ConnectionFactory broker, List<Address> nodes) {
         Tls.requireVerification(broker);
-        engine.broker = broker;
-        engine.nodes = nodes;
+        engineOptions.broker = broker;
+        engineOptions.nodes = nodes;
         return this;
     }
 
@@ -345,7 +345,7 @@ public final class WarrenBuilder extends FrameworkHooks {
      * OpenTelemetry bridge. By default, trace context is propagated but no spans are recorded.
      */
     public WarrenBuilder tracing(OpenTelemetry telemetry) {
-        engine.tracing = new Tracing(telemetry);
+        engineOptions.tracing = new Tracing(telemetry);
         return this;
     }
 
@@ -458,7 +458,7 @@ public final class WarrenBuilder extends FrameworkHooks {
 
     /** Sets the registry for Warren's metrics, which {@link Warren#close} removes. The default is Micrometer's global registry. */
     public WarrenBuilder meterRegistry(MeterRegistry meters) {
-        engine.meters = meters;
+        engineOptions.meters = meters;
         return this;
     }
 
@@ -477,7 +477,7 @@ public final class WarrenBuilder extends FrameworkHooks {
      * @throws IllegalArgumentException if there is no such setting, or the value has the wrong type
      */
     public WarrenBuilder set(String setting, Object value) {
-        engine.set(setting, value);
+        engineOptions.set(setting, value);
         return this;
     }
 
@@ -516,7 +516,7 @@ public final class WarrenBuilder extends FrameworkHooks {
         service.check().requireHandlers();
         jsonDefaults.chooseForStart(startupTimeout);
         service.check().requireReadableEvents();
-        return new ServiceStarter(service, engine, startupTimeout).startHandlers(jsonDefaults::record);
+        return new ServiceStarter(service, engineOptions, startupTimeout).startHandlers(jsonDefaults::record);
     }
 
     /**
@@ -545,7 +545,7 @@ public final class WarrenBuilder extends FrameworkHooks {
             throws InterruptedException {
         service.check().requireNoHandlers();
         service.check().requireReadableEvents();
-        return new ServiceStarter(service, engine, startupTimeout)
+        return new ServiceStarter(service, engineOptions, startupTimeout)
                 .startDecider(new Service<>(participant(), contract(), decider, states, effects));
     }
 

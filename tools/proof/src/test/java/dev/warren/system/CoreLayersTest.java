@@ -11,6 +11,7 @@ import dev.warren.messaging.Messaging;
 import dev.warren.messaging.batch.ServiceRuntime;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.supervision.Lifecycle;
+import dev.warren.saga.store.SagaEngine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,6 +73,15 @@ class CoreLayersTest {
                         "WarrenBuilder uses ServiceStarter",
                         "ContractServiceBuilder uses ServiceStarter",
                         "JsonDefaults uses ServiceStarter");
+    }
+
+    @Test
+    void no_part_of_the_sagas_reaches_another_through_their_engine() {
+        // The released constructors of SagaTable take the engine.
+        assertThat(CORE.get(SagaEngine.class).getMethod("services").getAccessesToSelf())
+                .map(it -> it.getOriginOwner().getSimpleName() + "."
+                        + it.getOrigin().getName())
+                .containsOnly("SagaTable.<init>");
     }
 
     @Test

@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** Makes every decision about a delivery, and performs none. Never blocks. Thread-safe. */
+/**
+ * Makes every decision about a delivery, which the {@link Router} then performs. It also reports a delivery that has
+ * waited long for another instance. Never blocks. Thread-safe.
+ */
 record Dispatcher(
         Participant service,
         RouteTable table,

@@ -36,8 +36,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts and stops one service. The numbered steps list all its parts in the order of their start. They stop in the
- * reverse order of their {@link Phase}, and within a phase in the reverse order of their start.
+ * Starts and stops one service. The numbered steps list its parts in the order of their start, except those that start
+ * on first use. They stop in the reverse order of their {@link Phase}, and within a phase in the reverse order of their
+ * start.
  */
 @ApiStatus.Internal
 public final class Engine {
@@ -188,7 +189,7 @@ public final class Engine {
 
     /**
      * Step 5, only for a {@code WarrenBuilder}, on the caller's thread. It waits for the outbox sweep of step 4. If it
-     * fails, the builder stops everything.
+     * fails, the caller stops everything.
      * The shop's services do not wait, and call {@link #startRequests} and {@link #startAnswering} as they need them.
      */
     public void startApplication(ApplicationParts application, Duration timeout)

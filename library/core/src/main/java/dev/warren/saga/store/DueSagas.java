@@ -7,6 +7,7 @@ import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.limit.Guard;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -77,7 +78,10 @@ final class DueSagas {
                 from effects where effect is not null)
             select effect from effects where effect is not null""";
 
-    private final SagaEngine engine;
+    private final Programs programs;
+    private final KnownDefinitions definitions;
+    private final Calls calls;
+    private final Clock clock;
     private final Sql.Values sagas;
 
     /** This release's effects, and those of earlier ones for which calls still wait. */
@@ -85,11 +89,14 @@ final class DueSagas {
 
     private long nextHousekeeping = System.nanoTime();
 
-    DueSagas(SagaEngine engine) {
-        this.engine = engine;
-        sagas = new Sql.Values("text", engine.programs().names().toArray());
-        engine.programs().names().stream()
-                .flatMap(it -> engine.programs().model(it).stream())
+    DueSagas(Programs programs, KnownDefinitions definitions, Calls calls, Clock clock) {
+        this.programs = programs;
+        this.definitions = definitions;
+        this.calls = calls;
+        this.clock = clock;
+        sagas = new Sql.Values("text", programs.names().toArray());
+        programs.names().stream()
+                .flatMap(it -> programs.model(it).stream())
                 .forEach(it -> effects.addAll(it.effects()));
     }
 
@@ -100,8 +107,8 @@ final class DueSagas {
 
     /** See {@link RoutedDeadlines#dueWithoutBroker}. */
     List<Command> findCalls(Connection connection, Instant now, int limit) throws SQLException {
-        var calls = new ArrayList<>(find(connection, NO_DEADLINES, now, limit, handler -> now));
-        calls.addAll(Sql.select(
+        var due = new ArrayList<>(find(connection, NO_DEADLINES, now, limit, handler -> now));
+        due.addAll(Sql.select(
                 connection,
                 RETRIES,
                 row -> new Command.SagaCommand(SagaRows.key(row), new StepsInput.RetryDue()),
@@ -109,8 +116,8 @@ final class DueSagas {
                 now,
                 sagas,
                 ofNewerReleases(),
-                limit - calls.size()));
-        return calls;
+                limit - due.size()));
+        return due;
     }
 
     /** See {@link RoutedDeadlines#due}. */
@@ -124,18 +131,15 @@ final class DueSagas {
     private List<Command> find(
             Connection connection, String query, Instant time, int limit, Function<String, Instant> handledUntil)
             throws SQLException {
-        var handlers =
-                engine.programs().names().stream().map(Programs::handlerName).toList();
-        var services = engine.services();
+        var handlers = programs.names().stream().map(Programs::handlerName).toList();
         if (System.nanoTime() - nextHousekeeping >= 0) {
             nextHousekeeping = System.nanoTime() + HOUSEKEEPING.toNanos();
-            services.definitions().heartbeat(connection);
+            definitions.heartbeat(connection);
             effects.addAll(Sql.select(connection, QUEUED_EFFECTS, row -> row.text("effect")));
         }
-        int least = time.isAfter(engine.clock().instant()) ? 1 : 0;
+        int least = time.isAfter(clock.instant()) ? 1 : 0;
         var room = new TreeMap<String, Integer>();
-        effects.forEach(
-                it -> room.put(it, Math.max(least, services.calls().of(it).room())));
+        effects.forEach(it -> room.put(it, Math.max(least, calls.of(it).room())));
         var probing = effects.stream()
                 .filter(it -> room.getOrDefault(it, 0) > 0 && isOpen(it))
                 .toList();
@@ -155,19 +159,18 @@ final class DueSagas {
                 limit);
         room.forEach((effect, left) -> {
             if (left > 0 && due.size() < limit) {
-                services.calls().of(effect).backlogIsEmpty();
+                calls.of(effect).backlogIsEmpty();
             }
         });
         return probing.isEmpty() ? due : withProbes(connection, due, probing, time);
     }
 
     private Sql.Values ofNewerReleases() {
-        return new Sql.Values(
-                "text", engine.services().definitions().runningElsewhere().toArray());
+        return new Sql.Values("text", definitions.runningElsewhere().toArray());
     }
 
     private boolean isOpen(String effect) {
-        Guard guard = engine.services().calls().guard(effect);
+        Guard guard = calls.guard(effect);
         return guard != null && guard.isOpen();
     }
 

@@ -13,7 +13,9 @@ import org.jspecify.annotations.Nullable;
 /** Applies one input to one stored instance. Not thread-safe. */
 final class SagaChange {
 
-    private final SagaEngine engine;
+    private final Programs programs;
+    private final KnownDefinitions definitions;
+    private final Calls calls;
     private final Program<Object, Object, Object> program;
     private final SagaKey key;
     private final @Nullable StoredSaga before;
@@ -22,12 +24,20 @@ final class SagaChange {
     /** Read before the decision, because a decider may change its state in place. */
     private final @Nullable Instant ownDeadline;
 
-    SagaChange(SagaEngine engine, SagaKey key, @Nullable StoredSaga before, Instant now) {
-        this.engine = engine;
+    SagaChange(
+            Programs programs,
+            KnownDefinitions definitions,
+            Calls calls,
+            SagaKey key,
+            @Nullable StoredSaga before,
+            Instant now) {
+        this.programs = programs;
+        this.definitions = definitions;
+        this.calls = calls;
         this.key = key;
         this.before = before;
         this.now = now;
-        program = engine.programs().get(key.saga());
+        program = programs.get(key.saga());
         ownDeadline = before == null ? null : program.deadline(before.state());
     }
 
@@ -53,16 +63,15 @@ final class SagaChange {
 
     /** @param withEffects false in a transaction whose commit Warren does not see */
     Decision<StoredSaga, SagaEngine.SagaEffect> apply(Object input, boolean withEffects) {
-        var steps = engine.programs().steps(key.saga());
+        var steps = programs.steps(key.saga());
         var run = steps == null
                 ? null
                 : new StepsDecision<>(
-                        engine.programs(),
+                        programs,
                         steps,
                         key.key(),
                         before,
-                        effect -> withEffects
-                                && engine.services().calls().of(effect).admits());
+                        effect -> withEffects && calls.of(effect).admits());
         boolean isDequeued = input instanceof StepsInput.FreePlace || input instanceof StepsInput.RetryDue;
         return switch (decide(run, input, withEffects)) {
             case Decision.Ignored<Object, Object> it
@@ -163,7 +172,7 @@ final class SagaChange {
                 run == null ? earlier.stamp().startedBy() : run.startedBy,
                 run == null ? earlier.stamp().starterKey() : run.starterKey,
                 run == null ? earlier.stamp().starterReplies() : run.starterReplies,
-                engine.services().definitions().fingerprint(key.saga()),
+                definitions.fingerprint(key.saga()),
                 run == null ? earlier.stamp().headers() : run.headers);
         return new RowDetails(
                 stamp,
@@ -173,7 +182,7 @@ final class SagaChange {
                         ? Timers.timeoutSince(before, steps, now)
                         : keepsDeadline ? earlier.timeoutSince() : now,
                 state instanceof SagaState<?> steps ? Timers.firstOther(steps) : null,
-                engine.programs().queuedFor(key.saga(), state),
+                programs.queuedFor(key.saga(), state),
                 isDequeued || earlier.wasDequeued(),
                 run == null ? Map.of() : run.commands,
                 run == null || run.failed.isEmpty()

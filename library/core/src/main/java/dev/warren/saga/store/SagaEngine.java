@@ -146,7 +146,7 @@ public record SagaEngine(Programs programs, Clock clock, SagaServices services)
                         "An instance of saga %s %s".formatted(stored.key().saga(), e.getMessage()));
             }
         }
-        var change = new SagaChange(this, command.key(), stored, now);
+        var change = new SagaChange(programs, services.definitions(), services.calls(), command.key(), stored, now);
         return switch (command) {
             case Command.SagaCommand it -> change.apply(it.input(), withEffects);
             case Command.SagaDeadline it -> hasMoved(stored, it.deadline()) ? Decision.ignore() : change.expire();

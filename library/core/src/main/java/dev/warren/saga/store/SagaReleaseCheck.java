@@ -8,6 +8,7 @@ import dev.warren.messaging.instances.InstanceDeclarations;
 import dev.warren.messaging.instances.Peers;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -38,7 +39,8 @@ public final class SagaReleaseCheck implements InstanceDeclarations.Observer {
             "select from /*warren.*/warren_sagas where saga = ? and step is not null limit 1";
 
     private final ReleaseCheck check;
-    private final SagaEngine engine;
+    private final KnownDefinitions definitions;
+    private final Clock clock;
     private final DataSource database;
     private final CompletableFuture<Void> stopping = new CompletableFuture<>();
     private final AtomicBoolean isBegun = new AtomicBoolean();
@@ -48,14 +50,15 @@ public final class SagaReleaseCheck implements InstanceDeclarations.Observer {
     /** The sagas that this instance lacks, and has seen in other running instances. */
     private final Set<String> elsewhere = ConcurrentHashMap.newKeySet();
 
-    public SagaReleaseCheck(ReleaseCheck check, SagaEngine engine, DataSource database) {
+    public SagaReleaseCheck(ReleaseCheck check, KnownDefinitions definitions, Clock clock, DataSource database) {
         this.check = check;
-        this.engine = engine;
+        this.definitions = definitions;
+        this.clock = clock;
         this.database = database;
     }
 
     public List<Declared> declarations() {
-        return engine.programs().names().stream()
+        return check.programs().names().stream()
                 .map(it -> new Declared(Declared.Kind.SAGA, it))
                 .toList();
     }
@@ -64,7 +67,7 @@ public final class SagaReleaseCheck implements InstanceDeclarations.Observer {
         return peers.running().stream()
                 .filter(it -> it.kind() == Declared.Kind.SAGA)
                 .map(Declared::name)
-                .filter(it -> !engine.programs().names().contains(it)
+                .filter(it -> !check.programs().names().contains(it)
                         && !check.abandoned().contains(it))
                 .toList();
     }
@@ -98,16 +101,14 @@ public final class SagaReleaseCheck implements InstanceDeclarations.Observer {
 
     public List<String> beforeStart(Connection transaction, Peers peers) throws SQLException {
         elsewhere.addAll(runningElsewhere(peers));
-        ReleaseCheck.Result result =
-                ofOwnSagas().sample(transaction, engine.clock().instant());
-        if (result.problems().isEmpty() && !engine.programs().names().isEmpty()) {
-            boolean isRestart = engine.services().definitions().ranLast(transaction);
-            engine.services().definitions().register(transaction);
-            for (String saga : engine.programs().names()) {
-                var steps = engine.programs().steps(saga);
+        ReleaseCheck.Result result = ofOwnSagas().sample(transaction, clock.instant());
+        if (result.problems().isEmpty() && !check.programs().names().isEmpty()) {
+            boolean isRestart = definitions.ranLast(transaction);
+            definitions.register(transaction);
+            for (String saga : check.programs().names()) {
+                var steps = check.programs().steps(saga);
                 if (steps != null) {
-                    steps.links.record(
-                            transaction, engine.services().definitions().fingerprint(saga));
+                    steps.links.record(transaction, definitions.fingerprint(saga));
                 }
             }
             if (!result.isComplete() && !isRestart && isBegun.compareAndSet(false, true)) {
@@ -121,9 +122,8 @@ public final class SagaReleaseCheck implements InstanceDeclarations.Observer {
         // The first pause lets the start's own transaction commit.
         for (Duration pause = Duration.ofSeconds(1); !Waits.happens(stopping, pause); pause = RETRY) {
             try {
-                List<String> problems = Sql.transact(
-                        database,
-                        it -> ofOwnSagas().beforeStart(it, engine.clock().instant()));
+                List<String> problems =
+                        Sql.transact(database, it -> ofOwnSagas().beforeStart(it, clock.instant()));
                 problem = problems.isEmpty() ? null : String.join("; ", problems);
                 problems.forEach(
                         it -> log.error("This release cannot continue all sagas. Correct it or roll it back. {}", it));

@@ -83,7 +83,8 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command>, Ro
                 from greatest(0, least(?, ? - (extract(epoch from coalesce(timeout_since, since)) * 1000)::bigint)) as overlap)
             where deadline is not null and (timeout_since is not null or other_timer is null)""";
 
-    private final SagaEngine engine;
+    private final KnownDefinitions knownDefinitions;
+    private final Clock clock;
     private final Programs programs;
     final SagaMeters meters;
     private final DueSagas due;
@@ -112,10 +113,11 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command>, Ro
             @Nullable RunningCalls runningCalls) {
         this.runningCalls = runningCalls;
         this.deadLetters = deadLetters;
-        this.engine = engine;
+        this.knownDefinitions = engine.services().definitions();
+        this.clock = engine.clock();
         this.programs = engine.programs();
         this.meters = new SagaMeters(programs.names(), meters);
-        due = new DueSagas(engine);
+        due = new DueSagas(programs, knownDefinitions, engine.services().calls(), clock);
     }
 
     @Override
@@ -144,7 +146,7 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command>, Ro
         loaded.values()
                 .forEach(it ->
                         Optional.ofNullable(it.details().stamp().definition()).ifPresent(definitions::add));
-        engine.services().definitions().lookUp(transaction, definitions);
+        knownDefinitions.lookUp(transaction, definitions);
         new UnansweredCommands(programs).check(transaction, commands, loaded);
         return loaded;
     }
@@ -333,7 +335,7 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command>, Ro
 
     @Override
     public void postpone(Connection transaction, Duration by) throws SQLException {
-        Sql.update(transaction, EXTEND, by.toMillis(), engine.clock().millis());
+        Sql.update(transaction, EXTEND, by.toMillis(), clock.millis());
     }
 
     @Override
