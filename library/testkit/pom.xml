@@ -14,6 +14,7 @@
 
     <properties>
         <module.name>dev.warren.local</module.name>
+        <largest-archive.skip>${maven.test.skip}</largest-archive.skip>
     </properties>
 
     <dependencies>
@@ -161,6 +162,12 @@
 
     <profiles>
         <profile>
+            <id>quick</id>
+            <properties>
+                <largest-archive.skip>true</largest-archive.skip>
+            </properties>
+        </profile>
+        <profile>
             <!-- For users of the test kit. Gradle also activates a profile by an absent property, but not by the platform. -->
             <id>all-platforms</id>
             <activation>
@@ -228,6 +235,19 @@
                                 </goals>
                                 <configuration>
                                     <outputFile>${project.build.directory}/test.classpath</outputFile>
+                                </configuration>
+                            </execution>
+                            <execution>
+                                <!-- For LargestArchiveIT. As a dependency, every build would download its 71 MB. -->
+                                <id>largest-archive</id>
+                                <phase>pre-integration-test</phase>
+                                <goals>
+                                    <goal>copy</goal>
+                                </goals>
+                                <configuration>
+                                    <skip>${largest-archive.skip}</skip>
+                                    <artifact>io.zonky.test.postgres:embedded-postgres-binaries-darwin-arm64v8:${embedded-postgres-binaries.version}</artifact>
+                                    <stripVersion>true</stripVersion>
                                 </configuration>
                             </execution>
                         </executions>
