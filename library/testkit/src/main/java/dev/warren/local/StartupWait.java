@@ -23,6 +23,9 @@ public final class StartupWait {
     /** 5% of one processor. An idle server uses less for its timers and for answering the checks. */
     private static final Duration LEAST_CPU = PERIOD.dividedBy(20);
 
+    /** On macOS, the JDK knows only the CPU time of its own process. */
+    private static final boolean MAC = System.getProperty("os.name").startsWith("Mac");
+
     private final LongSupplier work;
     private final long leastWork;
     private final LongSupplier nanoTime;
@@ -97,8 +100,26 @@ public final class StartupWait {
     static long cpuNanos(RunningProcess process) {
         return ProcessHandle.of(process.pid()).stream()
                 .flatMap(handle -> Stream.concat(Stream.of(handle), handle.descendants()))
-                .flatMap(handle -> handle.info().totalCpuDuration().stream())
+                .flatMap(handle ->
+                        (MAC ? cpuTimeFromPs(handle.pid()) : handle.info().totalCpuDuration()).stream())
                 .mapToLong(Duration::toNanos)
                 .sum();
+    }
+
+    private static Optional<Duration> cpuTimeFromPs(long pid) {
+        return Command.of("ps", "-o", "time=", "-p", Long.toString(pid)).run().lines().stream()
+                .map(String::strip)
+                .filter(line -> line.matches("(\\d+:)+\\d+([.,]\\d+)?"))
+                .map(StartupWait::parseCpuTime)
+                .findFirst();
+    }
+
+    /** Reads the whole seconds of {@code [HOURS:]MINUTES:SECONDS[.HUNDREDTHS]}. */
+    static Duration parseCpuTime(String text) {
+        long seconds = 0;
+        for (String field : text.replaceFirst("[.,].*", "").split(":")) {
+            seconds = seconds * 60 + Long.parseLong(field);
+        }
+        return Duration.ofSeconds(seconds);
     }
 }

@@ -46,4 +46,10 @@ class StartupWaitTest {
 
         assertThat(StartupWait.cpuNanos(self)).isPositive();
     }
+
+    @Test
+    void the_cpu_time_can_be_read_from_ps_as_macos_and_linux_print_it() {
+        assertThat(StartupWait.parseCpuTime("61:07.25")).hasSeconds(3667);
+        assertThat(StartupWait.parseCpuTime("01:01:07")).hasSeconds(3667);
+    }
 }
