@@ -9,8 +9,8 @@ class BrokerPrograms {
         return RabbitInstallation.find();
     }
 
-    RabbitInstallation install() {
-        return RabbitInstallation.findOrInstall(System.out::println);
+    RabbitInstallation install(BrokerData data) {
+        return data.installation("Docker is unavailable", System.out::println);
     }
 
     boolean hasDocker() {
@@ -19,13 +19,6 @@ class BrokerPrograms {
 
     /** Returns whether Docker has the broker's image afterwards. */
     boolean pullImage() {
-        String image = RabbitRelease.CURRENT.image();
-        if (Command.of("docker", "image", "inspect", image).run().succeeded()) {
-            return true;
-        }
-        System.out.println("docker pull " + image + " …");
-        return Command.of("docker", "pull", "-q", image)
-                .run(System.err::println)
-                .succeeded();
+        return DockerCommand.ON_PATH.obtainImage(RabbitRelease.CURRENT.image(), System.out::println);
     }
 }

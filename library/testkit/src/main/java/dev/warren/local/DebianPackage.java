@@ -22,22 +22,29 @@ final class DebianPackage {
 
     private DebianPackage() {}
 
-    /** The broker's. */
-    static void install(Consumer<String> progress) {
-        progress.accept("apt-get install rabbitmq-server …");
-        install(List.of("rabbitmq-server"), line -> {}).ifPresent(why -> {
-            throw RabbitInstallation.notInstalled("No rabbitmq-server was found: " + why + ".");
+    /** Returns why it could not be installed. */
+    static Optional<String> installBroker(Consumer<String> progress) {
+        return whyNotAllowed().or(() -> {
+            progress.accept("apt-get install rabbitmq-server …");
+            return install(List.of("rabbitmq-server"), line -> {});
         });
     }
 
-    /** @return why they could not be installed */
-    static Optional<String> install(List<String> packages, Consumer<String> progress) {
+    static Optional<String> whyNotAllowed() {
         if (!Files.isExecutable(APT_GET)) {
             return Optional.of("this machine has no apt-get to install it");
         }
         if (!"root".equals(System.getProperty("user.name"))) {
             return Optional.of(
                     "only root may install packages, but the current user is " + System.getProperty("user.name"));
+        }
+        return Optional.empty();
+    }
+
+    /** @return why they could not be installed */
+    static Optional<String> install(List<String> packages, Consumer<String> progress) {
+        if (whyNotAllowed().isPresent()) {
+            return whyNotAllowed();
         }
         Set<Long> portMappers = portMappers();
         Set<String> units = enabledUnits();

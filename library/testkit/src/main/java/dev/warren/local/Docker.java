@@ -67,13 +67,23 @@ public final class Docker {
                         : "the Docker daemon does not respond");
     }
 
+    /** Explains why Testcontainers has started no container, in sentences. */
+    static String whyNotForTests(Optional<String> hindrance) {
+        return hindrance
+                .map(why -> "No container can start, because " + why + ".")
+                .orElse("The docker command works, but Testcontainers could not use its engine. With Colima or Podman,"
+                        + " set DOCKER_HOST to the engine's socket, and TESTCONTAINERS_DOCKER_SOCKET_OVERRIDE to"
+                        + " /var/run/docker.sock. Docker Engine 29 needs Testcontainers 2.0.2 or newer, but a parent POM"
+                        + " such as micronaut-parent can select an older one.");
+    }
+
     /** The container that a port of this machine leads to; empty when there is none or Docker does not tell. */
     public static Optional<Container> publishing(int port) {
         if (hindrance().isPresent()) {
             return Optional.empty();
         }
-        return Command.of("docker", "ps", "--filter", "publish=" + port, "--format", "{{.Names}} {{.Image}}")
-                .run()
+        return DockerCommand.ON_PATH
+                .run("ps", "--filter", "publish=" + port, "--format", "{{.Names}} {{.Image}}")
                 .lines()
                 .stream()
                 .map(line -> line.split(" ", 2))

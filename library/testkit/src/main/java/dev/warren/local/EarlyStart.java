@@ -95,6 +95,10 @@ public final class EarlyStart {
                 || RabbitCluster.find(broker).isPresent()) {
             return Optional.empty();
         }
+        var data = new BrokerData(local, BrokerCache.ofUser());
+        if (data.belongsToCachedBroker()) {
+            return Optional.of(programs.install(data));
+        }
         Optional<RabbitInstallation> installed = programs.find();
         if (Files.exists(nodeWasLast(broker)) && installed.isPresent()) {
             return installed;
@@ -104,7 +108,7 @@ public final class EarlyStart {
         if (programs.hasDocker() && (ranBefore || programs.pullImage())) {
             return Optional.empty();
         }
-        return installed.or(() -> Optional.of(programs.install()));
+        return installed.or(() -> Optional.of(programs.install(data)));
     }
 
     private void startDatabase() {

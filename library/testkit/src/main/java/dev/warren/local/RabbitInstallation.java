@@ -57,10 +57,20 @@ public record RabbitInstallation(Path scripts) {
      */
     public static RabbitInstallation findOrInstall(Consumer<String> progress) {
         return find().orElseGet(() -> {
-            DebianPackage.install(progress);
+            DebianPackage.installBroker(progress).ifPresent(why -> {
+                throw notInstalled("No rabbitmq-server was found: " + why + ".");
+            });
             return find().orElseThrow(() -> notInstalled("apt-get installed rabbitmq-server, but "
                     + DEBIAN.resolve("rabbitmq-server") + " does not exist."));
         });
+    }
+
+    /** Like {@link #findOrInstall}, but reports a failed installation to {@code progress} and returns nothing. */
+    static Optional<RabbitInstallation> tryToInstall(Consumer<String> progress) {
+        if (find().isEmpty() && DebianPackage.whyNotAllowed().isEmpty()) {
+            DebianPackage.installBroker(progress).ifPresent(progress);
+        }
+        return find();
     }
 
     /** There is no RabbitMQ on this machine and it could not be installed; nothing was left behind. */

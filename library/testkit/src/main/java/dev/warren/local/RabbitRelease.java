@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A release series of RabbitMQ that the tests run on. Unless it is the installed one, it comes from conda-forge.
+ * A release series of RabbitMQ. Unless it is the installed one, it is in the user's cache.
  *
  * @param series the major and minor version, such as {@code 4.2}
- * @param cache the folder for the conda environments of this user
+ * @param cache the folder that holds one environment for each series
  */
 record RabbitRelease(String series, Path cache) {
     private static final Path USER_CACHE = Path.of(System.getProperty("user.home"), ".cache", "warren");
@@ -42,9 +42,16 @@ record RabbitRelease(String series, Path cache) {
     Optional<RabbitInstallation> find() {
         return RabbitInstallation.find()
                 .filter(installed -> installed.version().filter(this::includes).isPresent())
-                .or(() -> Files.exists(completionMarker())
-                        ? Optional.of(new RabbitInstallation(environment().resolve("lib/rabbitmq/sbin")))
-                        : Optional.empty());
+                .or(() -> isCached() ? Optional.of(installation()) : Optional.empty());
+    }
+
+    boolean isCached() {
+        return Files.exists(completionMarker());
+    }
+
+    /** Returns the programs in the cache. */
+    RabbitInstallation installation() {
+        return new RabbitInstallation(environment().resolve("lib/rabbitmq/sbin"));
     }
 
     /**
@@ -54,28 +61,45 @@ record RabbitRelease(String series, Path cache) {
      * @return the reason why it could not be installed
      */
     Optional<String> install(String searchPath) {
+        // The scripts contain their own path, so the environment cannot be built elsewhere and then renamed.
+        var command = List.of("/bin/sh", "-euc", INSTALL, environment().toString(), series);
+        return create(() -> {
+            Command.Outcome outcome = new Command(command, Map.of("PATH", searchPath)).run();
+            return outcome.succeeded() ? Optional.empty() : Optional.of(outcome.tail());
+        });
+    }
+
+    /** Takes programs that were unpacked in the same layout. Returns the reason for a failure. */
+    Optional<String> moveIntoCache(Path unpacked) {
+        return create(() -> {
+            Files.move(unpacked, environment());
+            return Optional.empty();
+        });
+    }
+
+    private interface Installer {
+        Optional<String> run() throws IOException;
+    }
+
+    private Optional<String> create(Installer installer) {
         try {
             Files.createDirectories(cache);
-            // The scripts contain their own path, so the environment cannot be built elsewhere and then renamed.
             Path lock = Path.of(environment() + ".lock");
             try (var file = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
                 file.lock();
-                return Files.exists(completionMarker()) ? Optional.empty() : createEnvironment(searchPath);
+                if (isCached()) {
+                    return Optional.empty();
+                }
+                Folders.delete(environment());
+                Optional<String> failure = installer.run();
+                if (failure.isEmpty()) {
+                    Files.createFile(completionMarker());
+                }
+                return failure;
             }
         } catch (IOException e) {
             return Optional.of(environment() + " could not be written: " + e);
         }
-    }
-
-    private Optional<String> createEnvironment(String searchPath) throws IOException {
-        Folders.delete(environment());
-        var command = List.of("/bin/sh", "-euc", INSTALL, environment().toString(), series);
-        Command.Outcome outcome = new Command(command, Map.of("PATH", searchPath)).run();
-        if (!outcome.succeeded()) {
-            return Optional.of(outcome.tail());
-        }
-        Files.createFile(completionMarker());
-        return Optional.empty();
     }
 
     private Path environment() {

@@ -102,7 +102,7 @@ public record TestBroker(String host, int port, RabbitAdmin admin, boolean endsW
                 "");
     }
 
-    private static RabbitNode dedicatedNode(RabbitInstallation installation, String settings) {
+    static RabbitNode dedicatedNode(RabbitInstallation installation, String settings) {
         TestFolders.sweep();
         Path folder = TestFolders.create("broker");
         RabbitNode node = RabbitNode.in(folder, "warren");
@@ -130,7 +130,8 @@ public record TestBroker(String host, int port, RabbitAdmin admin, boolean endsW
                 .or(TestBroker::inDocker)
                 .orElseThrow(() -> RabbitInstallation.notInstalled(
                         "The tests need a RabbitMQ broker, but Docker is unavailable, and"
-                                + " WARREN_TEST_AMQP_URI and WARREN_TEST_AMQP_ADMIN_URI do not name a running one."));
+                                + " WARREN_TEST_AMQP_URI and WARREN_TEST_AMQP_ADMIN_URI do not name a running one. "
+                                + Docker.whyNotForTests(Docker.hindrance())));
     }
 
     private static Optional<TestBroker> named() {

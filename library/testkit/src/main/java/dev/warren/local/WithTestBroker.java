@@ -59,9 +59,8 @@ public final class WithTestBroker {
     private static int run(List<String> build) throws InterruptedException {
         boolean brokerOnly = Boolean.getBoolean("warren.test.broker-only");
         List<TestTool> missing = missingTools(brokerOnly ? List.of(TestTool.RABBITMQ) : List.of(TestTool.values()));
-        List<String> leftOut = missing.stream()
-                .map(tool -> "LEFT OUT: every test that " + tool.howToGet())
-                .collect(Collectors.toCollection(ArrayList::new));
+        List<String> leftOut =
+                missing.stream().map(WithTestBroker::leftOutFor).collect(Collectors.toCollection(ArrayList::new));
         Optional<RabbitInstallation> current = brokerOnly ? Optional.empty() : obtain(RabbitRelease.CURRENT, leftOut);
         Optional<RabbitInstallation> oldest = brokerOnly ? Optional.empty() : obtain(RabbitRelease.OLDEST, leftOut);
         if (!leftOut.isEmpty() && "true".equals(System.getenv("CI"))) {
@@ -72,7 +71,7 @@ public final class WithTestBroker {
         }
         ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(build)).inheritIO();
         Map<String, String> environment = builder.environment();
-        current.ifPresent(installation -> environment.put("PATH", pathWith(installation)));
+
         List<Supplier<Map<String, String>>> servers = new ArrayList<>();
         if (!environment.containsKey(BuildPostgres.VARIABLE)) {
             servers.add(BuildPostgres::start);
@@ -84,13 +83,24 @@ public final class WithTestBroker {
         } else if (current.isPresent()) {
             servers.add(
                     () -> share(TestBroker.start(current.get(), AS_NEWER_BROKERS), MAIN, "All tests share one broker"));
-        } else if (!missing.contains(TestTool.RABBITMQ) || Docker.maybeThere() || Ports.answers(5672)) {
+        } else if (!missing.contains(TestTool.RABBITMQ)) {
             servers.add(() -> share(TestBroker.get(), MAIN, "All tests share one broker"));
         } else {
-            builder.command().add("-DskipITs");
-            leftOut.add("LEFT OUT: all integration tests (*IT), because no broker was found. Start Docker, or set "
-                    + "WARREN_TEST_AMQP_URI to a running broker");
+            Optional<TestBroker> broker = withoutInstallation();
+            broker.ifPresent(it -> servers.add(() -> share(it, MAIN, "All tests share one broker")));
+            if (broker.isEmpty()) {
+                builder.command().add("-DskipITs");
+                leftOut.add("LEFT OUT: all integration tests (*IT), because no broker was found. Start Docker, or set "
+                        + "WARREN_TEST_AMQP_URI to a running broker");
+            }
         }
+        current.or(() -> missing.contains(TestTool.RABBITMQ)
+                        ? BrokerCache.ofUser().find(null).map(RabbitRelease::installation)
+                        : Optional.empty())
+                .ifPresent(forOwnNodes -> {
+                    environment.put("PATH", pathWith(forOwnNodes));
+                    leftOut.remove(leftOutFor(TestTool.RABBITMQ));
+                });
         oldest.ifPresent(installation -> {
             servers.add(() -> share(TestBroker.start(installation, ""), OLDEST, "Version-dependent tests run again"));
             environment.put(OLDEST + "PATH", pathWith(installation));
@@ -107,6 +117,37 @@ public final class WithTestBroker {
             return exitCode;
         } catch (IOException e) {
             throw new LocalException("COMMAND_FAILED", build.getFirst() + " could not be run: " + e.getMessage(), e);
+        }
+    }
+
+    private static String leftOutFor(TestTool tool) {
+        return "LEFT OUT: every test that " + tool.howToGet();
+    }
+
+    /**
+     * Returns a running broker, a container, or else a node from the cache.
+     *
+     * @throws LocalException if there is none, although Docker or a broker seems to be present
+     */
+    private static Optional<TestBroker> withoutInstallation() {
+        if (!Docker.maybeThere() && !Ports.answers(5672)) {
+            System.out.println(Docker.whyNotForTests(Docker.hindrance()));
+            return fromCache();
+        }
+        try {
+            return Optional.of(TestBroker.get());
+        } catch (LocalException e) {
+            return Optional.of(fromCache().orElseThrow(() -> e));
+        }
+    }
+
+    private static Optional<TestBroker> fromCache() {
+        try {
+            return Optional.of(TestBroker.start(
+                    BrokerCache.ofUser().obtain(null, System.out::println).installation(), ""));
+        } catch (LocalException e) {
+            System.out.println(e.getMessage());
+            return Optional.empty();
         }
     }
 
@@ -157,7 +198,12 @@ public final class WithTestBroker {
         List<TestTool> missing = new ArrayList<>();
         Set<String> reasons = new LinkedHashSet<>();
         for (TestTool tool : needed) {
-            if (tool.find().isEmpty()) {
+            if (tool.find().isPresent()) {
+                continue;
+            }
+            if (tool == TestTool.RABBITMQ && DebianPackage.whyNotAllowed().isPresent()) {
+                missing.add(tool);
+            } else {
                 System.out.println("Installing a program that some tests need: " + tool.program());
                 tool.install().ifPresent(reason -> {
                     missing.add(tool);

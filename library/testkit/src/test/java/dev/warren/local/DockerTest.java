@@ -2,6 +2,7 @@ package dev.warren.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class DockerTest {
@@ -16,5 +17,14 @@ class DockerTest {
                 .contains("the Docker daemon does not respond");
         assertThat(Docker.hindrance(1, "permission denied while trying to connect to the Docker daemon socket"))
                 .contains("this user has no permission to access the Docker daemon");
+    }
+
+    @Test
+    void a_test_without_a_container_is_told_what_is_missing() {
+        assertThat(Docker.whyNotForTests(Optional.of("Docker is not installed")))
+                .contains("Docker is not installed")
+                .doesNotContain("DOCKER_HOST");
+        assertThat(Docker.whyNotForTests(Optional.empty()))
+                .contains("DOCKER_HOST", "TESTCONTAINERS_DOCKER_SOCKET_OVERRIDE", "Docker Engine 29");
     }
 }

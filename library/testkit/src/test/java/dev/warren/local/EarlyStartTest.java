@@ -89,6 +89,15 @@ class EarlyStartTest {
         assertThat(machine.fetched).doesNotContain("install");
     }
 
+    @Test
+    void the_data_of_the_cached_broker_goes_to_neither_docker_nor_a_later_installation() {
+        PrivateFile.write(local.resolve("broker/cached-series"), "3.10");
+        machine.docker = true;
+
+        assertThat(new EarlyStart(local, Map.of(), machine).prepareBroker()).isPresent();
+        assertThat(machine.fetched).containsExactly("install");
+    }
+
     private static final class FakeMachine extends BrokerPrograms {
         private static final RabbitInstallation RABBIT = new RabbitInstallation(Path.of("rabbitmq"));
 
@@ -103,7 +112,7 @@ class EarlyStartTest {
         }
 
         @Override
-        RabbitInstallation install() {
+        RabbitInstallation install(BrokerData data) {
             fetched.add("install");
             return RABBIT;
         }

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Finds or starts a broker: the one that was named, one that is there, a container, the installed RabbitMQ. */
+/** Finds or starts a broker: the one that was named, one that is there, a container, the installed or cached RabbitMQ. */
 public final class BrokerPart {
     static final String VHOST = EarlyStart.VHOST;
     public static final String ADMIN_SECRET = "broker-admin";

@@ -1,5 +1,7 @@
 package dev.warren.system.launcher;
 
+import dev.warren.local.BrokerCache;
+import dev.warren.local.BrokerData;
 import dev.warren.local.Certificates;
 import dev.warren.local.EarlyStart;
 import dev.warren.local.Folders;
@@ -41,6 +43,10 @@ record BrokerSearch(Home home, ForeignBroker foreign, ContainerBroker container)
         if (node.isPresent()) {
             return new TakenBroker(of(node.get()), RUNS);
         }
+        if (data().belongsToCachedBroker()) {
+            var cached = new BrokerChoice(BrokerKind.NODE, "the downloaded broker holds the data of the previous run");
+            return start(cached, ports(known), undo, progress, booting);
+        }
         if (container.isRunning()) {
             BrokerPorts ports = container.ports();
             if (container.admin(password(), ports).admitsUs()) {
@@ -63,6 +69,7 @@ record BrokerSearch(Home home, ForeignBroker foreign, ContainerBroker container)
             BrokerChoice choice, BrokerPorts ports, Undo undo, Consumer<String> progress, Consumer<Broker> booting) {
         List<String> elsewhere = whyNotOnTheUsual(ports);
         String why = choice.why();
+        BrokerData data = data();
         if (choice.kind() == BrokerKind.CONTAINER) {
             if (undo.starting(() -> container.start(password(), ports), started -> container.stop())) {
                 Folders.delete(nodeWasLast());
@@ -72,7 +79,7 @@ record BrokerSearch(Home home, ForeignBroker foreign, ContainerBroker container)
             }
             why = "Docker containers are unreachable from this machine";
         }
-        RabbitInstallation installation = RabbitInstallation.findOrInstall(progress);
+        RabbitInstallation installation = data.installation(why, progress);
         RabbitNode node = RabbitNode.in(home.broker(), BrokerPart.VHOST);
         booting.accept(planned(node, ports));
         undo.starting(() -> node.start(installation, ports.amqp(), ports.management()), RabbitNode::stop);
@@ -92,7 +99,7 @@ record BrokerSearch(Home home, ForeignBroker foreign, ContainerBroker container)
         boolean runs = first.isRunning();
         BrokerPorts ports = runs ? new BrokerPorts(first.amqpPort(), first.managementPort()) : ports(known);
         List<String> elsewhere = runs ? RUNS : whyNotOnTheUsual(ports);
-        RabbitInstallation installation = RabbitInstallation.findOrInstall(progress);
+        RabbitInstallation installation = data().installation("--cluster requires local nodes", progress);
         undo.starting(() -> cluster.start(installation, ports.amqp(), ports.management()), RabbitCluster::stop);
         return new TakenBroker(of(first).with(peers(cluster.nodes())), elsewhere);
     }
@@ -100,6 +107,10 @@ record BrokerSearch(Home home, ForeignBroker foreign, ContainerBroker container)
     /** There while our last broker was a private node. Each of ours holds what was under way when it was stopped, so the last one goes on. */
     private Path nodeWasLast() {
         return EarlyStart.nodeWasLast(home.broker());
+    }
+
+    private BrokerData data() {
+        return new BrokerData(home.local(), BrokerCache.ofUser());
     }
 
     private String password() {

@@ -2,6 +2,7 @@ package dev.warren.system.launcher;
 
 import dev.warren.local.Command;
 import dev.warren.local.Docker;
+import dev.warren.local.DockerCommand;
 import dev.warren.local.LocalException;
 import dev.warren.local.Ports;
 import dev.warren.local.PrivateFile;
@@ -45,11 +46,9 @@ public final class ContainerBroker {
             return hindrance;
         }
         String image = volume.image();
-        if (succeeds("image", "inspect", image)) {
-            return Optional.empty();
-        }
-        progress.accept("docker pull " + image);
-        return succeeds("pull", "-q", image) ? Optional.empty() : Optional.of("Docker cannot pull " + image);
+        return DockerCommand.ON_PATH.obtainImage(image, progress)
+                ? Optional.empty()
+                : Optional.of("Docker cannot pull " + image);
     }
 
     /** See {@link BrokerVolume#whyNotTheTestedImage}. */
@@ -68,7 +67,8 @@ public final class ContainerBroker {
             create(password, ports);
             must("start", name);
             RabbitAdmin admin = admin(password, ports);
-            var wait = StartupWait.whileGrowing(() -> run("logs", name).lines().size());
+            var wait = StartupWait.whileGrowing(
+                    () -> Command.of("docker", "logs", name).run().lines().size());
             boolean decided = wait.until(LOOK, () -> admin.admitsUs() || !runs() || isOutOfReach(ports));
             if (admin.admitsUs()) {
                 return true;
@@ -84,7 +84,9 @@ public final class ContainerBroker {
                             .formatted(
                                     decided ? "exited during startup" : "was not ready within " + wait.seconds() + " s",
                                     name,
-                                    run("logs", "--tail", "15", name).tail()));
+                                    Command.of("docker", "logs", "--tail", "15", name)
+                                            .run()
+                                            .tail()));
         } catch (LocalException e) {
             stop();
             throw e;
@@ -124,7 +126,7 @@ public final class ContainerBroker {
     /** Ports of a container are open as soon as it runs, or at the latest when the broker in it says that it has started. */
     private boolean isOutOfReach(BrokerPorts ports) {
         return !Ports.answers(ports.amqp())
-                && run("logs", "--tail", "100", name).lines().stream()
+                && Command.of("docker", "logs", "--tail", "100", name).run().lines().stream()
                         .anyMatch(line -> line.contains("Server startup complete"))
                 && !Ports.answers(ports.amqp());
     }
@@ -178,6 +180,6 @@ public final class ContainerBroker {
     }
 
     private static Command.Outcome run(String... arguments) {
-        return Command.of("docker", arguments).run();
+        return DockerCommand.ON_PATH.run(arguments);
     }
 }
