@@ -8,6 +8,7 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.Workshop.Job;
 import dev.warren.Workshop.Step;
+import dev.warren.local.NeedsLocalNode;
 import dev.warren.local.RabbitInstallation;
 import dev.warren.local.RabbitNode;
 import dev.warren.local.TestBroker;
@@ -41,9 +42,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Publishing to a broker with a small message limit, a small frame limit or an alarm. */
 @Tag("slow")
+@ExtendWith(NeedsLocalNode.class)
 class BrokerLimitsIT {
     private static final int LIMIT = 200_000;
     private static RabbitNode node;

@@ -22,6 +22,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
 import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A real broker and a real database of its own for a service of a test, and a neighbour who speaks to it, hears it and looks behind its back. To be
@@ -54,7 +55,8 @@ public class TestSurroundings implements AutoCloseable {
      * Users belong to the whole broker, so importing them would erase the passwords of a system that runs there. The
      * service under test signs in as the owner of the virtual host.
      */
-    private static String withoutUsers(String definitions) {
+    @ApiStatus.Internal
+    public static String withoutUsers(String definitions) {
         try {
             return new ObjectMapper()
                     .readValue(definitions, ObjectNode.class)

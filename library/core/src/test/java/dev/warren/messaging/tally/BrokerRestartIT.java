@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.local.Await;
+import dev.warren.local.NeedsLocalNode;
 import dev.warren.local.RabbitInstallation;
 import dev.warren.local.RabbitNode;
 import dev.warren.local.TestBroker;
@@ -25,10 +26,12 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** First of all, because a broker takes its time and the others need not wait for it. */
 @Order(1)
 @Tag("slow")
+@ExtendWith(NeedsLocalNode.class)
 class BrokerRestartIT {
 
     private static final RabbitInstallation INSTALLATION =

@@ -8,6 +8,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.Warren;
 import dev.warren.WarrenBuilder;
 import dev.warren.local.Await;
+import dev.warren.local.NeedsLocalNode;
 import dev.warren.local.RabbitNode;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
@@ -25,10 +26,12 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.LoggerFactory;
 
 /** Prints the throughput and the CPU time of the manual's saga, as a definition and as a hand-written decider. */
 @EnabledIfSystemProperty(named = "warren.benchmark", matches = "true", disabledReason = "it only measures")
+@ExtendWith(NeedsLocalNode.class)
 class SagaBenchmarkIT {
 
     private static final int SAGAS = Integer.getInteger("warren.sagas", 10_000);

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * The rig's broker, with the system's definitions and passwords of its own: one node, or three that are a cluster. What befalls a cluster
  * befalls the node that leads the queue of order-service at that moment; the others go on. Data survive every end of it. Thread-safe.
  */
-public final class Broker implements AutoCloseable {
+public final class Broker implements RigBroker {
     private static final Logger log = LoggerFactory.getLogger(Broker.class);
 
     /** How old the totals of its queues may be, which they tell every second, with room for one that is slow to. */
@@ -67,6 +67,7 @@ public final class Broker implements AutoCloseable {
     }
 
     /** Blocks until it accepts connections. The first start takes the definitions; later ones find them on disk. */
+    @Override
     public void start() {
         boolean isFirst = node.amqpPort() == 0;
         nodes().map(RabbitNode::folder)
@@ -153,6 +154,7 @@ public final class Broker implements AutoCloseable {
     }
 
     /** Where it listens, past every proxy. */
+    @Override
     public int port() {
         return node.amqpPort();
     }
@@ -162,7 +164,8 @@ public final class Broker implements AutoCloseable {
      *
      * @param first where it finds the first node, if not where that listens
      */
-    Map<String, String> environment(String service, int first) {
+    @Override
+    public Map<String, String> environment(String service, int first) {
         String addresses = Stream.concat(Stream.of(first), nodes().skip(1).map(RabbitNode::amqpPort))
                 .map(port -> "127.0.0.1:" + port)
                 .collect(Collectors.joining(","));

@@ -44,7 +44,7 @@ public final class Rig implements AutoCloseable {
     private static final Duration ACQUAINTED = Duration.ofSeconds(60);
 
     private final Site site;
-    private final Broker broker;
+    private final RigBroker broker;
     private final Database database;
     private final MailSink mails;
     private final MailGate mailGate;
@@ -57,9 +57,13 @@ public final class Rig implements AutoCloseable {
     private boolean ended;
 
     private Rig(Site site, boolean clustered) {
+        this(site, new Broker(site.folder().resolve("broker"), clustered, site.services()));
+    }
+
+    Rig(Site site, RigBroker broker) {
         this.site = site;
         endWhatRunsFrom(programs());
-        broker = new Broker(site.folder().resolve("broker"), clustered, site.services());
+        this.broker = broker;
         database = new Database(site.folder().resolve("postgres"), site.programs(), site.services());
         Folders.delete(site.folder());
         mails = MailSink.keeping(MAILS);
@@ -234,8 +238,15 @@ public final class Rig implements AutoCloseable {
         return service(service).edge();
     }
 
+    boolean hasOwnBroker() {
+        return broker instanceof Broker;
+    }
+
     public Broker broker() {
-        return broker;
+        if (broker instanceof Broker own) {
+            return own;
+        }
+        throw new IllegalStateException("This test needs a broker of its own, but the rig uses a shared one");
     }
 
     public Database database() {
@@ -275,9 +286,9 @@ public final class Rig implements AutoCloseable {
                         .map(DescribedService::participant)
                         .toList(),
                 database::connect,
-                broker.admin(),
-                broker.vhost(),
-                broker.administrator(),
+                broker().admin(),
+                broker().vhost(),
+                broker().administrator(),
                 new SinkMails(mails.uri()),
                 stripe.books()::lines,
                 running(ServiceProcess::edge),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import com.rabbitmq.client.ConnectionFactory;
+import dev.warren.local.NeedsLocalNode;
 import dev.warren.system.bench.Bench.Books;
 import dev.warren.system.bench.Bench.Plan;
 import dev.warren.system.bench.Bench.Progress;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedRig.class)
 @Tag("slow")
 @EnabledIfSystemProperty(named = "warren.benchmark", matches = "true", disabledReason = "it runs a benchmark")
+@ExtendWith(NeedsLocalNode.class)
 class BenchIT {
 
     private static final Plan SHORT =

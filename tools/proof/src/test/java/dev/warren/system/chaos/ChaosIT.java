@@ -2,6 +2,7 @@ package dev.warren.system.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.local.NeedsLocalNode;
 import dev.warren.local.TestSeed;
 import dev.warren.system.chaos.Schedule.Plan;
 import dev.warren.system.launcher.Guests;
@@ -15,10 +16,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The short form of {@code ./warren chaos}: the schedule is always the same, except in a long run. */
 @BesideTheSharedRig
 @Tag("slow")
+@ExtendWith(NeedsLocalNode.class)
 class ChaosIT {
 
     private static final long SEED = TestSeed.of(ChaosIT.class, 20261121);

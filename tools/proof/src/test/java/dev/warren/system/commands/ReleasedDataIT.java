@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.warren.local.Command;
+import dev.warren.local.NeedsLocalNode;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.WarmShop;
@@ -22,6 +23,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -33,6 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @NeedsNoSystem
 @Order(NeedsNoSystem.LATE)
 @Tag("slow")
+@ExtendWith(NeedsLocalNode.class)
 class ReleasedDataIT {
 
     private static final ObjectMapper JSON = new ObjectMapper();

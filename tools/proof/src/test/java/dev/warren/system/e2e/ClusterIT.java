@@ -2,6 +2,7 @@ package dev.warren.system.e2e;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.warren.local.NeedsLocalNode;
 import dev.warren.system.load.Load;
 import dev.warren.system.rig.BesideTheSharedRig;
 import dev.warren.system.rig.Rig;
@@ -10,10 +11,12 @@ import dev.warren.system.rig.Site;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A broker of three nodes goes on with two. */
 @BesideTheSharedRig
 @Tag("slow")
+@ExtendWith(NeedsLocalNode.class)
 class ClusterIT {
 
     private static final int ORDERS = Boolean.getBoolean("warren.long") ? 300 : 100;

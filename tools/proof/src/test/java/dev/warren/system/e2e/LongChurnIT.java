@@ -1,5 +1,6 @@
 package dev.warren.system.e2e;
 
+import dev.warren.local.NeedsLocalNode;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.Site;
 import java.time.Duration;
@@ -9,10 +10,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** {@link ChurnIT} with three instances of every service, for the duration in {@code -Dwarren.churn}. */
 @EnabledIfSystemProperty(named = "warren.churn", matches = ".+", disabledReason = "it needs the whole machine")
 @Tag("slow")
+@ExtendWith(NeedsLocalNode.class)
 class LongChurnIT {
     @Test
     void instances_of_every_service_die_freeze_and_come_for_long() throws Exception {

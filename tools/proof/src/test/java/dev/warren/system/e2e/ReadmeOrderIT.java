@@ -2,6 +2,7 @@ package dev.warren.system.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.local.Command;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +24,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Runs the manual's curl examples against a whole system. */
 @ExtendWith(SharedRig.class)
 class ReadmeOrderIT {
+
+    @BeforeAll
+    static void curl_is_installed_or_required() {
+        boolean installed = Command.of("sh", "-c", "command -v curl").run().succeeded();
+        assumeTrue(installed || "true".equals(System.getenv("CI")), "needs curl");
+    }
 
     @ParameterizedTest
     @CsvSource({"README.md, CONFIRMED", "docs/getting-started/first-order.md, CANCELLED"})

@@ -3,6 +3,7 @@ package dev.warren.system.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.warren.local.NeedsLocalNode;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.Together;
 import dev.warren.notifications.NotificationService;
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * The disk of the database is lost, and the system comes back from a backup by the steps of docs/operations/backup.md. In the backup an order waits
@@ -54,6 +56,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @BesideTheSharedRig
 @Tag("slow")
+@ExtendWith(NeedsLocalNode.class)
 class RestoreIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);

@@ -7,6 +7,7 @@ import dev.warren.events.EventContract;
 import dev.warren.events.OrderId;
 import dev.warren.events.UserEvent;
 import dev.warren.events.UserId;
+import dev.warren.local.NeedsLocalNode;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.system.load.Edge;
@@ -27,6 +28,7 @@ import org.joda.money.Money;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * A benchmark of support's queries on {@code -Dwarren.stored-orders} orders, of which one in 200 waits, with a user for every five.
@@ -34,6 +36,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  */
 @EnabledIfSystemProperty(named = "warren.stored-orders", matches = "\\d+")
 @Tag("slow")
+@ExtendWith(NeedsLocalNode.class)
 class SupportAtScaleIT {
     private static final int ORDERS = Integer.getInteger("warren.stored-orders", 0);
     private static final int LETTERS = ORDERS / 1_000;

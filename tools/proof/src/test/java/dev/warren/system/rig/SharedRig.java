@@ -1,9 +1,12 @@
 package dev.warren.system.rig;
 
 import dev.warren.local.Await;
+import dev.warren.local.NeedsLocalNode;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -17,7 +20,7 @@ import org.junit.platform.commons.support.AnnotationSupport;
  * such as parked messages, is for the last ones, which say so by {@link org.junit.jupiter.api.Order}. Classes that are marked with
  * {@link BesideTheSharedRig} share a second one.
  */
-public final class SharedRig implements ParameterResolver, TestWatcher, AfterAllCallback {
+public final class SharedRig implements ExecutionCondition, ParameterResolver, TestWatcher, AfterAllCallback {
 
     /** For the class that must know every order that there is. */
     public static final int FIRST = 0;
@@ -66,6 +69,14 @@ public final class SharedRig implements ParameterResolver, TestWatcher, AfterAll
     /** How long a running service may take to become ready again after a failed test. */
     private static final Duration RECOVERY = Duration.ofSeconds(30);
 
+    /** The slow tests inspect and stop the broker. The others can run on a shared one. */
+    @Override
+    public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+        return context.getTags().contains("slow")
+                ? new NeedsLocalNode().evaluateExecutionCondition(context)
+                : ConditionEvaluationResult.enabled("any broker will do");
+    }
+
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
         return parameter.getParameter().getType() == Rig.class;
@@ -80,7 +91,9 @@ public final class SharedRig implements ParameterResolver, TestWatcher, AfterAll
     @Override
     public void testFailed(ExtensionContext context, Throwable cause) {
         Rig rig = of(context);
-        rig.broker().start();
+        if (rig.hasOwnBroker()) {
+            rig.broker().start();
+        }
         rig.database().start();
         rig.services().forEach(SharedRig::recover);
         rig.awaitReady();
@@ -119,13 +132,17 @@ public final class SharedRig implements ParameterResolver, TestWatcher, AfterAll
         return store(context)
                 .getOrComputeIfAbsent(
                         name(context),
-                        name -> Rig.at(Site.ofTest(name)
+                        name -> create(Site.ofTest(name)
                                         .with(SLOWER_HEARTBEATS)
                                         .with(RARE_REBINDING)
                                         .with(name.equals("second") ? NO_CDS_DUMP : FREQUENT_CLEANUP)
                                         .with(JVM_FLAGS))
                                 .start(),
                         Rig.class);
+    }
+
+    private static Rig create(Site site) {
+        return NeedsLocalNode.isAvailable() ? Rig.at(site) : new Rig(site, new BorrowedBroker());
     }
 
     private static ExtensionContext.Store store(ExtensionContext context) {

@@ -3,6 +3,7 @@ package dev.warren.system.chaos.handlers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.local.Folders;
+import dev.warren.local.NeedsLocalNode;
 import dev.warren.local.PrivateFile;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
@@ -12,10 +13,12 @@ import dev.warren.system.rig.BesideTheSharedRig;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The short form of {@code ./warren chaos --handlers}: each fault once. */
 @BesideTheSharedRig
 @Tag("slow")
+@ExtendWith(NeedsLocalNode.class)
 class HandlerChaosIT {
 
     private static final long SEED = TestSeed.of(HandlerChaosIT.class, 7);
