@@ -39,6 +39,7 @@ final class ErrorCodes {
             "deploy/docker/refuse-downgrade",
             "tools/build-release",
             "tools/check-guarantees",
+            "tools/check-machine",
             "tools/find-tests",
             "tools/test-report");
 
