@@ -1,0 +1,34 @@
+name: README
+
+on: [push, pull_request]
+
+permissions:
+  contents: read
+
+jobs:
+  commands:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, macos-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 21
+      - if: runner.os == 'macOS'
+        run: brew install rabbitmq
+      - name: Run the README's commands as on a laptop
+        run: |
+          unset CI
+          ./warren up
+          ./warren demo
+          .ci/readme-order
+          ./warren fixture confirmed
+          ./warren down
+          ./warren test
