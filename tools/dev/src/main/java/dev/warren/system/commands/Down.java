@@ -59,7 +59,7 @@ public final class Down implements Callable<Integer> {
             State state = file.read();
             stopAll(state);
             LaunchSettings.delete(home);
-            state.all().stream().filter(parts.services()::isOutside).forEach(this::reportIfStillRunning);
+            state.all().stream().filter(parts.services()::isOutside).forEach(it -> reportIfStillRunning(it, state));
             Folders.delete(home.ide());
             if (forget) {
                 Optional<String> keptQueues = keptQueues(state);
@@ -72,9 +72,9 @@ public final class Down implements Callable<Integer> {
         }
     }
 
-    private void reportIfStillRunning(Service service) {
+    private void reportIfStillRunning(Service service, State state) {
         new Handover(home, service)
-                .process()
+                .process(state.ports())
                 .ifPresent(it -> System.out.printf("%s still runs in your IDE, as %s.%n", service.label(), it));
     }
 

@@ -34,19 +34,19 @@ final class Launch {
     private final Home home;
     private final StateFile file;
     private final Steps steps;
-    private final List<Service> earlierGuests;
+    private final State original;
     private final Optional<LaunchSettings> stored;
     private final LaunchSettings given;
     private final Parts parts;
     private State state;
 
-    /** @param guests the custom services from now on */
-    Launch(Home home, State before, List<Service> guests, Steps steps) {
+    /** @param wanted the state before, with the custom services and the ports from now on */
+    Launch(Home home, State before, State wanted, Steps steps) {
         this.home = home;
         this.file = StateFile.of(home);
         this.steps = steps;
-        this.earlierGuests = before.guests();
-        this.state = before.with(guests);
+        this.original = before;
+        this.state = wanted;
         this.stored =
                 Parts.of(home, System.getenv()).anythingRuns(before) ? LaunchSettings.read(home) : Optional.empty();
         this.given = LaunchSettings.in(System.getenv(), state.all());
@@ -171,7 +171,7 @@ final class Launch {
     }
 
     private int start(Scale wanted, boolean fresh, StartOptions options) {
-        State before = state.with(earlierGuests);
+        State before = state.with(original.guests()).with(original.ports());
         Undo undo = Undo.armed(() -> restore(before));
         try {
             state = new Startup(parts, file, steps, undo, wanted, state, options).run(fresh);

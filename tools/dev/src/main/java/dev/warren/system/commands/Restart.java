@@ -76,13 +76,13 @@ public final class Restart implements Callable<Integer> {
                 requireJava(services.getFirst());
             }
             if (!ide) {
-                services.forEach(it -> new Handover(home, it).requireStopped());
+                services.forEach(it -> new Handover(home, it).requireStopped(before.ports()));
                 folders.forEach(new ServiceBuild(home, steps, System.getenv())::run);
             }
             // A new build of a custom service may consume or publish other events.
             List<Service> guests = Guests.of(before.guests(), folders);
             List<Instance> instances = selected(before.with(guests));
-            var launch = new Launch(home, before, guests, steps);
+            var launch = new Launch(home, before, before.with(guests), steps);
             // The script has taken the option out of JAVA_TOOL_OPTIONS.
             String agent = System.getProperty("warren.debugger", "");
             return ide

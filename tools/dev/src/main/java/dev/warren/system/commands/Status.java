@@ -102,7 +102,9 @@ public final class Status extends WritingCommand {
     private ObjectNode service(Instance instance, boolean isOutside, Map<String, String> registered) {
         boolean alive = state.runs(instance);
         Service service = instance.service();
-        int port = state.started(instance).map(State.ServiceRun::port).orElse(service.port());
+        int port = state.started(instance)
+                .map(State.ServiceRun::port)
+                .orElse(state.ports().of(service));
         Edge edge = parts.services().edge(port, state);
         boolean ready = (alive || isOutside) && parts.services().isReady(instance.service(), port, state);
         String known = registered.getOrDefault(service.at(port), "GONE");
@@ -136,7 +138,7 @@ public final class Status extends WritingCommand {
         }
         if (isOutside) {
             var handover = new Handover(home, service);
-            detail.append(handover.process()
+            detail.append(handover.process(state.ports())
                     .map(it -> "  runs outside the launcher, %sas %s".formatted(ready ? "" : "not ready, ", it))
                     .orElse("  not started; run its main class with the VM option " + handover.option()));
         }

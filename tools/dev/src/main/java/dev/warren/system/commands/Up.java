@@ -4,6 +4,7 @@ import dev.warren.local.Certificates;
 import dev.warren.local.Folders;
 import dev.warren.local.LocalException;
 import dev.warren.local.PrivateFile;
+import dev.warren.system.launcher.ChosenPorts;
 import dev.warren.system.launcher.Guests;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.OneAtATime;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -80,6 +82,25 @@ public final class Up implements Callable<Integer> {
                     + " down.")
     private List<Path> with = List.of();
 
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            description = "The port of order-service and the live page (default: 8080). The other services use the"
+                    + " next ports. Stays in effect until ./warren down.")
+    private @Nullable Integer port;
+
+    @Option(
+            names = "--smtp-port",
+            paramLabel = "PORT",
+            description = "The test mail server's SMTP port (default: 1025), until ./warren down.")
+    private @Nullable Integer smtpPort;
+
+    @Option(
+            names = "--mailbox-port",
+            paramLabel = "PORT",
+            description = "The test mail server's HTTP port (default: 8025), until ./warren down.")
+    private @Nullable Integer mailboxPort;
+
     private final Home home = Home.here();
     private final Parts parts = Parts.of(home, System.getenv());
     private final StateFile file = StateFile.of(home);
@@ -90,6 +111,9 @@ public final class Up implements Callable<Integer> {
         OneAtATime turn = OneAtATime.in(home);
         try {
             State before = file.read();
+            ChosenPorts ports = (fresh ? ChosenPorts.DEFAULT : before.ports()).with(port, smtpPort, mailboxPort);
+            // Before --fresh deletes anything. The custom services are known only after their build.
+            ports.requireValid(Service.ALL);
             if (fresh) {
                 empty(before);
                 before = State.NOTHING;
@@ -105,7 +129,7 @@ public final class Up implements Callable<Integer> {
                 parts.broker().becomeCluster();
             }
             if (before.equals(State.NOTHING)) {
-                before = new State(null, null, null, Map.of(), List.of(), secure, tls);
+                before = new State(null, null, null, Map.of(), List.of(), secure, tls, ports);
             } else if (secure && !before.secured()) {
                 throw new LocalException(
                         "RUNS_UNSECURED", "Warren is already running without --secure. Run ./warren down first.");
@@ -116,12 +140,20 @@ public final class Up implements Callable<Integer> {
             if (!parts.anythingRuns(before)) {
                 Folders.delete(home.ide());
             }
+            if (!ports.equals(before.ports()) && parts.usesPortsOf(before)) {
+                throw new LocalException(
+                        "STILL_RUNNING",
+                        "Warren is already running with %s. To use other ports, run ./warren down first."
+                                .formatted(before.ports().asOptions()));
+            }
             buildUnlessRunning(before);
             List<Service> guests = Guests.of(before.guests(), with);
+            State next = before.with(guests).with(ports);
+            ports.requireValid(next.all());
             new Certification(home, steps).prepare(before.tls(), parts.anythingRuns(before));
             before.trustHere(home);
-            Scale wanted = Scale.of(before.with(guests)).with(scale);
-            return new Launch(home, before, guests, steps).up(wanted, fresh);
+            Scale wanted = Scale.of(next).with(scale);
+            return new Launch(home, before, next, steps).up(wanted, fresh);
         } finally {
             turn.close();
         }

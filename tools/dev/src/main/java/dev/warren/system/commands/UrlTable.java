@@ -51,7 +51,7 @@ record UrlTable(Home home, State state) {
                 : "./warren demo places eight sample orders";
         return ("%n%nThe live page: %s/%nNext: %s; ./warren help lists the commands; ./warren down"
                         + " stops everything.")
-                .formatted(state.url(Service.ORDER.port()), first);
+                .formatted(state.url(Service.ORDER), first);
     }
 
     private static String whence(Service service) {

@@ -17,9 +17,11 @@ public record Debugger(String agent) {
     private static final Pattern ADDRESS = Pattern.compile("address=([^,]+)");
 
     /** A service keeps its port, so that an IDE's configuration stays valid. */
-    static Debugger onLoopback(Instance instance) {
+    static Debugger onLoopback(Instance instance, State state) {
         int usual = FIRST_PORT + instance.service().place();
-        int port = instance.isFirst() && Ports.isFree(usual) ? usual : Ports.anyFree();
+        // The port of a component that is being restarted looks free.
+        boolean isChosen = state.ports().uses(state.all(), true).stream().anyMatch(it -> it.port() == usual);
+        int port = instance.isFirst() && !isChosen && Ports.isFree(usual) ? usual : Ports.anyFree();
         return new Debugger("-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:" + port);
     }
 

@@ -79,21 +79,21 @@ public record Handover(Home home, Service service) {
     }
 
     /** Describes the process that listens on the service's port, or returns empty if there is none. */
-    public Optional<String> process() {
-        return Ports.isFree(service.port())
+    public Optional<String> process(ChosenPorts ports) {
+        return Ports.isFree(ports.of(service))
                 ? Optional.empty()
                 : Optional.of(
-                        PortHolder.of(service.port()).map(PortHolder::name).orElse("a process of another user"));
+                        PortHolder.of(ports.of(service)).map(PortHolder::name).orElse("a process of another user"));
     }
 
     /** @throws LocalException {@code PORT_IN_USE} if the service still runs in the IDE */
-    public void requireStopped() {
-        Optional<String> process = exists() ? process() : Optional.empty();
+    public void requireStopped(ChosenPorts ports) {
+        Optional<String> process = exists() ? process(ports) : Optional.empty();
         if (process.isPresent()) {
             throw new LocalException(
                     "PORT_IN_USE",
                     "%s still runs outside the launcher: %s listens on port %s. Stop it, and run this command again."
-                            .formatted(service.label(), process.get(), service.port()));
+                            .formatted(service.label(), process.get(), ports.of(service)));
         }
     }
 

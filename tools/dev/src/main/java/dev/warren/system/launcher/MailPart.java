@@ -19,30 +19,22 @@ import java.util.Optional;
 
 /** The mail sink, in a small process of its own. */
 public record MailPart(Home home) {
-    private static final int SMTP_PORT = 1025;
-    private static final int HTTP_PORT = 8025;
     private static final Duration STOP = Duration.ofSeconds(10);
 
     public boolean isRunning(Mail mail) {
         return mail.process().isAlive();
     }
 
-    /** What it needs, and for what. */
-    static Map<Integer, String> ports() {
-        return Map.of(SMTP_PORT, "the mail sink (SMTP)", HTTP_PORT, "the mail sink (HTTP)");
-    }
-
-    /** Starts it on the usual ports, over TLS or not. */
-    Mail start(boolean tls) {
+    Mail start(ChosenPorts ports, boolean tls) {
         BuiltJar tools = home.tools();
         RunningProcess process = start(
                 StartupArchive.flags(tools, "mail-sink", true),
                 tools.copied().toString(),
-                SMTP_PORT,
-                HTTP_PORT,
+                ports.smtp(),
+                ports.mailbox(),
                 tls ? Optional.of(home.certificates()) : Optional.empty(),
                 home.log("mail-sink"));
-        return new Mail(SMTP_PORT, (tls ? "https" : "http") + "://127.0.0.1:" + HTTP_PORT, process);
+        return new Mail(ports.smtp(), (tls ? "https" : "http") + "://127.0.0.1:" + ports.mailbox(), process);
     }
 
     /**

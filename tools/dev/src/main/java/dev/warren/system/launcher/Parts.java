@@ -54,11 +54,18 @@ public record Parts(Home home, BrokerPart broker, DatabasePart database, MailPar
         return missing;
     }
 
+    /** Returns whether a component relies on the chosen ports. The broker and the database do not. */
+    public boolean usesPortsOf(State state) {
+        return shopRuns(state) || state.all().stream().anyMatch(services::isOutside);
+    }
+
     /** Whether anything of ours runs, also what a killed {@code up} could not write down any more. */
     public boolean anythingRuns(State state) {
-        return broker.isOursRunning()
-                || database.isOursRunning()
-                || stripe().running().isPresent()
+        return broker.isOursRunning() || database.isOursRunning() || shopRuns(state);
+    }
+
+    private boolean shopRuns(State state) {
+        return stripe().running().isPresent()
                 || (state.startedMail() != null && mail.isRunning(state.mail()))
                 || state.instances().stream().anyMatch(state::runs);
     }

@@ -9,6 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,12 +40,19 @@ record PortHolder(String name, String howToStop) {
 
     /** The same for several ports, with a line for each that is taken. */
     static void requireFree(Map<Integer, String> purposes) {
-        String taken = purposes.entrySet().stream()
-                .filter(it -> !Ports.isFree(it.getKey()))
+        requireFree(purposes, ports -> "");
+    }
+
+    /** @param alternative returns the end of the message for the taken ports */
+    static void requireFree(Map<Integer, String> purposes, Function<Set<Integer>, String> alternative) {
+        var inUse = new TreeMap<>(purposes);
+        inUse.keySet().removeIf(Ports::isFree);
+        String taken = inUse.entrySet().stream()
                 .map(it -> taken(it.getKey(), it.getValue(), of(it.getKey())))
                 .collect(Collectors.joining(",\n  "));
         if (!taken.isEmpty()) {
-            throw new LocalException("PORT_IN_USE", taken + ", then run ./warren up again.");
+            throw new LocalException(
+                    "PORT_IN_USE", taken + ", then run ./warren up again." + alternative.apply(inUse.keySet()));
         }
     }
 

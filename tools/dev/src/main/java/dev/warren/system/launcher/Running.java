@@ -82,7 +82,7 @@ public final class Running {
 
     private String url(Service service) {
         if (new Handover(home, service).exists()) {
-            return state.url(service.port());
+            return state.url(service);
         }
         return state.url(state.running(service)
                 .orElseThrow(() -> notRunning(service.label()))
@@ -200,7 +200,7 @@ public final class Running {
                   %-22s the emails sent for these orders
                   %-22s queues and message rates; %s
                   %-22s the service logs with trace ids (or run ./warren logs)""".formatted(
-                        state.url(Service.ORDER.port()) + "/",
+                        state.url(Service.ORDER) + "/",
                         state.mail().url(),
                         state.broker().managementUrl(),
                         home.brokerSignIn(state.broker().managementUser()),

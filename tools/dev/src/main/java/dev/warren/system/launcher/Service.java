@@ -39,8 +39,9 @@ public record Service(DescribedService described, int place) {
         return described.participant().name();
     }
 
+    /** Returns the default port, which Compose uses. A system that {@code up} started uses {@link State#ports()}. */
     public int port() {
-        return SystemTopology.FIRST_PORT + place;
+        return ChosenPorts.DEFAULT.of(this);
     }
 
     /** Its database and the role that it works with there. */

@@ -28,6 +28,10 @@ record ServiceEnvironment(Home home, DatabasePart databases) {
         environment.put("WARREN_SETTINGS_FILE", home.settings(false).toString());
         if (!service.described().isOfEngine()) {
             environment.put(ServiceNeeds.FILE, home.needs(service).toString());
+            // A service that registers over HTTP assumes the default port otherwise.
+            if (state.ports().of(Service.ORDER) != Service.ORDER.port() && System.getenv("EDGE") == null) {
+                environment.put("EDGE", state.url(Service.ORDER));
+            }
         }
         if (new StripePart(home).isWanted()) {
             environment.putAll(StripeStandIn.environment(StripePart.URL));

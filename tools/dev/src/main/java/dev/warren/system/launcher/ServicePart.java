@@ -68,11 +68,11 @@ public final class ServicePart {
     /** Starts the process and returns at once; on the port that the instance had before, if it is not the first and that is free. */
     ServiceRun start(Instance instance, State state, StartOptions options) {
         Service service = instance.service();
-        int port = instance.isFirst() ? service.port() : freePort(state.started(instance));
+        int port = instance.isFirst() ? state.ports().of(service) : freePort(state.started(instance));
         long now = System.currentTimeMillis();
         var environment = new HashMap<>(variables);
         environment.putAll(environments.of(service, port, state));
-        Optional<Debugger> debugger = options.debugger(instance);
+        Optional<Debugger> debugger = options.debugger(instance, state);
         debugger.ifPresent(
                 it -> environment.merge("JAVA_TOOL_OPTIONS", it.jvmOptions(), (own, added) -> own + " " + added));
         Folders.delete(home.needs(service));
@@ -98,7 +98,7 @@ public final class ServicePart {
      */
     public boolean handOver(Service service, State state) {
         var environment = new HashMap<>(LaunchSettings.readBy(service, variables));
-        environment.putAll(environments.of(service, service.port(), state));
+        environment.putAll(environments.of(service, state.ports().of(service), state));
         var options = new ArrayList<>(List.of(Debugger.LONG_PAUSES));
         if (state.tls() && service.described().isOfEngine()) {
             options.add("-XX:VMOptionsFile=" + home.certificates().jvmOptions());
@@ -262,7 +262,7 @@ public final class ServicePart {
 
     /** See {@link GuestRegistration#await}. The service may register under any name, so its port identifies it. */
     boolean awaitRegistration(Instance guest, State state, GuestRegistration registration) {
-        Edge gateway = edge(Service.ORDER.port(), state);
+        Edge gateway = edge(state.ports().of(Service.ORDER), state);
         String port = "@" + state.run(guest).port();
         return registration.await(
                 guest.service().described().participant(),

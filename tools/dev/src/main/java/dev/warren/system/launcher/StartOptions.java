@@ -19,12 +19,12 @@ public record StartOptions(
 
     public static final StartOptions NONE = new StartOptions(Set.of(), List.of(), null);
 
-    Optional<Debugger> debugger(Instance instance) {
+    Optional<Debugger> debugger(Instance instance, State state) {
         if (!debugged.contains(instance)) {
             return Optional.empty();
         }
         // Only one process can listen on the given port.
         boolean usesGiven = given != null && (given.choosesFreePort() || instance.equals(debugged.getFirst()));
-        return Optional.ofNullable(usesGiven ? given : Debugger.onLoopback(instance));
+        return Optional.ofNullable(usesGiven ? given : Debugger.onLoopback(instance, state));
     }
 }

@@ -3,8 +3,6 @@ package dev.warren.system.launcher;
 import dev.warren.local.LocalException;
 import dev.warren.system.launcher.BrokerSearch.TakenBroker;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
@@ -46,12 +44,11 @@ public final class Startup {
         List<Instance> missing =
                 launched.stream().filter(instance -> !before.runs(instance)).toList();
         // Refused before anything is started: the common mistakes cost no time and leave nothing to undo.
-        Map<Integer, String> needed = new TreeMap<>(mailIsMissing ? MailPart.ports() : Map.of());
-        missing.stream()
+        List<Service> starting = missing.stream()
                 .filter(Instance::isFirst)
                 .map(Instance::service)
-                .forEach(service -> needed.put(service.port(), service.label()));
-        PortHolder.requireFree(needed);
+                .toList();
+        ChosenPorts.requireFree(before.ports().uses(starting, mailIsMissing), parts.usesPortsOf(before));
 
         var caches = new CacheWriter(parts.home());
         boolean stripeIsMissing = parts.stripe().isMissing();
@@ -166,7 +163,7 @@ public final class Startup {
     }
 
     private void startMailSink() {
-        State.Mail mail = undo.starting(() -> parts.mail().start(state.tls()), parts.mail()::stop);
+        State.Mail mail = undo.starting(() -> parts.mail().start(state.ports(), state.tls()), parts.mail()::stop);
         reached(it -> it.with(mail));
     }
 

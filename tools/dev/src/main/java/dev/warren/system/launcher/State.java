@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param guests the services that {@code --with} brought along
  * @param secured whether they ask for tokens
  * @param tls whether all of it speaks TLS
+ * @param ports where the services and the mail sink listen
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record State(
@@ -32,12 +33,15 @@ public record State(
         Map<String, ServiceRun> services,
         List<Service> guests,
         boolean secured,
-        boolean tls) {
-    public static final State NOTHING = new State(null, null, null, Map.of(), List.of(), false, false);
+        boolean tls,
+        ChosenPorts ports) {
+    public static final State NOTHING =
+            new State(null, null, null, Map.of(), List.of(), false, false, ChosenPorts.DEFAULT);
 
     public State {
-        // An earlier release did not know any.
+        // The files of earlier releases lack these.
         guests = List.copyOf(Objects.requireNonNullElse(guests, List.of()));
+        ports = Objects.requireNonNullElse(ports, ChosenPorts.DEFAULT);
     }
 
     /** For those who know that it is there. */
@@ -136,25 +140,29 @@ public record State(
     }
 
     State with(Broker newBroker) {
-        return new State(newBroker, startedDatabase, startedMail, services, guests, secured, tls);
+        return new State(newBroker, startedDatabase, startedMail, services, guests, secured, tls, ports);
     }
 
     State with(Database newDatabase) {
-        return new State(startedBroker, newDatabase, startedMail, services, guests, secured, tls);
+        return new State(startedBroker, newDatabase, startedMail, services, guests, secured, tls, ports);
     }
 
     State with(Mail newMail) {
-        return new State(startedBroker, startedDatabase, newMail, services, guests, secured, tls);
+        return new State(startedBroker, startedDatabase, newMail, services, guests, secured, tls, ports);
     }
 
     State with(Instance instance, ServiceRun run) {
         Map<String, ServiceRun> runs = new LinkedHashMap<>(services);
         runs.put(instance.label(), run);
-        return new State(startedBroker, startedDatabase, startedMail, runs, guests, secured, tls);
+        return new State(startedBroker, startedDatabase, startedMail, runs, guests, secured, tls, ports);
     }
 
     public State with(List<Service> newGuests) {
-        return new State(startedBroker, startedDatabase, startedMail, services, newGuests, secured, tls);
+        return new State(startedBroker, startedDatabase, startedMail, services, newGuests, secured, tls, ports);
+    }
+
+    public State with(ChosenPorts newPorts) {
+        return new State(startedBroker, startedDatabase, startedMail, services, guests, secured, tls, newPorts);
     }
 
     /** Has this JVM trust what runs. To be called before it asks anything. */
@@ -169,10 +177,15 @@ public record State(
         return (tls ? "https" : "http") + "://127.0.0.1:" + port;
     }
 
+    /** Returns the URL of the service's first instance. */
+    public String url(Service service) {
+        return url(ports.of(service));
+    }
+
     public State without(Instance instance) {
         Map<String, ServiceRun> runs = new LinkedHashMap<>(services);
         runs.remove(instance.label());
-        return new State(startedBroker, startedDatabase, startedMail, runs, guests, secured, tls);
+        return new State(startedBroker, startedDatabase, startedMail, runs, guests, secured, tls, ports);
     }
 
     /** Every service that belongs to it, whether it runs or not. */
@@ -184,7 +197,7 @@ public record State(
         return services.keySet().stream()
                 .map(label -> Instance.of(label, all()))
                 .flatMap(Optional::stream)
-                .sorted(Comparator.<Instance>comparingInt(it -> it.service().port())
+                .sorted(Comparator.<Instance>comparingInt(it -> it.service().place())
                         .thenComparing(Instance::number))
                 .toList();
     }

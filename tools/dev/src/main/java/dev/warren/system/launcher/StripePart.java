@@ -67,7 +67,7 @@ public record StripePart(Home home) {
                 home.tools().copied().toString(),
                 StripeStandIn.class.getName(),
                 Integer.toString(URL.getPort()),
-                state.url(Service.ORDER.port()) + "/webhooks/stripe",
+                state.url(Service.ORDER) + "/webhooks/stripe",
                 folder().resolve("events.jsonl").toString()));
         if (state.tls()) {
             arguments.addFirst("@" + home.certificates().jvmOptions());
