@@ -16,6 +16,7 @@ import dev.warren.system.launcher.State;
 import dev.warren.system.launcher.StateFile;
 import dev.warren.system.launcher.Steps;
 import dev.warren.system.launcher.Undo;
+import dev.warren.system.text.ShellWord;
 import dev.warren.system.topology.DescribedService;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -220,10 +221,13 @@ final class Launch {
 
     private void updateHandover(Service service) {
         boolean hasChanged = parts.services().handOver(service, state);
+        var handover = new Handover(home, service);
         System.out.printf(
-                "%n%s is left to your IDE%s. Run its main class with this VM option:%n  %s%n./warren restart %1$s takes it back.%n",
+                "%n%s is left to your IDE%s. Run its main class with this VM option:%n  %s%n"
+                        + "In VS Code, add this to launch.json instead:%n  \"vmArgs\": %s%n./warren restart %1$s takes it back.%n",
                 service.label(),
                 hasChanged ? ", and its settings have changed" : "",
-                new Handover(home, service).option());
+                ShellWord.of(handover.option()),
+                handover.vmArgs());
     }
 }

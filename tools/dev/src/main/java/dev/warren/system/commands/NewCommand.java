@@ -2,6 +2,7 @@ package dev.warren.system.commands;
 
 import dev.warren.local.LocalException;
 import dev.warren.system.launcher.Home;
+import dev.warren.system.text.ShellWord;
 import dev.warren.system.topology.DescribedService;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +47,7 @@ public final class NewCommand extends WritingCommand {
         write(Home.here().project().resolve("examples"), from, target);
         out().println("Created " + target + ". Its README explains how to start the service.");
         if (DescribedService.buildCommand(target).isPresent()) {
-            out().println("Next: ./warren up --with " + folder);
+            out().println("Next: ./warren up --with " + ShellWord.of(folder.toString()));
         }
         return 0;
     }

@@ -16,6 +16,7 @@ import dev.warren.system.launcher.State;
 import dev.warren.system.launcher.StateFile;
 import dev.warren.system.launcher.StripePart;
 import dev.warren.system.load.Edge;
+import dev.warren.system.text.ShellWord;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -140,7 +141,7 @@ public final class Status extends WritingCommand {
             var handover = new Handover(home, service);
             detail.append(handover.process(state.ports())
                     .map(it -> "  runs outside the launcher, %sas %s".formatted(ready ? "" : "not ready, ", it))
-                    .orElse("  not started; run its main class with the VM option " + handover.option()));
+                    .orElse("  not started; run its main class with the VM option " + ShellWord.of(handover.option())));
         }
         row(instance.label(), alive && !ready ? "not ready" : node.path("state").asText(), detail.toString());
         ArrayNode troubles = node.putArray("troubles");

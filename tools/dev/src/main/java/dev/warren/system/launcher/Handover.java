@@ -30,6 +30,19 @@ public record Handover(Home home, Service service) {
         return "@" + optionsFile();
     }
 
+    /**
+     * Returns the options in that file as a JSON array. VS Code copies its {@code vmArgs} into an argument file, and
+     * those cannot be nested. The options name the files that hold passwords, and contain none themselves.
+     */
+    public String vmArgs() {
+        try {
+            // Each line is quoted and escaped like a JSON string.
+            return "[" + String.join(", ", Files.readAllLines(optionsFile())) + "]";
+        } catch (IOException e) {
+            throw new UncheckedIOException(optionsFile() + " could not be read", e);
+        }
+    }
+
     boolean exists() {
         return Files.exists(optionsFile());
     }

@@ -2,8 +2,10 @@ package dev.warren.system.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.local.Command;
 import dev.warren.local.Jvm;
+import dev.warren.system.text.ShellWord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +41,25 @@ class HandoverTest {
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
         assertThat(handover.write(Map.of("SECRET", password), List.of())).isFalse();
         assertThat(handover.write(Map.of("SECRET", "new"), List.of())).isTrue();
+    }
+
+    @Test
+    void the_options_for_vs_code_work_inside_an_argument_file_and_show_no_password() throws IOException {
+        var handover = new Handover(new Home(folder.resolve("my project")), Service.ORDER);
+        Path tls = Files.writeString(folder.resolve("tls options"), "-Dpause=30m");
+        handover.write(Map.of("SECRET", "password"), List.of("-XX:VMOptionsFile=" + tls));
+        List<String> vmArgs = List.of(new ObjectMapper().readValue(handover.vmArgs(), String[].class));
+        Path file = Files.write(
+                folder.resolve("vscode.args"),
+                vmArgs.stream().map(ShellWord::of).toList());
+
+        var outcome = new Command(
+                        Jvm.brief("@" + file, "-cp", System.getProperty("java.class.path"), Printer.class.getName()),
+                        Map.of("OTHER", "kept"))
+                .run();
+
+        assertThat(outcome.lines()).containsExactly("password", "password", "kept", "30m");
+        assertThat(handover.vmArgs()).doesNotContain("password");
     }
 
     @Test
