@@ -24,6 +24,9 @@ public final class NewCommand extends WritingCommand {
     /** What is written when the example is built, and not by anybody. */
     private static final List<String> BUILT = List.of("target", "node_modules", "package-lock.json", "__pycache__");
 
+    /** The Finder of macOS writes this binary file into the folders that it shows. */
+    private static final String FINDER_FILE = ".DS_Store";
+
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,39}");
 
     /** The one example that is not a service. */
@@ -83,6 +86,7 @@ public final class NewCommand extends WritingCommand {
     private static List<String> names(Path folder) throws IOException {
         try (Stream<Path> inside = Files.list(folder)) {
             return inside.map(path -> String.valueOf(path.getFileName()))
+                    .filter(name -> !name.equals(FINDER_FILE))
                     .sorted()
                     .toList();
         }
@@ -92,6 +96,7 @@ public final class NewCommand extends WritingCommand {
     private static Map<String, String> files(Path example) throws IOException {
         try (Stream<Path> all = Files.walk(example)) {
             List<Path> written = all.filter(Files::isRegularFile)
+                    .filter(path -> !path.endsWith(FINDER_FILE))
                     .map(example::relativize)
                     .filter(path -> BUILT.stream().noneMatch(built -> path.startsWith(built)))
                     .toList();

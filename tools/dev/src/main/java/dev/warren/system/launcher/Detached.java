@@ -18,18 +18,21 @@ import java.util.regex.Pattern;
 final class Detached {
     private static final int LOG_TAIL_BYTES = 64 * 1024;
 
+    /** macOS has no setsid. With nohup, Ctrl-C in a script that ran {@code up} earlier would stop the process. */
+    static final List<String> WITHOUT_SETSID = List.of("sh", "-c", "trap '' HUP INT; exec \"$@\"", "sh");
+
     private Detached() {}
 
     /**
-     * Starts and returns at once. The process is in a session of its own where there is {@code setsid}, and deaf to SIGHUP
-     * otherwise, so neither a closed terminal nor Ctrl-C there reaches it.
+     * Starts and returns at once. The process is in a session of its own where there is {@code setsid}, and ignores
+     * SIGHUP and SIGINT otherwise, so neither a closed terminal nor Ctrl-C there reaches it.
      *
      * @param folder in which it works
      * @throws LocalException {@code PROCESS_NOT_STARTED}
      */
     static RunningProcess start(List<String> program, Path folder, Map<String, String> environment, Path log) {
         List<String> command = new ArrayList<>();
-        command.add(Files.isExecutable(Path.of("/usr/bin/setsid")) ? "setsid" : "nohup");
+        command.addAll(Files.isExecutable(Path.of("/usr/bin/setsid")) ? List.of("setsid") : WITHOUT_SETSID);
         command.addAll(program);
         PrivateFile.createFolders(log.resolveSibling(""));
         RotatingLog.rotateIfFull(log);

@@ -58,6 +58,20 @@ class NewCommandTest {
     }
 
     @Test
+    void the_files_of_the_finder_are_ignored() throws IOException {
+        Path examples = folder.resolve("examples");
+        Path example = examples.resolve("stock");
+        NewCommand.write(EXAMPLES, "python", example);
+        Path target = Files.createDirectory(folder.resolve("parcels"));
+        Files.write(example.resolve(".DS_Store"), new byte[] {0, -1});
+        Files.write(target.resolve(".DS_Store"), new byte[] {0, -1});
+
+        NewCommand.write(examples, "stock", target);
+
+        assertThat(target.resolve("parcels.py")).exists();
+    }
+
+    @Test
     void nothing_is_written_over_and_what_cannot_be_is_said() throws IOException {
         Path taken = Files.createDirectory(folder.resolve("taken"));
         Files.writeString(taken.resolve("notes"), "mine");
