@@ -66,6 +66,8 @@ class ReleasedBrokerIT {
         "FORMAT_8, false",
         "FORMAT_10, true",
         "FORMAT_10, false",
+        "FORMAT_10_WITH_ADDITIONS, true",
+        "FORMAT_10_WITH_ADDITIONS, false",
         "LATEST, true",
         "LATEST, false"
     })

@@ -16,18 +16,19 @@ import java.util.stream.Stream;
 
 /** The releases of this module, named after the format of their data. */
 enum ReleasedLibrary {
-    FORMAT_2(2),
-    FORMAT_5(5),
-    FORMAT_6(6),
-    FORMAT_8(8),
-    FORMAT_10(10),
+    FORMAT_2("2"),
+    FORMAT_5("5"),
+    FORMAT_6("6"),
+    FORMAT_8("8"),
+    FORMAT_10("10"),
+    FORMAT_10_WITH_ADDITIONS("10-with-additions"),
 
-    /** It has format 10 with optional additions. Its jar is the one that japicmp compares with. */
-    LATEST(10);
+    /** Its jar is the one that japicmp compares with. */
+    LATEST("11");
 
     private final Path folder;
 
-    ReleasedLibrary(int format) {
+    ReleasedLibrary(String format) {
         folder = Path.of("src/test/resources/released/" + format);
     }
 

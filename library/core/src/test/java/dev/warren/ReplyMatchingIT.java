@@ -39,6 +39,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ReplyMatchingIT {
 
     private static final String STATUSES = "select saga || ' ' || key || ' ' || status from warren_sagas";
+    private static final String KEY_OF_EACH_WARNING =
+            "select saga || ' ' || key from warren_sagas, regexp_matches(history, 'warning', 'g') order by 1";
 
     private final TestDatabase tables = TestDatabase.fresh();
 
@@ -57,7 +59,7 @@ class ReplyMatchingIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"FORMAT_10", "LATEST"})
+    @EnumSource(names = {"FORMAT_10", "FORMAT_10_WITH_ADDITIONS", "LATEST"})
     void the_option_applies_to_the_instances_that_a_release_has_left_in_flight(
             ReleasedLibrary release, @TempDir Path folder) throws Exception {
         Path output = folder.resolve("output");
@@ -68,6 +70,8 @@ class ReplyMatchingIT {
                 .start()
                 .waitFor();
         assertThat(exitCode).as(Files.readString(output)).isZero();
+        // The release ran without the option, which leaves warnings from format 11 on.
+        List<String> earlierWarnings = workshop.texts(KEY_OF_EACH_WARNING);
 
         Warren warren = workshop.start(service(List.of(
                 PAYMENT,
@@ -87,8 +91,7 @@ class ReplyMatchingIT {
                         "surcharge late express COMPLETED",
                         "invoice paid COMPLETED");
         assertThat(workshop.texts("select reason from dead_letters")).isEmpty();
-        assertThat(workshop.texts("select key from warren_sagas where history like '%warning%'"))
-                .isEmpty();
+        assertThat(workshop.texts(KEY_OF_EACH_WARNING)).isEqualTo(earlierWarnings);
     }
 
     @Test

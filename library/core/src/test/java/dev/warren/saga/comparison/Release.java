@@ -23,9 +23,9 @@ final class Release extends URLClassLoader {
     }
 
     @SuppressWarnings("unchecked") // the signature of Run.of
-    List<Row> run(long seed) throws ReflectiveOperationException {
+    List<Row> run(long seed, @Nullable String matching) throws ReflectiveOperationException {
         Method run = loadClass(Run.class.getName()).getMethod("of", long.class, String.class);
-        return ((List<List<String>>) run.invoke(null, seed, null))
+        return ((List<List<String>>) run.invoke(null, seed, matching))
                 .stream().map(Row::of).toList();
     }
 

@@ -28,22 +28,12 @@ class ReleasedResultsTest {
     private static final int RUNS = Boolean.getBoolean("warren.long") ? 10_000 : 250;
 
     private enum Difference {
-        /** The event is the right answer for its sender, so the dead letter asked for a repair that nothing needs. */
-        USED_REPLY_IS_NO_DEAD_LETTER((released, current) -> released.isDeadLetterForOtherKey()
-                && current.hasNoEffect()
-                && current.facts().contains(Row.SENDER_GETS_IT)),
-
-        /** The same across services. If the event lacks the sender's key, the sender's service has the dead letter. */
-        REPLY_FOR_OTHER_SERVICE_IS_NO_DEAD_LETTER((released, current) -> released.isDeadLetterForOtherKey()
-                && current.hasNoEffect()
-                && current.facts().contains(Row.SENDER_IN_OTHER_SERVICE_AWAITS_IT)),
-
-        /** The latest release reports this reply, which the one before it dropped. No instance uses it in either. */
+        /** The first release of format 10 dropped this reply, and later ones report it. No instance uses it. */
         UNUSED_REPLY_IS_A_DEAD_LETTER((released, current) -> released.hasNoEffect()
                 && current.isDeadLetterForOtherKey()
                 && !current.facts().contains(Row.SENDER_GETS_IT)),
 
-        /** The two releases disagree, and programs rely on each. {@code FINAL_EVENTS_BY_KEY} gives the earlier result. */
+        /** The releases disagree, and programs rely on each. {@code FINAL_EVENTS_BY_KEY} gives the earlier result. */
         FINAL_EVENT_FOR_OTHER_SAGA_IS_IGNORED(
                 (released, current) -> current.hasNoEffect() && current.facts().contains(Row.FINAL_EVENT_FOR_SAME_KEY));
 
@@ -59,11 +49,7 @@ class ReleasedResultsTest {
 
     @Test
     void the_results_are_those_of_the_latest_release() throws Exception {
-        List<Row> rows = compare(
-                LATEST,
-                null,
-                Difference.USED_REPLY_IS_NO_DEAD_LETTER,
-                Difference.REPLY_FOR_OTHER_SERVICE_IS_NO_DEAD_LETTER);
+        List<Row> rows = compare(LATEST, null);
 
         // The generator must keep reaching the shapes in which releases have differed.
         for (String result : List.of(Row.PUBLISHES, Row.CALLS, "COMPLETED", "COMPENSATED", "PARKED", "another key")) {
@@ -72,10 +58,15 @@ class ReleasedResultsTest {
         for (String warning : List.of("is decided by", "ignores the final event")) {
             assertThat(rows).as(warning).anyMatch(it -> it.history().contains(warning));
         }
+        for (String fact : List.of(Row.SENDER_GETS_IT, Row.SENDER_IN_OTHER_SERVICE_AWAITS_IT)) {
+            assertThat(rows)
+                    .as(fact)
+                    .anyMatch(it -> it.hasNoEffect() && it.facts().contains(fact));
+        }
     }
 
     @Test
-    void the_default_differs_from_the_release_before_only_as_the_latest_does() throws Exception {
+    void the_default_differs_from_the_first_of_format_10_only_as_the_latest_does() throws Exception {
         compare(
                 FIRST_OF_FORMAT_10,
                 null,
@@ -84,7 +75,7 @@ class ReleasedResultsTest {
     }
 
     @Test
-    void final_events_by_key_gives_the_results_of_the_release_before() throws Exception {
+    void final_events_by_key_gives_the_results_of_the_first_of_format_10() throws Exception {
         List<Row> rows = compare(
                 FIRST_OF_FORMAT_10, ReplyMatching.FINAL_EVENTS_BY_KEY, Difference.UNUSED_REPLY_IS_A_DEAD_LETTER);
 
@@ -92,10 +83,8 @@ class ReleasedResultsTest {
     }
 
     @Test
-    void by_command_no_other_reply_has_an_effect() {
-        var others = seeds.longs(RUNS)
-                .boxed()
-                .flatMap(seed -> current(seed, ReplyMatching.BY_COMMAND).stream())
+    void by_command_no_other_reply_has_an_effect() throws Exception {
+        var others = compare(LATEST, ReplyMatching.BY_COMMAND).stream()
                 .filter(it -> it.facts().contains(Row.NAMES_NO_OWN_COMMAND))
                 .toList();
 
@@ -108,16 +97,19 @@ class ReleasedResultsTest {
     private List<Row> compare(String jar, @Nullable ReplyMatching matching, Difference... accepted) throws Exception {
         var all = new ArrayList<Row>();
         Map<Difference, Integer> found = new EnumMap<>(Difference.class);
+        // The releases of format 10 do not have the option.
+        String releasedMatching = matching != null && jar.equals(LATEST) ? matching.name() : null;
         try (var release = new Release(jar)) {
             for (int run = 0; run < RUNS; run++) {
                 long seed = seeds.nextLong();
                 List<Row> current = current(seed, matching);
-                compare(seed, release.run(seed), current, accepted).forEach(it -> found.merge(it, 1, Integer::sum));
+                compare(seed, release.run(seed, releasedMatching), current, accepted)
+                        .forEach(it -> found.merge(it, 1, Integer::sum));
                 all.addAll(current);
             }
         }
         System.out.printf("%s, %s: %s inputs, accepted differences %s%n", jar, matching, all.size(), found);
-        assertThat(found).containsOnlyKeys(accepted);
+        assertThat(found.keySet()).containsExactlyInAnyOrder(accepted);
         return all;
     }
 
