@@ -2,6 +2,7 @@
 # Passwords are generated at the first start and stored in the volume "secrets".
 # --profile scale adds a second instance of each service and a load balancer in front of order-service.
 # --profile observability adds Prometheus, Grafana, Jaeger and Loki.
+# The mount option z lets containers read files of the checkout under SELinux. Z would reserve them for one container.
 
 x-service: &service
   restart: unless-stopped
@@ -14,7 +15,7 @@ x-service: &service
       condition: service_started
   volumes:
     - secrets:/secrets:ro
-    - ./deploy/docker/settings:/etc/warren/settings:ro
+    - ./deploy/docker/settings:/etc/warren/settings:ro,z
   read_only: true
   tmpfs:
     - /tmp
@@ -62,8 +63,8 @@ services:
     entrypoint: ["/usr/local/bin/secrets", "/secrets"]
     volumes:
       - secrets:/secrets
-      - ./deploy/docker/secrets:/usr/local/bin/secrets:ro
-      - ./deploy/postgres/services:/etc/warren/services:ro
+      - ./deploy/docker/secrets:/usr/local/bin/secrets:ro,z
+      - ./deploy/postgres/services:/etc/warren/services:ro,z
 
   rabbitmq:
     # RabbitMQ cannot be downgraded. If a newer version wrote the volume, set WARREN_RABBITMQ_IMAGE to its image.
@@ -90,7 +91,7 @@ services:
     volumes:
       - secrets:/secrets:ro
       - rabbitmq:/var/lib/rabbitmq
-      - ./deploy/docker/refuse-downgrade:/usr/local/bin/refuse-downgrade:ro
+      - ./deploy/docker/refuse-downgrade:/usr/local/bin/refuse-downgrade:ro,z
     healthcheck:
       # Checks only the ports. A RabbitMQ CLI tool that runs as root before the broker is up would create an Erlang
       # cookie that the broker cannot read.
@@ -114,9 +115,9 @@ services:
     volumes:
       - secrets:/secrets:ro
       - postgres:/var/lib/postgresql/data
-      - ./deploy/postgres/databases.sh:/docker-entrypoint-initdb.d/10-databases.sh:ro
-      - ./deploy/postgres/privileges.sql:/etc/warren/privileges.sql:ro
-      - ./deploy/postgres/services:/etc/warren/services:ro
+      - ./deploy/postgres/databases.sh:/docker-entrypoint-initdb.d/10-databases.sh:ro,z
+      - ./deploy/postgres/privileges.sql:/etc/warren/privileges.sql:ro,z
+      - ./deploy/postgres/services:/etc/warren/services:ro,z
     healthcheck:
       test: ["CMD-SHELL", "pg_isready -h 127.0.0.1 -U notifications -d notifications"]
       interval: 3s
@@ -126,6 +127,9 @@ services:
   mailpit:
     image: axllent/mailpit
     restart: unless-stopped
+    environment:
+      # With some name servers, the reverse lookup of the client delays each connection by ten seconds.
+      MP_SMTP_DISABLE_RDNS: "true"
     ports:
       - 127.0.0.1:1025:1025
       - 127.0.0.1:8025:8025
@@ -260,7 +264,7 @@ services:
     ports:
       - 127.0.0.1:8090:8080
     volumes:
-      - ./deploy/docker/balancer.conf:/etc/nginx/nginx.conf:ro
+      - ./deploy/docker/balancer.conf:/etc/nginx/nginx.conf:ro,z
 
   # Reading metrics requires an operator token, so this job creates one for Prometheus.
   prometheus-token:
@@ -289,8 +293,8 @@ services:
       - 127.0.0.1:9090:9090
     volumes:
       - secrets:/secrets:ro
-      - ./deploy/docker/prometheus.yml:/etc/prometheus/prometheus.yml:ro
-      - ./deploy/prometheus/alerts.yml:/etc/prometheus/alerts.yml:ro
+      - ./deploy/docker/prometheus.yml:/etc/prometheus/prometheus.yml:ro,z
+      - ./deploy/prometheus/alerts.yml:/etc/prometheus/alerts.yml:ro,z
 
   # Any user of this machine can view Grafana without logging in.
   grafana:
@@ -313,8 +317,8 @@ services:
       - 127.0.0.1:3000:3000
     volumes:
       - secrets:/secrets:ro
-      - ./deploy/grafana/dashboards:/etc/grafana/dashboards:ro
-      - ./deploy/grafana/provisioning:/etc/grafana/provisioning:ro
+      - ./deploy/grafana/dashboards:/etc/grafana/dashboards:ro,z
+      - ./deploy/grafana/provisioning:/etc/grafana/provisioning:ro,z
 
   jaeger:
     image: jaegertracing/jaeger:2.5.0
@@ -330,7 +334,7 @@ services:
     restart: unless-stopped
     command: ["-config.file=/etc/loki/warren.yml"]
     volumes:
-      - ./deploy/docker/loki.yml:/etc/loki/warren.yml:ro
+      - ./deploy/docker/loki.yml:/etc/loki/warren.yml:ro,z
       - loki:/loki
 
 volumes:

@@ -1,23 +1,23 @@
 package dev.warren.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
-/** Two builds of one tag fail on Docker's containerd store. */
 class ComposeFileTest {
 
+    /** Two builds of one tag fail on Docker's containerd store. */
     @Test
     void each_image_of_the_project_is_built_once_in_every_profile_and_never_pulled() throws IOException {
-        Map<String, Map<String, Map<String, Object>>> file =
-                new Yaml().load(Files.readString(Path.of("../../compose.yaml")));
-        var byImage = file.get("services").values().stream()
+        var byImage = services().values().stream()
                 .filter(it -> it.get("image").toString().startsWith("warren-"))
                 .collect(Collectors.groupingBy(it -> it.get("image")));
 
@@ -28,5 +28,28 @@ class ComposeFileTest {
                     .matches(it -> !it.containsKey("profiles"));
             assertThat(services).allMatch(it -> it.containsKey("build") || "never".equals(it.get("pull_policy")));
         });
+    }
+
+    @Test
+    void each_mount_of_the_checkout_has_the_shared_selinux_label() throws IOException {
+        var mounts = services().values().stream()
+                .flatMap(it -> ((List<?>) it.getOrDefault("volumes", List.of())).stream())
+                .map(Object::toString)
+                .filter(it -> it.startsWith("./"));
+
+        assertThat(mounts).isNotEmpty().allMatch(it -> it.endsWith(":ro,z"));
+    }
+
+    @Test
+    void the_mail_server_does_not_wait_for_a_name_server() throws IOException {
+        assertThat(services().get("mailpit"))
+                .extractingByKey("environment", MAP)
+                .containsEntry("MP_SMTP_DISABLE_RDNS", "true");
+    }
+
+    private static Map<String, Map<String, Object>> services() throws IOException {
+        Map<String, Map<String, Map<String, Object>>> file =
+                new Yaml().load(Files.readString(Path.of("../../compose.yaml")));
+        return file.get("services");
     }
 }
