@@ -656,6 +656,11 @@
                     </executions>
                 </plugin>
                 <plugin>
+                    <groupId>org.codehaus.mojo</groupId>
+                    <artifactId>build-helper-maven-plugin</artifactId>
+                    <version>3.6.1</version>
+                </plugin>
+                <plugin>
                     <artifactId>maven-antrun-plugin</artifactId>
                     <version>3.1.0</version>
                 </plugin>
@@ -1076,10 +1081,9 @@
             <build>
                 <plugins>
                     <plugin>
-                        <!-- Only the compiler's own configuration names these folders. -->
+                        <!-- Only the compiler's own configuration names this folder. -->
                         <groupId>org.codehaus.mojo</groupId>
                         <artifactId>build-helper-maven-plugin</artifactId>
-                        <version>3.6.1</version>
                         <executions>
                             <execution>
                                 <id>further-sources</id>
@@ -1089,7 +1093,6 @@
                                 </goals>
                                 <configuration>
                                     <sources>
-                                        <source>src/main/deprecated</source>
                                         <source>src/main/module</source>
                                     </sources>
                                     <skipAddSourceIfMissing>true</skipAddSourceIfMissing>

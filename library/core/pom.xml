@@ -169,16 +169,20 @@
     <build>
         <plugins>
             <plugin>
-                <artifactId>maven-compiler-plugin</artifactId>
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>build-helper-maven-plugin</artifactId>
                 <executions>
                     <execution>
-                        <!-- The second folder has the released types whose job is gone. -->
-                        <id>default-compile</id>
+                        <!-- Released types that Warren no longer uses. IDEs would not find them in the compiler's configuration. -->
+                        <id>deprecated-sources</id>
+                        <phase>generate-sources</phase>
+                        <goals>
+                            <goal>add-source</goal>
+                        </goals>
                         <configuration>
-                            <compileSourceRoots>
-                                <root>${project.build.sourceDirectory}</root>
-                                <root>${project.basedir}/src/main/deprecated</root>
-                            </compileSourceRoots>
+                            <sources>
+                                <source>src/main/deprecated</source>
+                            </sources>
                         </configuration>
                     </execution>
                 </executions>
