@@ -90,6 +90,7 @@ public final class BrokerCache {
         try (InputStream source = BrokerCache.class.getResourceAsStream("unpack-broker.sh")) {
             String script = new String(Objects.requireNonNull(source).readAllBytes(), StandardCharsets.UTF_8);
             Path work = Files.createTempDirectory(Files.createDirectories(folder), "unpacking-");
+            AtExit.run(() -> Folders.delete(work));
             try {
                 var words = List.of("/bin/sh", "-c", script, "unpack", work.toString(), Objects.toString(series, ""));
                 Command.Outcome outcome = new Command(words, Map.of("PATH", searchPath)).run();

@@ -22,12 +22,16 @@ public final class BrokerData {
     private final Optional<String> earlierBroker;
 
     /**
-     * Call it before any broker is started, because an attempt leaves the files of an earlier run.
+     * Call it before any broker is started, because an attempt leaves the files of an earlier run. It forgets a
+     * cached broker that has never written data, so that one which cannot start does not block the others.
      *
      * @param local the folder {@code .warren}
      */
     public BrokerData(Path local, BrokerCache cache) {
         this.seriesFile = local.resolve("broker/cached-series");
+        if (!Files.exists(local.resolve("broker/data"))) {
+            Folders.delete(seriesFile);
+        }
         this.cache = cache;
         this.earlierBroker = earlierBroker(local);
     }
@@ -36,7 +40,7 @@ public final class BrokerData {
     private static Optional<String> earlierBroker(Path local) {
         boolean nodeWasLast = Files.exists(EarlyStart.nodeWasLast(local.resolve("broker")));
         if (!nodeWasLast && Files.exists(local.resolve("secrets/container"))) {
-            return Optional.of("the broker in Docker. Start Docker");
+            return Optional.of("the broker in Docker. Start Docker and omit --tls and --cluster");
         }
         if (nodeWasLast || Files.exists(local.resolve("broker/data"))) {
             return Optional.of("a RabbitMQ that was installed on this machine. Install that version again");

@@ -147,7 +147,10 @@ public final class RabbitNode implements AutoCloseable {
     }
 
     private boolean hasDied() {
-        return state.process() != null && !state.process().isAlive();
+        // A node can crash before it has written its process id.
+        return state.process() == null
+                ? files.crashReason().isPresent()
+                : !state.process().isAlive();
     }
 
     /** Whether the node's process is there. */

@@ -3,6 +3,7 @@ package dev.warren.local;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -40,6 +41,22 @@ record RabbitNodeFiles(Path folder) {
         return folder.resolve("logs/start.log");
     }
 
+    private Path crashDump() {
+        return folder.resolve("logs/erl_crash.dump");
+    }
+
+    /** Returns why Erlang crashed after the last start, if it did. */
+    Optional<String> crashReason() {
+        if (!Files.exists(crashDump())) {
+            return Optional.empty();
+        }
+        try (Stream<String> lines = Files.lines(crashDump(), StandardCharsets.ISO_8859_1)) {
+            return lines.filter(line -> line.startsWith("Slogan: ")).findFirst();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     Optional<Certificates> certificates() {
         return Certificates.of(folder);
     }
@@ -57,6 +74,7 @@ record RabbitNodeFiles(Path folder) {
             PrivateFile.write(
                     folder.resolve(PRELOAD), Objects.requireNonNull(script).readAllBytes());
             Files.deleteIfExists(pid());
+            Folders.delete(crashDump());
             if (Files.exists(log())) {
                 Files.move(log(), folder.resolve("logs/broker.previous.log"), StandardCopyOption.REPLACE_EXISTING);
             }
@@ -136,6 +154,7 @@ record RabbitNodeFiles(Path folder) {
     Map<String, String> serverEnvironment(RabbitInstallation installation, RabbitNodeState state) {
         Map<String, String> environment = environment(installation, state);
         environment.put("ERL_AFLAGS", "-eval 'file:eval(\"" + PRELOAD + "\")'");
+        environment.put("ERL_CRASH_DUMP", crashDump().toString());
         environment.merge("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", " -warren_preload", String::concat);
         return environment;
     }
@@ -153,7 +172,11 @@ record RabbitNodeFiles(Path folder) {
                 .limit(SHOWN)
                 .toList();
         List<String> last = lines.subList(Math.max(0, lines.size() - SHOWN), lines.size());
-        return Stream.concat(lines(startOutput()).stream(), (errors.isEmpty() ? last : errors).stream())
+        return Stream.of(
+                        lines(startOutput()),
+                        errors.isEmpty() ? last : errors,
+                        crashReason().stream().toList())
+                .flatMap(List::stream)
                 .map(line -> "\n  " + line)
                 .collect(Collectors.joining());
     }

@@ -34,6 +34,8 @@ ln -s bin usr/lib/rabbitmq/sbin
 # Debian's script names /usr/lib/erlang, and ignores ERL_ROOTDIR.
 # shellcheck disable=SC2016 # expanded when erl runs
 sed -i 's|^\([[:space:]]*ROOTDIR=\).*|\1$(dirname "$(dirname "$(readlink -f "$0")")")|' usr/lib/erlang/bin/erl
+# RabbitMQ starts the port mapper through this second copy.
+for copy in usr/lib/erlang/erts-*/bin/erl; do ln -sf ../../bin/erl "$copy"; done
 # Fails if a shared library is missing.
-usr/bin/erl -noshell -eval 'crypto:info_lib(), halt().'
+"$copy" -noshell -eval 'crypto:info_lib(), halt().'
 printf %s "$series" >series

@@ -38,7 +38,7 @@ class BrokerDataTest {
         // A start that has failed for lack of a broker leaves this.
         PrivateFile.write(local.resolve("secrets/orders"), "");
         assertThat(choose(Optional.empty())).isEqualTo(first);
-        PrivateFile.write(local.resolve("secrets/broker-admin"), "");
+        writeData();
 
         cached("4.2");
 
@@ -49,6 +49,7 @@ class BrokerDataTest {
     void a_series_that_was_deleted_from_the_cache_is_downloaded_again_and_never_replaced() throws IOException {
         RabbitInstallation first = cached("1.2");
         choose(Optional.empty());
+        writeData();
         Folders.delete(cache);
         cached("4.2");
 
@@ -79,6 +80,20 @@ class BrokerDataTest {
                 .hasMessageStartingWith("BROKER_NOT_INSTALLED: A local RabbitMQ is needed, because Docker is stopped. ")
                 .hasMessageContainingAll("no apt-get", "neither micromamba nor conda");
         assertThat(data().belongsToCachedBroker()).isFalse();
+    }
+
+    @Test
+    void a_cached_broker_that_never_started_gives_way_for_good() {
+        cached("4.2");
+        choose(Optional.empty());
+
+        assertThat(choose(INSTALLED)).isEqualTo(INSTALLED.orElseThrow());
+        writeData();
+        assertThat(data().belongsToCachedBroker()).isFalse();
+    }
+
+    private void writeData() {
+        PrivateFile.createFolders(local.resolve("broker/data"));
     }
 
     private RabbitInstallation cached(String series) {

@@ -92,6 +92,7 @@ class EarlyStartTest {
     @Test
     void the_data_of_the_cached_broker_goes_to_neither_docker_nor_a_later_installation() {
         PrivateFile.write(local.resolve("broker/cached-series"), "3.10");
+        PrivateFile.createFolders(local.resolve("broker/data"));
         machine.docker = true;
 
         assertThat(new EarlyStart(local, Map.of(), machine).prepareBroker()).isPresent();

@@ -1,6 +1,7 @@
 package dev.warren.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,5 +26,14 @@ class RabbitNodeFilesTest {
                 .singleElement()
                 .asString()
                 .contains("eaddrinuse");
+    }
+
+    @Test
+    void a_crash_before_the_first_log_line_is_reported_as_an_exit_with_its_reason(@TempDir Path node)
+            throws IOException {
+        FakePrograms.write(node, "rabbitmq-server", "echo 'Slogan: nodistribution' >\"$ERL_CRASH_DUMP\"");
+
+        assertThatThrownBy(() -> RabbitNode.in(node, "warren").start(new RabbitInstallation(node)))
+                .hasMessageContainingAll("exited during startup", "nodistribution");
     }
 }

@@ -104,6 +104,7 @@ public final class Down implements Callable<Integer> {
     /** Of a system that does not run. */
     static void deleteData(Home home) {
         StateFile.of(home).delete();
+        new ContainerBroker(home).deleteData();
         List.of(
                         home.broker(),
                         home.postgres(),
@@ -112,7 +113,7 @@ public final class Down implements Callable<Integer> {
                         home.settings(false),
                         new StripePart(home).folder())
                 .forEach(Folders::delete);
-        new ContainerBroker(home).deleteData();
+
         System.out.println("Deleted the local data in " + home.local());
         if (Files.exists(home.certificates().folder())) {
             System.out.println("The certificates in " + home.certificates().folder()

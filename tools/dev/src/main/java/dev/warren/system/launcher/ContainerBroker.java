@@ -3,6 +3,7 @@ package dev.warren.system.launcher;
 import dev.warren.local.Command;
 import dev.warren.local.Docker;
 import dev.warren.local.DockerCommand;
+import dev.warren.local.Folders;
 import dev.warren.local.LocalException;
 import dev.warren.local.Ports;
 import dev.warren.local.PrivateFile;
@@ -44,6 +45,9 @@ public final class ContainerBroker {
         Optional<String> hindrance = Docker.hindrance();
         if (hindrance.isPresent()) {
             return hindrance;
+        }
+        if (Files.exists(pendingDeletion())) {
+            deleteData();
         }
         String image = volume.image();
         return DockerCommand.ON_PATH.obtainImage(image, progress)
@@ -160,11 +164,19 @@ public final class ContainerBroker {
         succeeds("rm", "-f", name);
     }
 
+    /** Without Docker, the volume is deleted before its next use, because its messages belong to deleted orders. */
     public void deleteData() {
         if (Docker.hindrance().isEmpty()) {
             succeeds("rm", "-f", name);
             succeeds("volume", "rm", "-f", name);
+            Folders.delete(pendingDeletion());
+        } else if (Files.exists(home.secrets().resolve("container"))) {
+            PrivateFile.write(pendingDeletion(), name);
         }
+    }
+
+    private Path pendingDeletion() {
+        return home.local().resolve("delete-volume");
     }
 
     private static boolean succeeds(String... arguments) {
