@@ -860,6 +860,7 @@
                         </configuration>
                         <executions>
                             <execution>
+                                <?m2e ignore?>
                                 <goals>
                                     <goal>check</goal>
                                 </goals>

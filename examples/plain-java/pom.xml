@@ -59,6 +59,7 @@
                 <version>3.9.0</version>
                 <executions>
                     <execution>
+                        <?m2e ignore?>
                         <phase>package</phase>
                         <goals>
                             <goal>copy-dependencies</goal>

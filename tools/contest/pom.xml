@@ -42,6 +42,7 @@
                 <artifactId>maven-dependency-plugin</artifactId>
                 <executions>
                     <execution>
+                        <?m2e ignore?>
                         <phase>package</phase>
                         <goals>
                             <goal>copy-dependencies</goal>

@@ -123,6 +123,7 @@
                 <artifactId>maven-dependency-plugin</artifactId>
                 <executions>
                     <execution>
+                        <?m2e ignore?>
                         <id>lib</id>
                         <phase>package</phase>
                         <goals>

@@ -193,6 +193,7 @@
                 <artifactId>maven-dependency-plugin</artifactId>
                 <executions>
                     <execution>
+                        <?m2e ignore?>
                         <id>lib</id>
                         <phase>package</phase>
                         <goals>
@@ -204,6 +205,7 @@
                         </configuration>
                     </execution>
                     <execution>
+                        <?m2e ignore?>
                         <!-- What older versions of Kubernetes know, by its own client: their names are theirs, its changelog tells which is which. -->
                         <id>kubernetes</id>
                         <phase>pre-integration-test</phase>
@@ -270,6 +272,33 @@
                     </exclusions>
                 </dependency>
             </dependencies>
+        </profile>
+        <profile>
+            <!-- Eclipse and VS Code ignore the compiler's compileSourceRoots. -->
+            <id>m2e</id>
+            <activation>
+                <property>
+                    <name>m2e.version</name>
+                </property>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.codehaus.mojo</groupId>
+                        <artifactId>build-helper-maven-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <goals>
+                                    <goal>add-test-source</goal>
+                                </goals>
+                                <configuration>
+                                    <sources>${points-service.sources}/java</sources>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
         </profile>
     </profiles>
 </project>
