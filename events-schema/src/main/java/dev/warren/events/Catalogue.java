@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 @API(status = STABLE)
 public final class Catalogue {
 
-    private static final EventTypes<Event> EVENTS = new EventTypes<>(List.of(
+    static final EventTypes<Event> EVENTS = new EventTypes<>(List.of(
             personal("user.registered.v1", UserRegistered.class),
             personal("user.updated.v1", UserUpdated.class),
             event("user.credit-limit-changed.v1", CreditLimitChanged.class),
@@ -84,7 +84,7 @@ public final class Catalogue {
 
     private Catalogue() {}
 
-    private static <E extends Event> EventCodec<E> event(String name, Class<E> event) {
+    static <E> EventCodec<E> event(String name, Class<E> event) {
         return EventCodec.newest(EventType.of(name, event), event);
     }
 
@@ -198,7 +198,7 @@ public final class Catalogue {
         return resource("/schemas/common.json");
     }
 
-    private static String resource(String name) {
+    static String resource(String name) {
         try (InputStream resource = Catalogue.class.getResourceAsStream(name)) {
             return new String(resource.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException unreadable) {

@@ -23,6 +23,10 @@ final class Checks {
 
     private static final Pattern URL = Pattern.compile("[!-~]{1,2000}");
 
+    private static final Pattern IDENTIFIER = Pattern.compile(ApprovalEvent.NAME);
+
+    private static final Pattern REFERENCE = Pattern.compile(ApprovalEvent.REFERENCE);
+
     private static final int SHOWN_CHARACTERS = 80;
 
     private Checks() {}
@@ -83,6 +87,22 @@ final class Checks {
     static void returnUrl(@Nullable String url) {
         if (url != null && !URL.matcher(url).matches()) {
             throw new InvalidFieldException("returnUrl", "must be 1 to 2000 ASCII characters without spaces");
+        }
+    }
+
+    static void identifier(String field, String value) {
+        present(field, value);
+        if (!IDENTIFIER.matcher(value).matches()) {
+            throw new InvalidFieldException(
+                    field,
+                    "must be 1 to 40 characters from a-z, 0-9 and -, starting with a letter, but was " + shown(value));
+        }
+    }
+
+    static void reference(@Nullable String value) {
+        if (value != null && !REFERENCE.matcher(value).matches()) {
+            throw new InvalidFieldException(
+                    "reference", "must be 1 to 64 printable ASCII characters but was " + shown(value));
         }
     }
 

@@ -31,7 +31,10 @@ public sealed interface OrderEvent extends Event {
         return Optional.of(orderId());
     }
 
-    /** The first event of an order, which lists what was ordered. */
+    /**
+     * The event that lists what was ordered. It is the first event of an order, except for a free order that needs
+     * approval: that order publishes it after the last grant, and never if it is cancelled before.
+     */
     sealed interface Placement extends OrderEvent {
 
         List<OrderItem> items();
@@ -132,8 +135,9 @@ public sealed interface OrderEvent extends Event {
     /**
      * The order was cancelled. Any reserved credit will be released, and any captured payment refunded.
      *
-     * @param byStaff true if support or an operator cancelled it, otherwise null. The reason is then
-     *     {@link CancellationReason#BY_CUSTOMER}, because this version of the event cannot gain a reason.
+     * @param byStaff true if support or an operator cancelled it, an approver refused it or its approval timed out;
+     *     otherwise null. The reason is then {@link CancellationReason#BY_CUSTOMER}, because this version of the event
+     *     cannot gain a reason.
      */
     record OrderCancelled(
             OrderId orderId,

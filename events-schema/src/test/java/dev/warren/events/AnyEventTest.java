@@ -72,7 +72,7 @@ class AnyEventTest {
         private static final Set<Class<?>> MAY_BE_ZERO = Set.of(CreditLimitChanged.class, CreditReleased.class);
 
         private static final Map<EventType, Arbitrary<? extends Event>> BY_TYPE =
-                Golden.types().collect(Collectors.toMap(type -> type, AnyEvent::any));
+                Catalogue.types().stream().collect(Collectors.toMap(type -> type, AnyEvent::any));
 
         private AnyEvent() {}
 

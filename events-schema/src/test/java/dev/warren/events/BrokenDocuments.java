@@ -52,8 +52,11 @@ final class BrokenDocuments {
         for (String name : names) {
             JsonNode value = object.get(name);
             String at = path + "." + name;
-            dropped(object, names, name, at);
-            WrongValues.of(name, value).forEach(wrong -> replaced(object, name, wrong, at, at));
+            boolean isOptional = name.equals("reference");
+            if (!isOptional) {
+                dropped(object, names, name, at);
+            }
+            WrongValues.of(name, value).filter(wrong -> !(isOptional && wrong.isNull())).forEach(wrong -> replaced(object, name, wrong, at, at));
             if (value.has("currency")) {
                 WrongValues.sums(type, at).forEach(wrong -> replaced(object, name, wrong, at, at));
                 WrongValues.currencies(value).forEach(wrong -> replaced(object, name, wrong, at, at + ".amount"));

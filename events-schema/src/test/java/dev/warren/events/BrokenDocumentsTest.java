@@ -33,7 +33,7 @@ class BrokenDocumentsTest {
         assertThat(Schemas.errors(broken.type(), json)).isNotEmpty();
         assertThat(Schemas.errorsAtFirst(broken.type(), json)).isNotEmpty();
         assertThatExceptionOfType(InvalidEventException.class)
-                .isThrownBy(() -> Catalogue.read(broken.type().name(), json.getBytes(US_ASCII)))
+                .isThrownBy(() -> ShopEvents.read(broken.type().name(), json.getBytes(US_ASCII)))
                 .satisfies(refusal -> assertThat(refusal.path()).isEqualTo(broken.path()));
     }
 

@@ -124,7 +124,7 @@ class CatalogueTest {
     @ParameterizedTest
     @MethodSource("dev.warren.events.Golden#types")
     void a_schema_names_its_type_and_describes_every_field(EventType type) throws Exception {
-        JsonNode schema = MAPPER.readTree(Catalogue.schema(type.name()));
+        JsonNode schema = MAPPER.readTree(ShopEvents.schema(type.name()));
 
         assertThat(schema.get("$id").textValue()).isEqualTo(type.dataSchema().toString());
         assertThat(schema.hasNonNull("title")).isTrue();
@@ -138,8 +138,8 @@ class CatalogueTest {
     @ParameterizedTest
     @MethodSource("dev.warren.events.Golden#types")
     void the_newest_schema_has_the_fields_of_its_record(EventType type) throws Exception {
-        if (type.equals(Catalogue.newest(type))) {
-            assertThat(MAPPER.readTree(Catalogue.schema(type.name()))
+        if (type.equals(ShopEvents.newest(type))) {
+            assertThat(MAPPER.readTree(ShopEvents.schema(type.name()))
                             .get("properties")
                             .fieldNames())
                     .toIterable()
@@ -151,7 +151,7 @@ class CatalogueTest {
 
     private static Stream<String> schemas() {
         return Stream.concat(
-                Stream.of(Catalogue.sharedSchema()), Golden.types().map(type -> Catalogue.schema(type.name())));
+                Stream.of(Catalogue.sharedSchema()), Golden.types().map(type -> ShopEvents.schema(type.name())));
     }
 
     private static void assertUnknown(String type, String problem) {

@@ -41,6 +41,10 @@ final class Golden {
         return Catalogue.read(type, text(type).getBytes(UTF_8));
     }
 
+    static Object shopEvent(String type) {
+        return ShopEvents.read(type, text(type).getBytes(UTF_8));
+    }
+
     /** The example with some of its text replaced, each pair being what is there and what shall be. */
     static byte[] with(String type, String... pairs) {
         String json = text(type);
@@ -54,7 +58,7 @@ final class Golden {
     }
 
     static Stream<EventType> types() {
-        return Catalogue.types().stream();
+        return ShopEvents.types().stream();
     }
 
     /** The records at the bottom of a sealed hierarchy. */

@@ -20,11 +20,11 @@ class GoldenExamplesTest {
     @ParameterizedTest
     @MethodSource("dev.warren.events.Golden#types")
     void an_example_binds_and_is_written_again_unchanged_and_in_order(EventType type) {
-        Event event = Golden.event(type.name());
+        Object event = Golden.shopEvent(type.name());
 
         assertThat(event).isInstanceOf(type.eventClass());
         String compactAndInOrder = Golden.tree(type.name()).toString();
-        assertThat(new String(Catalogue.write(type.name(), event), UTF_8)).isEqualTo(compactAndInOrder);
+        assertThat(new String(ShopEvents.write(type.name(), event), UTF_8)).isEqualTo(compactAndInOrder);
     }
 
     @ParameterizedTest
@@ -34,8 +34,8 @@ class GoldenExamplesTest {
         addFieldsEverywhere(later);
 
         assertThat(Schemas.errors(type, later.toString())).isEmpty();
-        assertThat(Catalogue.read(type.name(), later.toString().getBytes(UTF_8)))
-                .isEqualTo(Golden.event(type.name()));
+        assertThat(ShopEvents.read(type.name(), later.toString().getBytes(UTF_8)))
+                .isEqualTo(Golden.shopEvent(type.name()));
     }
 
     private static void addFieldsEverywhere(JsonNode node) {

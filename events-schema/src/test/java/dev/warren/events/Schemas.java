@@ -52,8 +52,8 @@ final class Schemas {
     private static Map<String, String> all(String shared) {
         Map<String, String> schemas = new HashMap<>();
         schemas.put("urn:warren:schema:common", shared);
-        for (EventType type : Catalogue.types()) {
-            schemas.put(type.dataSchema().toString(), Catalogue.schema(type.name()));
+        for (EventType type : ShopEvents.types()) {
+            schemas.put(type.dataSchema().toString(), ShopEvents.schema(type.name()));
         }
         for (RequestType<?, ?> request : Catalogue.requests()) {
             schemas.put(request.questionSchema().toString(), Catalogue.questionSchema(request));

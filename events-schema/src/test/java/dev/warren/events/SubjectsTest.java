@@ -11,7 +11,7 @@ class SubjectsTest {
 
     /** The speaker's, but for a user's credit, which is reserved for an order. */
     @ParameterizedTest
-    @MethodSource("dev.warren.events.Golden#types")
+    @MethodSource("dev.warren.events.Catalogue#types")
     void an_event_is_about_its_aggregate(EventType type) {
         boolean isAboutAnOrder = type.name().matches("user\\.credit-(reserved|released|refused)\\..*");
         String field = isAboutAnOrder ? "orderId" : type.name().replaceFirst("\\..*", "Id");
@@ -22,7 +22,7 @@ class SubjectsTest {
     }
 
     @ParameterizedTest
-    @MethodSource("dev.warren.events.Golden#types")
+    @MethodSource("dev.warren.events.Catalogue#types")
     void an_event_belongs_to_the_order_that_it_names(EventType type) {
         JsonNode orderId = Golden.tree(type.name()).get("orderId");
 

@@ -20,6 +20,9 @@ final class WrongValues {
             "user.credit-released.v1 $.amount",
             "order.free-confirmed.v1 $.total",
             "order.free-confirmed.v1 $.items[0].unitPrice",
+            "order.approval-requested.v1 $.total",
+            "order.approval-requested.v1 $.items[0].unitPrice",
+            "order.approval-requested.v1 $.items[1].unitPrice",
             "order.free-cancelled.v1 $.total",
             "order.placed.v1 $.items[0].unitPrice",
             "order.placed.v1 $.items[1].unitPrice",
@@ -70,6 +73,9 @@ final class WrongValues {
             case "sku" -> names(64);
             case "email" -> emails();
             case "paymentMethod" -> example.isObject() ? Stream.empty() : tokens();
+            case "approver" -> texts("", "Stock", "1st", "stock,fraud", "stock\n", "a".repeat(41));
+            case "code" -> texts("", "timeout", "OUT_OF_STOCK", "out of stock", "a".repeat(41));
+            case "reference" -> texts("", "a\n", "a\tb", "é", "a".repeat(65));
             case "token" -> tokens();
             case "deliveryCountry" -> texts("", "D", "DEU", "de", "D1", " DE", "DE\n", "ÄÖ");
             case "taxRate" ->

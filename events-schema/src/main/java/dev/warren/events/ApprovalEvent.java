@@ -1,0 +1,81 @@
+package dev.warren.events;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import java.util.List;
+import org.apiguardian.api.API;
+import org.joda.money.Money;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The request to approve an order before it is paid, and the answers of the approvers. They do not extend
+ * {@link Event}, because applications switch over that sealed type. An approver declares its own records.
+ */
+@API(status = INTERNAL)
+public interface ApprovalEvent {
+
+    String REQUESTED = "order.approval-requested.v1";
+    String GRANTED = "order-approval.granted.v1";
+    String REFUSED = "order-approval.refused.v1";
+
+    /** The regular expression for the name of an approver, and for a refusal code. */
+    String NAME = "[a-z][a-z0-9-]{0,39}";
+
+    /** The regular expression for the reference of an order. */
+    String REFERENCE = "[ -~]{1,64}";
+
+    /** The refusal code of an order that was not approved in time. No approver may use it. */
+    String TIMEOUT = "timeout";
+
+    OrderId orderId();
+
+    /**
+     * An order waits for its approvers.
+     *
+     * @param total may be zero
+     * @param reference the text that the customer sent with the order, or null
+     */
+    record ApprovalRequested(
+            OrderId orderId,
+            UserId userId,
+            List<OrderItem> items,
+            Money total,
+            String deliveryCountry,
+            @Nullable String reference)
+            implements ApprovalEvent {
+
+        public ApprovalRequested {
+            Checks.present("orderId", orderId);
+            Checks.present("userId", userId);
+            Money sum = OrderItem.total(items);
+            items = List.copyOf(items);
+            Checks.notNegative("total", total);
+            Checks.sumOfItems(total, sum);
+            Checks.country("deliveryCountry", deliveryCountry);
+            Checks.reference(reference);
+        }
+    }
+
+    /** @param approver the name of the service that approves the order */
+    record ApprovalGranted(OrderId orderId, String approver) implements ApprovalEvent {
+
+        public ApprovalGranted {
+            Checks.present("orderId", orderId);
+            Checks.identifier("approver", approver);
+        }
+    }
+
+    /** @param code the reason, such as {@code out-of-stock}; the customer can read it */
+    record ApprovalRefused(OrderId orderId, String approver, String code) implements ApprovalEvent {
+
+        public ApprovalRefused {
+            Checks.present("orderId", orderId);
+            Checks.identifier("approver", approver);
+            Checks.identifier("code", code);
+            if (code.equals(TIMEOUT)) {
+                throw new InvalidFieldException(
+                        "code", "must not be \"timeout\", which is reserved for the deadline; choose another code");
+            }
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package dev.warren.events;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All event types of the shop: each {@link Event} and each {@link ApprovalEvent}. The methods behave like those of
+ * {@link Catalogue} and {@link Event} with the same names. Thread-safe.
+ */
+@API(status = INTERNAL)
+public final class ShopEvents {
+
+    private static final EventTypes<Object> EVENTS = new EventTypes<>(codecs());
+
+    private ShopEvents() {}
+
+    private static List<EventCodec<?>> codecs() {
+        var codecs = new ArrayList<EventCodec<?>>();
+        Catalogue.types().forEach(type -> codecs.add(Catalogue.EVENTS.codec(type.name())));
+        codecs.add(Catalogue.event(ApprovalEvent.REQUESTED, ApprovalEvent.ApprovalRequested.class));
+        codecs.add(Catalogue.event(ApprovalEvent.GRANTED, ApprovalEvent.ApprovalGranted.class));
+        codecs.add(Catalogue.event(ApprovalEvent.REFUSED, ApprovalEvent.ApprovalRefused.class));
+        return codecs;
+    }
+
+    public static List<EventType> types() {
+        return EVENTS.types();
+    }
+
+    public static Set<String> names() {
+        return types().stream().map(EventType::name).collect(Collectors.toUnmodifiableSet());
+    }
+
+    public static Optional<EventType> find(@Nullable String type) {
+        return EVENTS.find(type);
+    }
+
+    public static EventType typeOf(Object event) {
+        return typeOf(event.getClass());
+    }
+
+    public static EventType typeOf(Class<?> eventClass) {
+        return EVENTS.newest(eventClass);
+    }
+
+    public static EventType newest(EventType type) {
+        return typeOf(type.eventClass());
+    }
+
+    public static Object read(@Nullable String type, byte[] json) {
+        return EVENTS.read(type, json);
+    }
+
+    public static byte[] write(Object event) {
+        return write(typeOf(event).name(), event);
+    }
+
+    public static byte[] write(String type, Object event) {
+        return EVENTS.write(type, event);
+    }
+
+    public static String schema(String type) {
+        return Catalogue.resource("/schemas/" + EVENTS.codec(type).type().name() + ".json");
+    }
+
+    public static UUID subject(Object event) {
+        return event instanceof ApprovalEvent it ? it.orderId().value() : ((Event) event).subject();
+    }
+
+    public static Optional<OrderId> order(Object event) {
+        return event instanceof ApprovalEvent it ? Optional.of(it.orderId()) : ((Event) event).order();
+    }
+}
