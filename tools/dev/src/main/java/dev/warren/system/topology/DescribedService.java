@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.warren.local.LocalException;
 import dev.warren.messaging.Participant;
+import dev.warren.messaging.Routes;
 import dev.warren.system.text.TextFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -63,6 +64,12 @@ public record DescribedService(
         return run == null;
     }
 
+    /** Returns whether it may publish answers to approval requests. */
+    @JsonIgnore
+    public boolean isApprover() {
+        return participant.exchanges().contains(ApprovalAnswers.EXCHANGE);
+    }
+
     /** Its name, and the noun that its events begin with, in the plural. */
     public String database() {
         return databaseOf(participant);
@@ -111,7 +118,7 @@ public record DescribedService(
                     "NOT_BUILT", folder + " has not been built. Run: mvn -f " + folder + " package -DskipTests");
         }
         return constant(folder)
-                .map(it -> built(folder, it, words.publishes()))
+                .map(it -> words.withConstant(folder, it))
                 .orElseThrow(() -> new LocalException(
                         "NO_SERVICE",
                         ("the <mainClass> of %s/pom.xml has no static field of type Participant. Add"
@@ -228,6 +235,20 @@ public record DescribedService(
             return new LocalException("BAD_DESCRIPTION", file + " " + why);
         }
 
+        DescribedService withConstant(Path folder, Participant constant) {
+            for (String type : publishes) {
+                if (ApprovalAnswers.TYPES.contains(type) && !constant.publishes(type)) {
+                    throw bad(
+                            folder.resolve(FILE),
+                            ("publishes %s, which its Participant constant would send to %s instead of %s. Declare the"
+                                            + " event with the builder or a starter, and add the keys name, noun,"
+                                            + " consumes and run, as the template stock does.")
+                                    .formatted(type, constant.exchange(), ApprovalAnswers.EXCHANGE));
+                }
+            }
+            return built(folder, constant, publishes);
+        }
+
         DescribedService described(Path folder) {
             Path file = folder.resolve(FILE);
             String itsName = require(file, "a name", name, NAME, "points-service");
@@ -235,7 +256,9 @@ public record DescribedService(
             Stream.concat(consumes.stream(), publishes.stream())
                     .forEach(type -> require(file, "event types", type, TYPE, "order.confirmed.v1"));
             answers.forEach(type -> require(file, "request types", type, TYPE, "points.lookup.v1"));
-            requireOwn(file, "publishes", publishes, itsNoun);
+            var ownEvents = new HashSet<>(publishes);
+            ownEvents.removeAll(ApprovalAnswers.TYPES);
+            requireOwn(file, "publishes", ownEvents, itsNoun);
             requireOwn(file, "answers", answers, itsNoun);
             String command = require(file, "a run command", run, COMMAND, "python3 points.py");
             return new DescribedService(
@@ -256,8 +279,16 @@ public record DescribedService(
                         service.handlerQueue(require(file, "handler names", handler, HANDLER, "saga.checkout")), types);
                 consumed.addAll(types);
             });
-            return new Participant(
-                    service.name(), service.noun(), consumed, answers, false, false, queues, service.routes());
+            return new Participant(service.name(), service.noun(), consumed, answers, false, false, queues, routes());
+        }
+
+        /** A publication gives the service the permission to write to the exchange of its type. */
+        private Routes routes() {
+            return new Routes(
+                    publishes.stream()
+                            .filter(ApprovalAnswers.TYPES::contains)
+                            .collect(Collectors.toMap(type -> type, type -> new Routes.Publication(null, null, true))),
+                    List.of());
         }
 
         private static void requireOwn(Path file, String verb, Set<String> types, String noun) {

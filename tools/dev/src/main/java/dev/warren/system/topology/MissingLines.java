@@ -33,7 +33,7 @@ public record MissingLines(DescribedService described, ServiceNeeds needs) {
 
     /**
      * Returns whether the service cannot work without them. It may bind its own queues to the exchanges that it already
-     * reads, and may publish any type to its own exchange.
+     * reads, and may publish any type to its own exchange. Answers to approval requests go to another one.
      */
     public boolean areRequired() {
         ServiceNeeds listed = listed();
@@ -42,6 +42,7 @@ public record MissingLines(DescribedService described, ServiceNeeds needs) {
                 union(consumedExchanges(listed), Set.of(described.participant().queue()));
         return !listed.handlers().keySet().containsAll(needs.handlers().keySet())
                 || !listed.answers().containsAll(needs.answers())
+                || (!described.isApprover() && needs.publishes().stream().anyMatch(ApprovalAnswers.TYPES::contains))
                 || !readable.containsAll(consumedExchanges(needs));
     }
 

@@ -1,6 +1,6 @@
 package dev.warren.system.topology;
 
-import dev.warren.events.Catalogue;
+import dev.warren.events.ShopEvents;
 import dev.warren.events.EventType;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.topology.Definitions;
@@ -55,14 +55,14 @@ public final class SystemTopology {
     /** Every type of event that is ever said: those of the catalogue, and those that only these services know. */
     public static Set<String> said(List<DescribedService> services) {
         var said = new HashSet<String>();
-        Catalogue.types().forEach(type -> said.add(type.name()));
+        ShopEvents.types().forEach(type -> said.add(type.name()));
         services.forEach(service -> said.addAll(service.says()));
         return said;
     }
 
     /** The types with personal data, which the journal does not keep. */
     public static Set<String> personal() {
-        return Catalogue.types().stream()
+        return ShopEvents.types().stream()
                 .filter(EventType::personal)
                 .map(EventType::name)
                 .collect(Collectors.toSet());

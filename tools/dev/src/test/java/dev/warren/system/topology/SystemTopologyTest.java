@@ -3,7 +3,7 @@ package dev.warren.system.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.warren.events.Catalogue;
+import dev.warren.events.ShopEvents;
 import dev.warren.events.EventType;
 import dev.warren.messaging.Participant;
 import java.io.IOException;
@@ -16,7 +16,7 @@ class SystemTopologyTest {
 
     @Test
     void every_service_hears_only_what_somebody_says() {
-        Set<String> said = Catalogue.types().stream().map(EventType::name).collect(Collectors.toSet());
+        Set<String> said = ShopEvents.types().stream().map(EventType::name).collect(Collectors.toSet());
         for (Participant participant : SystemTopology.PARTICIPANTS) {
             assertThat(said).as(participant.name()).containsAll(participant.consumes());
         }
@@ -24,7 +24,7 @@ class SystemTopologyTest {
 
     @Test
     void personal_data_never_enters_the_journal() throws IOException {
-        for (EventType type : Catalogue.types()) {
+        for (EventType type : ShopEvents.types()) {
             if (type.personal()) {
                 assertThat(journalled()).doesNotContain(type.name());
             } else {
