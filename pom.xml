@@ -1070,6 +1070,7 @@
                 <module>examples/spring-boot</module>
                 <module>examples/micronaut</module>
                 <module>examples/loyalty</module>
+                <module>examples/stock</module>
                 <module>tools/released</module>
                 <module>tools/spring-versions</module>
                 <module>tools/languages</module>

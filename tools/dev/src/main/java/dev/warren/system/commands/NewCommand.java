@@ -1,5 +1,6 @@
 package dev.warren.system.commands;
 
+import dev.warren.events.ApprovalEvent;
 import dev.warren.local.LocalException;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.text.ShellWord;
@@ -50,9 +51,17 @@ public final class NewCommand extends WritingCommand {
         write(Home.here().project().resolve("examples"), from, target);
         out().println("Created " + target + ". Its README explains how to start the service.");
         if (DescribedService.buildCommand(target).isPresent()) {
-            out().println("Next: ./warren up --with " + ShellWord.of(folder.toString()));
+            out().println("Next: " + settings(target) + "./warren up --with " + ShellWord.of(folder.toString()));
         }
         return 0;
+    }
+
+    /** The shop does not wait for an approver unless it is listed. */
+    static String settings(Path target) {
+        var service = DescribedService.in(target);
+        return service.says().contains(ApprovalEvent.GRANTED)
+                ? "ORDERS_APPROVALS=" + service.participant().name() + " "
+                : "";
     }
 
     /** @throws LocalException {@code NO_SUCH_EXAMPLE}, {@code FOLDER_IN_USE} or {@code BAD_NAME} */
@@ -108,10 +117,13 @@ public final class NewCommand extends WritingCommand {
         }
     }
 
-    /** Java packages have no hyphens. Some artifacts have their framework before the example's name. */
+    /**
+     * Java packages have no hyphens. Some artifacts have their framework before the example's name. The refusal code
+     * {@code out-of-stock} does not name the service.
+     */
     private static String renamed(String text, String example, String name) {
         Pattern mention = Pattern.compile(
-                "(com[./]example[./])%1$s\\b|(?:(?:spring|micronaut|saga)-)?\\b%1$s\\b".formatted(example));
+                "(com[./]example[./])%1$s\\b|(?:(?:spring|micronaut|saga)-)?(?<!out-of-)\\b%1$s\\b".formatted(example));
         return text.lines()
                         .map(line -> mention.matcher(line)
                                 .replaceAll(it -> it.group(1) == null ? name : it.group(1) + name.replace("-", "")))

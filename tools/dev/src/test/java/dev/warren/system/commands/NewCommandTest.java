@@ -47,6 +47,22 @@ class NewCommandTest {
         assertThat(Flow.read(target.resolve("src/test/resources/order.jsonl")).publishedBy("my-loyalty"))
                 .extracting(FlowEvent::type)
                 .containsExactly("my-loyalty.points-earned.v1");
+        assertThat(NewCommand.settings(target)).isEmpty();
+    }
+
+    @Test
+    void an_approver_is_renamed_and_keeps_its_refusal_code() throws IOException {
+        Path target = folder.resolve("my-inventory");
+        NewCommand.write(EXAMPLES, "stock", target);
+
+        assertThat(target.resolve("src/main/java/com/example/myinventory/Approver.java"))
+                .content()
+                .contains("package com.example.myinventory;", "\"out-of-stock\"");
+        assertThat(target.resolve("src/main/resources/application.properties"))
+                .content()
+                .contains("micronaut.application.name=my-inventory");
+        assertThat(target.resolve("README.md")).content().contains("ORDERS_APPROVALS=my-inventory", "`out-of-stock`");
+        assertThat(NewCommand.settings(target)).isEqualTo("ORDERS_APPROVALS=my-inventory ");
     }
 
     @Test
@@ -79,7 +95,7 @@ class NewCommandTest {
         assertThatThrownBy(() -> NewCommand.write(EXAMPLES, "node", taken)).hasMessageContaining("is not empty");
         assertThatThrownBy(() -> NewCommand.write(EXAMPLES, "cobol", folder.resolve("new")))
                 .hasMessageContaining(
-                        "loyalty, micronaut, node, node-requests, plain-java, python, saga, spring-boot but was cobol");
+                        "loyalty, micronaut, node, node-requests, plain-java, python, saga, spring-boot, stock but was cobol");
         assertThatThrownBy(() -> NewCommand.write(EXAMPLES, "node", folder.resolve("My Service")))
                 .hasMessageContaining("but was My Service");
         assertThat(folder).isDirectoryContaining(path -> path.endsWith("taken"));

@@ -1,0 +1,10 @@
+name: stock
+noun: stock
+consumes:
+  [order.approval-requested.v1, order.cancelled.v1, order.free-cancelled.v1, order.fulfilled.v1, stock.not-shipped.v1]
+handlers:
+  saga.shipping: [order.approval-requested.v1, order.cancelled.v1, order.free-cancelled.v1]
+publishes: [order-approval.granted.v1, order-approval.refused.v1, stock.not-shipped.v1]
+database: true
+build: mvn -q package -Dmaven.test.skip=true
+run: java -XX:TieredStopAtLevel=1 -jar target/stock-1.0-SNAPSHOT.jar

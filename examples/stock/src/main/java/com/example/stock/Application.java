@@ -1,0 +1,10 @@
+package com.example.stock;
+
+import io.micronaut.runtime.Micronaut;
+
+public class Application {
+
+    public static void main(String[] arguments) {
+        Micronaut.run(Application.class, arguments);
+    }
+}

@@ -1,0 +1,57 @@
+package com.example.stock;
+
+import dev.warren.messaging.database.Row;
+import dev.warren.messaging.database.Sql;
+import jakarta.inject.Singleton;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/** The units of each article. Every method needs a transaction. */
+@Singleton
+class Articles {
+
+    /**
+     * @param onHand the units in the warehouse, including the reserved ones
+     * @param available negative if an operator has counted fewer units than are reserved
+     */
+    record Article(String sku, long onHand, long reserved, long available) {}
+
+    private final Connection transaction;
+
+    /** @param transaction a proxy for the connection of the current transaction */
+    Articles(Connection transaction) {
+        this.transaction = transaction;
+    }
+
+    /** Returns those that exist. All transactions lock in the same order, so that two orders cannot deadlock. */
+    List<Article> lock(Collection<String> skus) throws SQLException {
+        String sql = "select * from articles where sku = any(?) order by sku for update";
+        return Sql.select(transaction, sql, Articles::read, Sql.array("text", skus, sku -> sku));
+    }
+
+    Optional<Article> find(String sku) throws SQLException {
+        String sql = "select * from articles where sku = ?";
+        return Sql.select(transaction, sql, Articles::read, sku).stream().findFirst();
+    }
+
+    List<Article> list(String after) throws SQLException {
+        String sql = "select * from articles where sku > ? order by sku limit 1000";
+        return Sql.select(transaction, sql, Articles::read, after);
+    }
+
+    Article set(String sku, long onHand) throws SQLException {
+        String sql = """
+                insert into articles (sku, on_hand) values (?, ?)
+                on conflict (sku) do update set on_hand = excluded.on_hand returning *""";
+        return Sql.select(transaction, sql, Articles::read, sku, onHand).getFirst();
+    }
+
+    private static Article read(Row row) throws SQLException {
+        long onHand = row.number("on_hand");
+        long reserved = row.number("reserved");
+        return new Article(row.text("sku"), onHand, reserved, onHand - reserved);
+    }
+}

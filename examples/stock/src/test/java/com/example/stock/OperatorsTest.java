@@ -1,0 +1,55 @@
+package com.example.stock;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.warren.local.TestDatabase;
+import dev.warren.local.TestTokens;
+import dev.warren.local.TestVhost;
+import dev.warren.local.WithBrokerAndDatabase;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@WithBrokerAndDatabase
+class OperatorsTest {
+
+    private static final String SECURED = "micronaut.security.enabled";
+
+    @Test
+    void only_an_operator_changes_units(TestDatabase database, TestVhost broker, @TempDir Path folder)
+            throws Exception {
+        String secret = Files.writeString(folder.resolve("secret"), TestTokens.SECRET + "\n").toString();
+        String id = UUID.randomUUID().toString();
+        String wrongSignature = TestTokens.operator().replaceFirst("[^.]+$", TestTokens.support().split("\\.")[2]);
+        String expired = TestTokens.customerFor(-5, id);
+        Map<String, Object> settings = Map.of(SECURED, true, "edge.security.secret-file", secret);
+
+        try (var service = Instance.start(database, broker, settings)) {
+            assertEquals(401, service.set("pot", 1).status());
+            assertEquals(401, set(service, wrongSignature));
+            assertEquals(401, set(service, expired));
+            assertEquals(403, set(service, TestTokens.customer(id)));
+            assertEquals(403, set(service, TestTokens.support()));
+            assertEquals(401, service.correct(id, "RELEASED"));
+            assertEquals(401, service.http().get("/reservations?state=HELD").status());
+            assertEquals(404, service.http().get("/articles/pot").status());
+
+            assertEquals(200, set(service, TestTokens.operator()));
+            assertEquals("1 of 1 available", service.units("pot"));
+        }
+    }
+
+    @Test
+    void without_a_secret_a_secured_service_refuses_every_token(TestDatabase database, TestVhost broker) {
+        try (var service = Instance.start(database, broker, Map.of(SECURED, true))) {
+            assertEquals(503, set(service, TestTokens.operator()));
+        }
+    }
+
+    private static int set(Instance service, String token) {
+        return service.set("pot", 1, "Authorization", "Bearer " + token).status();
+    }
+}
