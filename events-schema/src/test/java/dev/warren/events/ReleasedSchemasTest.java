@@ -104,6 +104,15 @@ class ReleasedSchemasTest {
         assertThat(changes).extracting(SchemaChange::path).containsExactly("$.amount.currency");
     }
 
+    @Test
+    void allowing_a_reserved_value_is_a_change() {
+        Copy refused = Released.newest("order-approval.refused.v1.json").orElseThrow();
+        ObjectNode changed = refused.schema().deepCopy();
+        changed.withObject("/properties/code").remove("not");
+
+        assertThat(breaks(refused, changed)).singleElement().asString().contains("$.code excludes different values");
+    }
+
     private static List<String> breaks(Copy released, JsonNode changed) {
         String type = released.file().replaceFirst("\\.json$", "");
         return SchemaChanges.between(released.schema(), released::definition, changed, Released::currentDefinition)

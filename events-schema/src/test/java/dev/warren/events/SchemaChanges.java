@@ -34,7 +34,7 @@ final class SchemaChanges {
     private static final List<String> MOST = List.of("maxLength", "maxItems", "maximum");
     private static final Set<String> KNOWN = Stream.of(
                     List.of("$schema", "$id", "$defs", "title", "description"),
-                    List.of("type", "enum", "pattern", "required", "properties", "items", "oneOf"),
+                    List.of("type", "enum", "pattern", "required", "properties", "items", "oneOf", "not"),
                     LEAST,
                     MOST)
             .flatMap(List::stream)
@@ -72,6 +72,9 @@ final class SchemaChanges {
                     path,
                     "has a different pattern: " + is.path("pattern"),
                     presence(was.path("pattern"), is.path("pattern")));
+        }
+        if (!was.path("not").equals(is.path("not"))) {
+            change(path, "excludes different values", presence(was.path("not"), is.path("not")));
         }
         LEAST.forEach(bound -> bound(path, bound, was.path(bound), is.path(bound), 1));
         MOST.forEach(bound -> bound(path, bound, was.path(bound), is.path(bound), -1));
