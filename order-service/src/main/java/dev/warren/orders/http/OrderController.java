@@ -1,6 +1,5 @@
 package dev.warren.orders.http;
 
-import com.fasterxml.uuid.NoArgGenerator;
 import dev.warren.edge.caching.Conditional;
 import dev.warren.edge.caching.UnlessKnown;
 import dev.warren.edge.idempotency.IdempotencyKeys;
@@ -16,10 +15,11 @@ import dev.warren.edge.security.Roles;
 import dev.warren.events.InvalidFieldException;
 import dev.warren.events.OrderId;
 import dev.warren.messaging.Commands;
-import dev.warren.orders.customers.Customers;
-import dev.warren.orders.placing.OpenOrders;
+import dev.warren.orders.placing.CheckoutRules;
+import dev.warren.orders.placing.IdempotentOrders.Placed;
+import dev.warren.orders.placing.OrderRequest;
 import dev.warren.orders.placing.Placing;
-import dev.warren.orders.placing.Placing.Placed;
+import dev.warren.orders.placing.Pricing;
 import dev.warren.orders.saga.Order;
 import dev.warren.orders.saga.OrderInput;
 import dev.warren.orders.saga.OrderInput.CancelOrder;
@@ -28,7 +28,6 @@ import dev.warren.orders.saga.OrderInput.FulfillOrder;
 import dev.warren.orders.saga.OrderInput.ResendRequest;
 import dev.warren.orders.storage.OrderEvents;
 import dev.warren.orders.storage.Orders;
-import io.micronaut.core.propagation.PropagatedContext;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
@@ -50,43 +49,30 @@ import java.net.URI;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Orders: placed and cancelled without waiting for what follows, and read at any time. */
+/** Places, changes and reads single orders. A command returns once it is stored. */
 @Controller("/orders")
 @Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR})
 class OrderController {
 
-    private final NoArgGenerator ids;
     private final Placing placing;
-    private final Pricing pricing;
-    private final OpenOrders openOrders;
     private final Commands<OrderInput, Order> commands;
     private final Orders orders;
     private final OrderEvents events;
     private final CheckoutRules rules;
-    private final Customers customers;
 
     OrderController(
-            NoArgGenerator ids,
             Placing placing,
-            Pricing pricing,
-            OpenOrders openOrders,
             Commands<OrderInput, Order> commands,
             Orders orders,
             OrderEvents events,
-            CheckoutRules rules,
-            Customers customers) {
-        this.ids = ids;
+            CheckoutRules rules) {
         this.placing = placing;
-        this.pricing = pricing;
-        this.openOrders = openOrders;
         this.commands = commands;
         this.orders = orders;
         this.events = events;
         this.rules = rules;
-        this.customers = customers;
     }
 
     /**
@@ -110,29 +96,10 @@ class OrderController {
     CompletionStage<HttpResponse<OrderView>> placeOrder(
             HttpRequest<?> http, Caller caller, @Body @Valid OrderRequest request) {
         caller.requireSelf("userId", request.userId().value());
-        ProblemException.requireNoCardNumber("paymentMethod", request.paymentMethod());
-        rules.requireAllowed(request.returnUrl());
-        openOrders.requireRoom();
-        String key = IdempotencyKeys.of(http);
-        // The prices may come on another thread, and the order belongs to this request's trace.
-        var context = PropagatedContext.getOrEmpty();
-        return pricing.price(request, key)
-                .thenCompose(this::ofKnownUser)
-                .thenComposeAsync(
-                        priced -> placing.place(
-                                new OrderId(ids.generate()), id -> pricing.payable(priced.toPurchase(id, key))),
-                        next -> context.wrap(next).run())
-                .thenApply(OrderController::accepted);
+        return placing.place(request, () -> IdempotencyKeys.of(http)).thenApply(OrderController::accepted);
     }
 
-    /** The credit step rejects unknown users, but a free order skips it. */
-    private CompletionStage<OrderRequest> ofKnownUser(OrderRequest order) {
-        return order.isFree()
-                ? customers.requireKnown(order.userId()).thenApply(user -> order)
-                : CompletableFuture.completedFuture(order);
-    }
-
-    /** A problem with one more member. */
+    /** Adds the current price to the usual fields of a problem. */
     @Error
     HttpResponse<Map<String, Object>> priceChanged(HttpRequest<?> http, Pricing.PriceChanged changed) {
         return HttpResponse.status(HttpStatus.CONFLICT)
@@ -176,7 +143,7 @@ class OrderController {
     @ExecuteOn(TaskExecutors.BLOCKING)
     CompletionStage<HttpResponse<OrderView>> cancelOrder(String id, Caller caller) throws SQLException {
         var order = new OrderId(Ids.parse("id", id));
-        // Whose an order is never changes, so nothing can come between the look and the command.
+        // The owner of an order never changes, so this check cannot race the command.
         if (caller.only().isPresent()) {
             own(order, caller);
             return accepted(id, new CancelOwnOrder(order, rules.cancellationWindow()));
@@ -242,7 +209,7 @@ class OrderController {
         return ProblemException.notFound("order", id);
     }
 
-    /** What the inside refuses although each field of the request is right. */
+    /** Reports a value that an event record rejects as a 400 response. */
     @Singleton
     static final class OrderMistakes implements Mistakes {
 

@@ -6,6 +6,8 @@ import dev.warren.edge.problem.Codes;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
+import dev.warren.orders.placing.OrderRequest;
+import dev.warren.orders.placing.Pricing;
 import dev.warren.orders.prices.Price;
 import dev.warren.orders.prices.Prices;
 import io.micronaut.core.annotation.Introspected;

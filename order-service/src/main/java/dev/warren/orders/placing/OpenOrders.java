@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * every second, so there may be more by what is placed in one. Thread-safe.
  */
 @Context
-public final class OpenOrders {
+final class OpenOrders {
 
     private static final Logger log = LoggerFactory.getLogger(OpenOrders.class);
     private static final int TICKS_AT_REST = 30;
@@ -72,7 +72,7 @@ public final class OpenOrders {
     }
 
     /** @throws UnavailableException if there are too many */
-    public void requireRoom() {
+    void requireRoom() {
         if (full) {
             throw new UnavailableException(
                     open + " orders are open, which is the limit set by orders.open-limit", RETRY_AFTER, null);

@@ -1,61 +1,71 @@
 package dev.warren.orders.placing;
 
-import dev.warren.edge.idempotency.IdempotencyKeys;
-import dev.warren.edge.idempotency.UnderWay;
+import com.fasterxml.uuid.NoArgGenerator;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.events.OrderId;
-import dev.warren.events.UserId;
-import dev.warren.messaging.Commands;
-import dev.warren.orders.saga.Order;
-import dev.warren.orders.saga.OrderInput;
-import dev.warren.orders.saga.OrderInput.PlaceOrder;
+import dev.warren.orders.customers.Customers;
+import dev.warren.orders.placing.IdempotentOrders.Placed;
 import dev.warren.orders.saga.Purchase;
+import io.micronaut.core.propagation.PropagatedContext;
 import jakarta.inject.Singleton;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** Takes orders. */
+/** Places an order: validates the request, prices its items and submits it to the saga. Never blocks. Thread-safe. */
 @Singleton
 public final class Placing {
 
-    private record Key(UserId user, String key) {}
+    private final CheckoutRules rules;
+    private final OpenOrders openOrders;
+    private final Pricing pricing;
+    private final Customers customers;
+    private final NoArgGenerator ids;
+    private final IdempotentOrders orders;
 
-    private final Commands<OrderInput, Order> commands;
-    private final UnderWay<Key, Order> underWay = new UnderWay<>();
-
-    public Placing(Commands<OrderInput, Order> commands) {
-        this.commands = commands;
+    Placing(CheckoutRules rules, OpenOrders openOrders, Pricing pricing, Customers customers, NoArgGenerator ids, IdempotentOrders orders) {
+        this.rules = rules;
+        this.openOrders = openOrders;
+        this.pricing = pricing;
+        this.customers = customers;
+        this.ids = ids;
+        this.orders = orders;
     }
 
     /**
-     * Places an order, or finds the one that its user has placed under the same key. Never blocks. Thread-safe.
+     * Places the order, or returns the one that its user has placed under the same key. The first check that fails
+     * determines the response, so the sequence of the checks is part of the API.
      *
-     * @param id of the order, if it is a new one
-     * @param wish what is ordered, as an order of that id
-     * @return completes once the order is committed together with what it says. Fails as {@link Commands#submit} does, and with a
-     *     {@link ProblemException} when the key was used for another order
+     * @param request a request whose fields satisfy their annotations
+     * @param idempotencyKey returns the request's key or null, and throws if the key is malformed
+     * @return completes once the order is committed
+     * @throws ProblemException if the request is invalid; the checks that need prices fail the future instead
      */
-    public CompletableFuture<Placed> place(OrderId id, Function<OrderId, Purchase> wish) {
-        Purchase purchase = wish.apply(id);
-        var command = new PlaceOrder(purchase);
-        String key = purchase.idempotencyKey();
-        if (key == null) {
-            return commands.submit(command).thenApply(order -> new Placed(order, false));
-        }
-        return underWay.share(new Key(purchase.userId(), key), () -> commands.submit(command))
-                .thenApply(order -> {
-                    boolean isReplay = !order.id().equals(id);
-                    if (isReplay && !wish.apply(order.id()).equals(order.purchase())) {
-                        throw IdempotencyKeys.reused(key, "order " + order.id());
-                    }
-                    return new Placed(order, isReplay);
-                });
+    public CompletableFuture<Placed> place(OrderRequest request, Supplier<@Nullable String> idempotencyKey) {
+        ProblemException.requireNoCardNumber("paymentMethod", request.paymentMethod());
+        rules.requireAllowed(request.returnUrl());
+        openOrders.requireRoom();
+        String key = idempotencyKey.get();
+        request.requireSomeItems();
+        // The prices may arrive on another thread, and the order belongs to this request's trace.
+        var context = PropagatedContext.getOrEmpty();
+        return pricing.price(request, key)
+                .thenCompose(this::requireKnownUserIfFree)
+                .thenComposeAsync(priced -> submit(priced, key), next -> context.wrap(next).run());
     }
 
-    /**
-     * An order that was accepted.
-     *
-     * @param isReplay whether it had been placed before, under the same idempotency key
-     */
-    public record Placed(Order order, boolean isReplay) {}
+    /** The credit step rejects unknown users, but a free order skips it. */
+    private CompletableFuture<OrderRequest> requireKnownUserIfFree(OrderRequest priced) {
+        return priced.isFree()
+                ? customers.requireKnown(priced.userId()).thenApply(user -> priced)
+                : CompletableFuture.completedFuture(priced);
+    }
+
+    private CompletableFuture<Placed> submit(OrderRequest priced, @Nullable String key) {
+        return orders.place(new OrderId(ids.generate()), id -> {
+            Purchase purchase = priced.toPurchase(id, key);
+            pricing.requirePayable(purchase.total());
+            return purchase;
+        });
+    }
 }

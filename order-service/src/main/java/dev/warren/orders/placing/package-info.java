@@ -1,4 +1,4 @@
-/** Taking an order, once for each idempotency key. */
+/** Validates, prices and submits new orders. Start with {@link dev.warren.orders.placing.Placing}. */
 @NullMarked
 package dev.warren.orders.placing;
 

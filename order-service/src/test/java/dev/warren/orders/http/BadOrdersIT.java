@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.warren.orders.RunningOrderService;
 import java.io.IOException;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -93,6 +94,18 @@ class BadOrdersIT {
             default -> throw new IllegalArgumentException(at);
         }
         return order.toString();
+    }
+
+    @Test
+    void of_several_errors_the_one_that_is_checked_first_is_reported() {
+        String empty = Bodies.order("");
+        String withUrl = empty.replace("{", "{\"returnUrl\":\"nowhere\",");
+        String withCard = withUrl.replace("pm_card_visa", "4242424242424242");
+
+        assertThat(Stream.of(withCard, withUrl, empty))
+                .map(body -> service.post("/orders", body, "Idempotency-Key", "a b"))
+                .map(response -> response.json(400).get("field").asText())
+                .containsExactly("paymentMethod", "returnUrl", "Idempotency-Key");
     }
 
     @Test

@@ -7,8 +7,8 @@ import dev.warren.events.OrderItem;
 import dev.warren.events.PaymentMethod;
 import dev.warren.events.UserId;
 import dev.warren.messaging.NonRetryableException;
-import dev.warren.orders.placing.Placing;
-import dev.warren.orders.placing.Placing.Placed;
+import dev.warren.orders.placing.IdempotentOrders;
+import dev.warren.orders.placing.IdempotentOrders.Placed;
 import dev.warren.orders.saga.Order;
 import dev.warren.orders.saga.OrderInput;
 import dev.warren.orders.saga.OrderInput.CancelOrder;
@@ -194,7 +194,7 @@ final class Customers {
             ask(
                     edge,
                     new Call.Place(user.value(), key, amount),
-                    new Placing(edge.commands())
+                    new IdempotentOrders(edge.commands())
                             .place(
                                     new OrderId(world.newId()),
                                     id -> new Purchase(

@@ -1,4 +1,4 @@
-package dev.warren.orders.http;
+package dev.warren.orders.placing;
 
 import dev.warren.edge.problem.Codes;
 import dev.warren.edge.problem.ProblemException;
@@ -10,7 +10,7 @@ import dev.warren.events.OrderItem;
 import dev.warren.events.PaymentMethod;
 import dev.warren.events.TaxRate;
 import dev.warren.events.UserId;
-import dev.warren.orders.http.Countries.Country;
+import dev.warren.orders.placing.Countries.Country;
 import dev.warren.orders.saga.Purchase;
 import io.micronaut.core.annotation.Introspected;
 import io.micronaut.http.HttpStatus;
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  *     {@code orders.return-urls}, and it must not contain personal data; the shop's default if omitted
  */
 @Introspected
-record OrderRequest(
+public record OrderRequest(
         @NotNull(message = PRESENT) UserId userId,
 
         @NotNull(message = PRESENT) @ArraySchema(minItems = 1, maxItems = OrderRequest.MOST_ITEMS)
@@ -53,9 +53,9 @@ record OrderRequest(
 
         @Nullable String returnUrl) {
 
-    static final String SKU = "(?s)(?=.{1,64}\\z)[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*";
-    static final String SKU_RULE = "must be 1 to 64 characters, not blank, without control characters";
-    static final String PRESENT = "must be present";
+    public static final String SKU = "(?s)(?=.{1,64}\\z)[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*";
+    public static final String SKU_RULE = "must be 1 to 64 characters, not blank, without control characters";
+    public static final String PRESENT = "must be present";
     static final int MOST_ITEMS = 100;
 
     /**
@@ -64,7 +64,7 @@ record OrderRequest(
      * @param taxRate the share of the price that is tax, for information only; 0 if omitted
      */
     @Introspected
-    record Item(
+    public record Item(
             @NotNull(message = PRESENT) @Pattern(regexp = SKU, message = SKU_RULE)
             String sku,
 
@@ -85,7 +85,7 @@ record OrderRequest(
         }
     }
 
-    /** The same with a price for each item, by its place. */
+    /** Returns a copy in which each item has the price for its index. */
     OrderRequest priced(IntFunction<Money> price) {
         var priced = IntStream.range(0, items.size())
                 .mapToObj(i -> new Item(
@@ -116,9 +116,9 @@ record OrderRequest(
     }
 
     /**
-     * What is asked for, once each field on its own is right.
+     * Converts a priced request whose fields are each valid.
      *
-     * @throws ProblemException if the fields together are not
+     * @throws ProblemException 400 if the combination of the fields is invalid
      */
     Purchase toPurchase(OrderId id, @Nullable String idempotencyKey) {
         var currency = price(0).getCurrencyUnit();
@@ -150,7 +150,7 @@ record OrderRequest(
             var placed = new OrderPlaced(id, userId, ordered, OrderItem.total(ordered), method, country);
             return new Purchase(placed, idempotencyKey);
         } catch (InvalidFieldException e) {
-            // Only the total is left to be wrong.
+            // Everything but the total has been validated.
             throw ProblemException.invalid(
                     e.field(), OrderItem.total(ordered).getAmount().toPlainString(), e.reason());
         }

@@ -1,4 +1,4 @@
-package dev.warren.orders.http;
+package dev.warren.orders.placing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

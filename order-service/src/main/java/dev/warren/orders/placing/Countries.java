@@ -1,4 +1,4 @@
-package dev.warren.orders.http;
+package dev.warren.orders.placing;
 
 import io.micronaut.context.annotation.Factory;
 import io.micronaut.validation.validator.constraints.ConstraintValidator;

@@ -1,4 +1,4 @@
-package dev.warren.orders.http;
+package dev.warren.orders.placing;
 
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.events.Provider;
@@ -20,10 +20,10 @@ import java.util.stream.Collectors;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
-/** Holds a request against the price list, if there is one, and against what the provider takes. Never blocks; thread-safe. */
+/** Applies the price list, if there is one, and the payment provider's limits. Never blocks. Thread-safe. */
 @Singleton
-final class Pricing {
-    /** For so long it is taken for granted that there is a list, or none: without one, orders read nothing. */
+public final class Pricing {
+    /** How long the existence of a price list is cached, so that an order needs no query if there is none. */
     private static final Duration KNOWN_FOR = Duration.ofSeconds(1);
 
     private final Prices prices;
@@ -38,11 +38,11 @@ final class Pricing {
         this.provider = provider;
     }
 
-    /** The list says otherwise than the customer expects. */
-    static final class PriceChanged extends RuntimeException {
+    /** The price list has another price than the customer expects. */
+    public static final class PriceChanged extends RuntimeException {
         private static final long serialVersionUID = 1L;
-        final String field;
-        final Money price;
+        public final String field;
+        public final Money price;
 
         PriceChanged(String field, Money expected, Money price) {
             super(
@@ -61,23 +61,22 @@ final class Pricing {
     }
 
     CompletableFuture<OrderRequest> price(OrderRequest request, @Nullable String key) {
-        request.requireSomeItems();
         return hasList()
                 .thenCompose(
-                        isSo -> isSo ? read(() -> listed(request, key)) : CompletableFuture.completedFuture(request));
+                        exists -> exists ? read(() -> listed(request, key)) : CompletableFuture.completedFuture(request));
     }
 
-    Purchase payable(Purchase purchase) {
-        if (purchase.total().isZero()) {
-            return purchase;
+    /** @throws ProblemException 400 if the payment provider cannot charge this total */
+    void requirePayable(Money total) {
+        if (!total.isZero()) {
+            provider.refusesCharge(total).ifPresent(rule -> {
+                throw ProblemException.invalid("total", total.getAmount().toPlainString(), rule);
+            });
         }
-        provider.refusesCharge(purchase.total()).ifPresent(rule -> {
-            throw ProblemException.invalid("total", purchase.total().getAmount().toPlainString(), rule);
-        });
-        return purchase;
     }
 
-    synchronized void listChanged() {
+    /** Makes the next order check again whether there is a price list. */
+    public synchronized void listChanged() {
         hasList = null;
     }
 
@@ -107,7 +106,7 @@ final class Pricing {
         var items = request.items();
         Optional<Order> placed = key == null ? Optional.empty() : orders.placedUnder(request.userId(), key);
         if (placed.isPresent()) {
-            // A repetition is compared with what was placed, whatever the list says by now.
+            // A repeated request gets the prices of the first one, even if the list has changed since.
             var then = placed.get().purchase().placed().items();
             return request.priced(i -> Objects.requireNonNullElse(
                     items.get(i).unitPrice(),

@@ -1,4 +1,4 @@
-package dev.warren.orders.http;
+package dev.warren.orders.placing;
 
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.messaging.Settings;
@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
  */
 @Context
 @ConfigurationProperties("orders")
-record CheckoutRules(
+public record CheckoutRules(
         @Nullable Duration cancellationWindow, @Nullable List<String> returnUrls) {
 
     /** Browsers resolve these segments, also if they are encoded, and so would leave the allowed path. */
     private static final Pattern DOT_SEGMENT = Pattern.compile("(^|[/\\\\])\\.\\.?([/\\\\;]|$)");
 
-    CheckoutRules {
+    public CheckoutRules {
         if (cancellationWindow != null) {
             Settings.between("orders.cancellation-window", cancellationWindow, Duration.ZERO, Duration.ofDays(3650));
         }
