@@ -7,10 +7,12 @@ import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.problem.Shown;
 import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
+import dev.warren.events.ApprovalEvent;
 import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.NonRetryableException;
+import dev.warren.orders.placing.OrderRequest;
 import dev.warren.orders.saga.Order;
 import dev.warren.orders.saga.OrderInput;
 import dev.warren.orders.saga.OrderInput.ResendRequest;
@@ -36,6 +38,7 @@ import java.sql.SQLException;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -69,11 +72,12 @@ class OrderListsController {
     }
 
     /**
-     * Lists the orders that the caller may see, optionally filtered by user, status, days or fulfillment.
+     * Lists the orders that the caller may see, optionally filtered by user, status, days, fulfillment or
+     * reference.
      *
      * @param q a search text, for the support and operator roles only: an email address, a name, an amount, a date, a
-     *     payment reference, the id of an order, user, payment or notification, or the start or end of an order id.
-     *     Every search is recorded in the audit log
+     *     payment reference, the id of an order, user, payment or notification, the start or end of an order id, or an
+     *     order's reference. Every search is recorded in the audit log
      * @param zone the time zone of {@code from}, {@code to} and a date in {@code q}, such as {@code Europe/Berlin}; UTC
      *     if omitted
      * @param from only orders that were placed on this day or later
@@ -81,6 +85,7 @@ class OrderListsController {
      * @param fulfilled only orders that have a {@code fulfilledAt}, or only those without. The orders that are still to
      *     be shipped are {@code status=CONFIRMED&fulfilled=false}
      * @param waiting only orders that have been waiting longer than usual for this cause
+     * @param reference only orders with exactly this reference
      */
     @Get
     @Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR})
@@ -93,6 +98,7 @@ class OrderListsController {
             @Nullable @QueryValue @Schema(format = "date") String from,
             @Nullable @QueryValue @Schema(format = "date") String to,
             @Nullable @QueryValue Boolean fulfilled,
+            @Nullable @QueryValue @Schema(pattern = ApprovalEvent.REFERENCE) String reference,
             PageRequest page,
             Caller caller)
             throws SQLException {
@@ -107,6 +113,16 @@ class OrderListsController {
         if (waiting != null) {
             which = which.and(waitingOrders.of(waiting));
         }
+        if (reference != null) {
+            if (!reference.matches(ApprovalEvent.REFERENCE)) {
+                throw ProblemException.invalid(
+                        "reference", reference, OrderRequest.REFERENCE_RULE + Shown.butWas("reference", reference));
+            }
+            if (q == null) {
+                return view(orders.pageOfReference(reference, which, page.after(), page.limit() + 1), page);
+            }
+            which = which.and(Orders.Condition.of("reference = ?", reference));
+        }
         if (q == null) {
             // No single index has the unfulfilled orders of all statuses.
             boolean isByStatus = Boolean.FALSE.equals(fulfilled)
@@ -115,7 +131,7 @@ class OrderListsController {
             var rows = isByStatus
                     ? orders.pageOfEachStatus(which, page.after(), page.limit() + 1)
                     : orders.page(which, page.after(), page.limit() + 1);
-            return Page.of(rows, page, it -> it.id().value()).map(OrderView::of);
+            return view(rows, page);
         }
         if (caller.only().isPresent()) {
             throw new ProblemException(
@@ -124,6 +140,10 @@ class OrderListsController {
                     "the q parameter requires the support or operator role; omit it to list your own orders");
         }
         return finding.find(q, timeZone, which, page, caller).map(OrderView::of);
+    }
+
+    private static Page<OrderView> view(List<Order> rows, PageRequest page) {
+        return Page.of(rows, page, it -> it.id().value()).map(OrderView::of);
     }
 
     private static ZoneId timeZone(@Nullable String name) {

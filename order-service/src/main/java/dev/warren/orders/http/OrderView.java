@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  *     {@code credit release and refund}; null once the order is settled
  * @param deadline when the order times out and is cancelled; null once it is confirmed or cancelled
  * @param fulfilledAt when the shop marked the order as fulfilled, also if it was cancelled later; otherwise null
+ * @param reference the reference that the order was placed with; omitted if there is none
  */
 @Introspected
 @JsonInclude(JsonInclude.Include.ALWAYS)
@@ -47,7 +48,8 @@ record OrderView(
         @Nullable Instant deadline,
         Instant placedAt,
         Instant updatedAt,
-        @Nullable Instant fulfilledAt) {
+        @Nullable Instant fulfilledAt,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String reference) {
 
     static OrderView of(Order order) {
         var placed = order.purchase().placed();
@@ -66,7 +68,8 @@ record OrderView(
                 order instanceof Open open ? open.deadline() : null,
                 order.progress().placedAt(),
                 order.progress().updatedAt(),
-                order.fulfilledAt());
+                order.fulfilledAt(),
+ order.purchase().reference());
     }
 
     private static @Nullable String waitingFor(Order order) {

@@ -2,6 +2,7 @@ package dev.warren.orders.placing;
 
 import dev.warren.edge.problem.Codes;
 import dev.warren.edge.problem.ProblemException;
+import dev.warren.events.ApprovalEvent;
 import dev.warren.events.InvalidFieldException;
 import dev.warren.events.OrderEvent.FreeOrderConfirmed;
 import dev.warren.events.OrderEvent.OrderPlaced;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param deliveryCountry the destination country as an ISO 3166-1 alpha-2 code; {@code ZZ} (unknown) if omitted
  * @param returnUrl the page to which the customer returns after authenticating the payment. It must be allowed by
  *     {@code orders.return-urls}, and it must not contain personal data; the shop's default if omitted
+ * @param reference your own cart or order number. It need not be unique, and it must not contain personal data
  */
 @Introspected
 public record OrderRequest(
@@ -51,10 +53,14 @@ public record OrderRequest(
         @Nullable @Country @Schema(pattern = "^(" + Countries.CODES + ")$")
         String deliveryCountry,
 
-        @Nullable String returnUrl) {
+        @Nullable String returnUrl,
+
+        @Nullable @Pattern(regexp = ApprovalEvent.REFERENCE, message = REFERENCE_RULE)
+        String reference) {
 
     public static final String SKU = "(?s)(?=.{1,64}\\z)[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*";
     public static final String SKU_RULE = "must be 1 to 64 characters, not blank, without control characters";
+    public static final String REFERENCE_RULE = "must be 1 to 64 printable ASCII characters";
     public static final String PRESENT = "must be present";
     static final int MOST_ITEMS = 100;
 
@@ -94,7 +100,7 @@ public record OrderRequest(
                         price.apply(i),
                         items.get(i).taxRate()))
                 .toList();
-        return new OrderRequest(userId, priced, paymentMethod, deliveryCountry, returnUrl);
+        return new OrderRequest(userId, priced, paymentMethod, deliveryCountry, returnUrl, reference);
     }
 
     /** Whether every item has a price of zero. */
@@ -142,13 +148,13 @@ public record OrderRequest(
         var ordered = items.stream().map(Item::toOrderItem).toList();
         if (isFree()) {
             return new Purchase(
-                    new FreeOrderConfirmed(id, userId, ordered, OrderItem.total(ordered), country), idempotencyKey);
+                    new FreeOrderConfirmed(id, userId, ordered, OrderItem.total(ordered), country), idempotencyKey, reference);
         }
         var method =
                 PaymentMethod.spelled(required("paymentMethod", paymentMethod)).returningTo(returnUrl);
         try {
             var placed = new OrderPlaced(id, userId, ordered, OrderItem.total(ordered), method, country);
-            return new Purchase(placed, idempotencyKey);
+            return new Purchase(placed, idempotencyKey, reference);
         } catch (InvalidFieldException e) {
             // Everything but the total has been validated.
             throw ProblemException.invalid(

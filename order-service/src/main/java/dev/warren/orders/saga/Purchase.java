@@ -15,10 +15,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * What was ordered, by whom, and how it is paid: fixed from the start.
  *
- * @param placed all of it, as the others hear it: what cannot be said is not accepted
+ * @param placed the order as it is published, so that an order that cannot be published is not accepted
  * @param idempotencyKey under which the user may send the same order again, or null
+ * @param reference the shop's own cart or order number, or null
  */
-public record Purchase(Placement placed, @Nullable String idempotencyKey) {
+public record Purchase(Placement placed, @Nullable String idempotencyKey, @Nullable String reference) {
+
+    public Purchase(Placement placed, @Nullable String idempotencyKey) {
+        this(placed, idempotencyKey, null);
+    }
 
     public OrderId id() {
         return placed.orderId();
@@ -46,7 +51,7 @@ public record Purchase(Placement placed, @Nullable String idempotencyKey) {
         return total().isZero();
     }
 
-    /** What an answer repeats of this purchase and gets wrong, in words: then it is no answer to it. */
+    /** Describes how the user or the amount of a reply differs from this purchase, if it does. */
     Optional<String> contradictedBy(Answer answer) {
         if (!answer.userId().equals(userId())) {
             return Optional.of("the order belongs to user %s, not user %s".formatted(userId(), answer.userId()));

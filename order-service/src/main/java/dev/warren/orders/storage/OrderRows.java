@@ -58,6 +58,7 @@ final class OrderRows {
                     ofPurchase("delivery_country", "text", it -> it.placed().deliveryCountry()),
                     ofPurchase("placed", "text", OrderRows::placedEvent),
                     ofPurchase("idempotency_key", "text", Purchase::idempotencyKey),
+ ofPurchase("reference", "text", Purchase::reference),
                     fixed("placed_at", "timestamptz", it -> it.progress().placedAt()),
                     column("status", "text", it -> it.status().name()),
                     column("reason", "text", it -> it instanceof Cancelled cancelled ? cancelled.reason() : null),
@@ -94,7 +95,7 @@ final class OrderRows {
     }
 
     static Order read(Row row) throws SQLException {
-        var purchase = new Purchase(placement(row), row.text("idempotency_key"));
+        var purchase = new Purchase(placement(row), row.text("idempotency_key"), row.text("reference"));
         var progress = new Progress(row.number("sequence"), row.time("placed_at"), row.time("updated_at"));
         var status = OrderStatus.valueOf(row.text("status"));
         return switch (status) {

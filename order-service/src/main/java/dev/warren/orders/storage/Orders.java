@@ -112,6 +112,16 @@ public final class Orders {
         return page(new Condition(newest.toString(), values), below, limit);
     }
 
+    /** Like {@link #page(Condition, Optional, int)}, for the orders that have exactly this reference. */
+    public List<Order> pageOfReference(String reference, Condition which, Optional<UUID> below, int limit)
+            throws SQLException {
+        // With "reference = ?", the planner would walk the primary key in search of a frequent reference.
+        var all = which.and(Condition.of(
+                "reference >= ? and (reference, id) < (?, ?)", reference, reference, below.orElse(ABOVE_ALL)));
+        return OrderRows.TABLE.select(
+                database, all.sql() + " order by reference desc, id desc limit " + limit, all.values().toArray());
+    }
+
     /** How many are neither confirmed nor cancelled, counted up to {@code limit}. */
     public int open(int limit) throws SQLException {
         return (int) Sql.select(database, OPEN, row -> row.number("count"), limit)

@@ -5,6 +5,7 @@ import dev.warren.edge.paging.PageRequest;
 import dev.warren.edge.problem.Codes;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Caller;
+import dev.warren.events.ApprovalEvent;
 import dev.warren.events.Catalogue;
 import dev.warren.events.EventContract;
 import dev.warren.events.NotificationId;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.joda.money.Money;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,13 +60,51 @@ public final class Finding {
     }
 
     /**
-     * Nothing is shown that is not in the audit log.
+     * Searches, and records the result in the audit log. Customers choose the references of their orders, so matches by
+     * reference only fill the room that the other meanings of the text leave on the first page.
      *
      * @param zone the time zone of a date in the text
      */
     public Page<Order> find(String text, ZoneId zone, Condition filter, PageRequest page, Caller caller)
             throws SQLException {
-        List<Clue> clues = Clue.of(text);
+        List<Order> referenced = text.matches(ApprovalEvent.REFERENCE)
+                ? orders.pageOfReference(text, filter, page.after(), page.limit() + 1)
+                : List.of();
+        var byReference = new Matches("OrderReference", Page.of(referenced, page, it -> it.id().value()));
+        List<Clue> clues;
+        try {
+            clues = Clue.of(text);
+        } catch (ProblemException invalid) {
+            // A reference such as 2026-17-42 looks like an invalid date.
+            if (referenced.isEmpty()) {
+                throw invalid;
+            }
+            return audit(byReference, caller);
+        }
+        Matches others = byClues(clues, text, zone, filter, page);
+        if (others.page().items().isEmpty() && !referenced.isEmpty()) {
+            return audit(byReference, caller);
+        }
+        return audit(page.after().isEmpty() ? others.filledWith(referenced, page.limit()) : others, caller);
+    }
+
+    /** @param kind the first meaning of the text that has matches, for the audit log */
+    private record Matches(String kind, Page<Order> page) {
+
+        Matches filledWith(List<Order> more, int limit) {
+            List<OrderId> shown = page.items().stream().map(Order::id).toList();
+            var all = Stream.concat(page.items().stream(), more.stream().filter(it -> !shown.contains(it.id())));
+            return new Matches(kind, new Page<>(all.limit(limit).toList(), page.nextCursor()));
+        }
+    }
+
+    private Page<Order> audit(Matches matches, Caller caller) throws SQLException {
+        searches.add(caller.name(), matches.kind(), matches.page().items());
+        return matches.page();
+    }
+
+    private Matches byClues(List<Clue> clues, String text, ZoneId zone, Condition filter, PageRequest page)
+            throws SQLException {
         Clue likeliest = clues.getFirst();
         Clue matched = likeliest;
         var ids = new ArrayList<UUID>();
@@ -96,8 +136,7 @@ public final class Finding {
                 orders.page(among(ids), page.after(), page.limit() + 1),
                 page,
                 it -> it.id().value());
-        searches.add(caller.name(), matched.getClass().getSimpleName(), shown.items());
-        return shown;
+        return new Matches(matched.getClass().getSimpleName(), shown);
     }
 
     /** Returns the users that a text can mean. If it is an id, that need not be a user's. */

@@ -31,7 +31,8 @@ public final class Searches {
     /**
      * An entry in the audit log of searches.
      *
-     * @param kind the type of search text: Id, PartOfId, Day, Amount, Reference or Person
+     * @param kind the type of search text: Id, PartOfId, Day, Amount, Reference (of a payment), Person or
+     *     OrderReference
      * @param shown the ids of the orders that the search returned
      */
     @Introspected
