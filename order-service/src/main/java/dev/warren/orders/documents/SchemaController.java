@@ -4,6 +4,7 @@ import dev.warren.edge.paging.Page;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.events.Catalogue;
 import dev.warren.events.EventType;
+import dev.warren.events.ShopEvents;
 import dev.warren.messaging.registry.RegistryEvent;
 import io.micronaut.core.annotation.Introspected;
 import io.micronaut.http.annotation.Controller;
@@ -33,7 +34,7 @@ final class SchemaController {
 
     private final List<EventSchema> all = Stream.of(
                     Stream.of(SHARED),
-                    Catalogue.types().stream().map(EventType::name),
+                    ShopEvents.types().stream().map(EventType::name),
                     Catalogue.requests().stream()
                             .flatMap(it -> Stream.of(it.name() + ".question", it.name() + ".answer")),
                     RegistryEvent.types().stream().sorted())

@@ -92,7 +92,7 @@ final class EventsController {
                 .header("X-Accel-Buffering", "no");
     }
 
-    /** Every event of the contract names its user, whatever it is about and in whatever version. */
+    /** Every event of the shop names its user, except the answers of approvers, which customers must not see. */
     @Singleton
     static final class EventOwners implements Owners {
 

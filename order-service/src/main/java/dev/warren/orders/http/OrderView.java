@@ -22,14 +22,17 @@ import org.jspecify.annotations.Nullable;
  * @param paymentMethod the payment provider's token; {@code none} if the total is zero
  * @param deliveryCountry an ISO 3166-1 alpha-2 code; {@code ZZ} if the country is unknown
  * @param reason why the order was cancelled; null unless it is cancelled
- * @param cancelledByStaff whether support or an operator cancelled the order; the reason is then {@code BY_CUSTOMER}
+ * @param cancelledByStaff whether support, an operator or a refusal cancelled the order; the reason is then
+ *     {@code BY_CUSTOMER}
  * @param settled whether the order is confirmed or cancelled and no credit release or refund is pending
- * @param waitingFor what the order is waiting for: {@code credit}, {@code payment}, {@code customer}, {@code bank},
- *     {@code credit release}, {@code refund} (or confirmation that nothing was charged) or
+ * @param waitingFor what the order is waiting for: {@code credit}, {@code approval}, {@code payment}, {@code customer},
+ *     {@code bank}, {@code credit release}, {@code refund} (or confirmation that nothing was charged) or
  *     {@code credit release and refund}; null once the order is settled
  * @param deadline when the order times out and is cancelled; null once it is confirmed or cancelled
  * @param fulfilledAt when the shop marked the order as fulfilled, also if it was cancelled later; otherwise null
  * @param reference the reference that the order was placed with; omitted if there is none
+ * @param refusalCode why an approver refused the order, such as {@code out-of-stock}, or {@code timeout} if it was not
+ *     approved in time; otherwise omitted
  */
 @Introspected
 @JsonInclude(JsonInclude.Include.ALWAYS)
@@ -49,7 +52,8 @@ record OrderView(
         Instant placedAt,
         Instant updatedAt,
         @Nullable Instant fulfilledAt,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String reference) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String reference,
+ @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String refusalCode) {
 
     static OrderView of(Order order) {
         var placed = order.purchase().placed();
@@ -69,13 +73,14 @@ record OrderView(
                 order.progress().placedAt(),
                 order.progress().updatedAt(),
                 order.fulfilledAt(),
- order.purchase().reference());
+ order.purchase().reference(), order.refusal() instanceof Order.Refusal refusal ? refusal.code() : null);
     }
 
     private static @Nullable String waitingFor(Order order) {
         return switch (order) {
-            case Order.AwaitingPayment it when it.delay() != null -> it.delay().party();
-            case Open it -> it.status().waitsFor();
+            case Order.AwaitingCredit it -> "credit";
+            case Order.AwaitingApproval it -> "approval";
+            case Order.AwaitingPayment it -> it.delay() == null ? "payment" : it.delay().party();
             case Confirmed it -> null;
             case Cancelled it ->
                 switch (it.outstanding()) {

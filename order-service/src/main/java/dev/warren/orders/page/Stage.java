@@ -39,6 +39,7 @@ enum Stage {
     static List<Stage> of(Order order) {
         return switch (order) {
             case AwaitingCredit it -> List.of(CREDIT);
+            case Order.AwaitingApproval it -> List.of(CREDIT);
             case AwaitingPayment it -> List.of(it.delay() == null ? PAYMENT : DELAYED);
             case Confirmed it -> List.of(it.fulfilledAt() == null ? CONFIRMED : FULFILLED);
             case Cancelled it ->

@@ -1,12 +1,14 @@
 package dev.warren.orders.saga;
 
+import dev.warren.events.ApprovalEvent;
 import dev.warren.events.CancellationReason;
 import dev.warren.events.OrderId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An order on its way. Immutable. */
+/** The state of an order. Immutable. */
 public sealed interface Order {
 
     Purchase purchase();
@@ -22,7 +24,12 @@ public sealed interface Order {
         return null;
     }
 
-    /** Not at its end yet: given up when its deadline passes. */
+    /** Returns null unless an approver or the approval deadline cancelled the order. */
+    default @Nullable Refusal refusal() {
+        return null;
+    }
+
+    /** An order that waits for a reply, and is cancelled when its deadline passes. */
     sealed interface Open extends Order {
         Instant deadline();
 
@@ -31,18 +38,49 @@ public sealed interface Order {
             return !now.isBefore(deadline());
         }
 
-        default Open again(Instant now) {
-            return status().open(purchase(), progress().next(now), deadline());
+        /** Returns this state after its request was published again. */
+        Open again(Instant now);
+
+        Open postponed(Duration by);
+    }
+
+    record AwaitingCredit(Purchase purchase, Progress progress, Instant deadline) implements Open {
+
+        @Override
+        public Open again(Instant now) {
+            return new AwaitingCredit(purchase, progress.next(now), deadline);
         }
 
-        default Open postponed(Duration by) {
-            return status().open(purchase(), progress(), deadline().plus(by));
+        @Override
+        public Open postponed(Duration by) {
+            return new AwaitingCredit(purchase, progress, deadline.plus(by));
         }
     }
 
-    record AwaitingCredit(Purchase purchase, Progress progress, Instant deadline) implements Open {}
+    /**
+     * The order holds its credit, or is free, and waits for its approvers.
+     *
+     * @param pending the sorted names of the approvers that have not answered
+     */
+    record AwaitingApproval(Purchase purchase, Progress progress, Instant deadline, List<String> pending)
+            implements Open {
 
-    /** @param delay null unless the payment has said that it takes longer */
+        public AwaitingApproval {
+            pending = List.copyOf(pending);
+        }
+
+        @Override
+        public Open again(Instant now) {
+            return new AwaitingApproval(purchase, progress.next(now), deadline, pending);
+        }
+
+        @Override
+        public Open postponed(Duration by) {
+            return new AwaitingApproval(purchase, progress, deadline.plus(by), pending);
+        }
+    }
+
+    /** @param delay null unless the payment has reported that it takes longer */
     record AwaitingPayment(
             Purchase purchase,
             Progress progress,
@@ -68,7 +106,7 @@ public sealed interface Order {
      * Whom a payment waits for.
      *
      * @param party {@code customer} or {@code bank}
-     * @param sequence of the payment's event that said so
+     * @param sequence of the payment's event that reported the delay
      */
     record Delay(String party, long sequence) {}
 
@@ -81,39 +119,57 @@ public sealed interface Order {
         }
     }
 
-    /** @param byStaff whether support or an operator made the request that {@code BY_CUSTOMER} stands for */
+    /**
+     * Why an order was not approved.
+     *
+     * @param approvers the one that refused, or all that had not answered at the deadline
+     */
+    record Refusal(List<String> approvers, String code) {
+
+        public boolean isTimeout() {
+            return code.equals(ApprovalEvent.TIMEOUT);
+        }
+    }
+
+    /** @param byStaff whether {@code BY_CUSTOMER} stands for the shop: support, an operator or a refusal */
     record Cancelled(
             Purchase purchase,
             Progress progress,
             CancellationReason reason,
             Outstanding outstanding,
             boolean byStaff,
-            @Nullable Instant fulfilledAt)
+            @Nullable Instant fulfilledAt,
+            @Nullable Refusal refusal)
             implements Order {
+
+        public Cancelled(Purchase purchase, Progress progress, CancellationReason reason, Outstanding outstanding, boolean byStaff, @Nullable Instant fulfilledAt) {
+            this(purchase, progress, reason, outstanding, byStaff, fulfilledAt, null);
+        }
 
         public Cancelled(Purchase purchase, Progress progress, CancellationReason reason, Outstanding outstanding) {
             this(purchase, progress, reason, outstanding, false, null);
         }
 
         Cancelled again(Instant now) {
-            return new Cancelled(purchase, progress.next(now), reason, outstanding, byStaff, fulfilledAt);
+            return new Cancelled(purchase, progress.next(now), reason, outstanding, byStaff, fulfilledAt, refusal);
         }
 
         Cancelled noted(Outstanding left, Instant now) {
-            return new Cancelled(purchase, progress.noted(now), reason, left, byStaff, fulfilledAt);
+            return new Cancelled(purchase, progress.noted(now), reason, left, byStaff, fulfilledAt, refusal);
         }
     }
 
     default OrderStatus status() {
         return switch (this) {
             case AwaitingCredit it -> OrderStatus.PLACED;
+            case AwaitingApproval it -> OrderStatus.PLACED;
             case AwaitingPayment it -> OrderStatus.CREDIT_RESERVED;
             case Confirmed it -> OrderStatus.CONFIRMED;
             case Cancelled it -> OrderStatus.CANCELLED;
         };
     }
 
-    /** Two orders of the same version are the same to whoever reads them: a deadline may move, and an answer be noted, without an event. */
+    /** Returns the ETag. The sequence is not enough, because a deadline or a reply can change without an event. */
     default String version() {
         return progress().sequence()
                 + switch (this) {
@@ -124,7 +180,7 @@ public sealed interface Order {
                 };
     }
 
-    /** Whether it is at its end and nobody owes it an answer. */
+    /** Returns whether the order is confirmed or cancelled, and waits for no reply. */
     default boolean isSettled() {
         return switch (this) {
             case Open it -> false;

@@ -1,5 +1,6 @@
 package dev.warren.orders.saga;
 
+import dev.warren.events.ApprovalEvent;
 import dev.warren.events.CreditRefusal;
 import dev.warren.events.OrderId;
 import dev.warren.events.PaymentEvent;
@@ -35,12 +36,22 @@ public sealed interface OrderInput {
 
     record FulfillOrder(OrderId orderId) implements OrderInput {}
 
-    /** Somebody finds that the answer which the order waits for was lost. */
+    /** Staff have the pending request published again, because it or its reply may be lost. */
     record ResendRequest(OrderId orderId) implements OrderInput {}
 
     record DeadlinePassed(OrderId orderId) implements OrderInput {}
 
-    /** What another service says about the order. It repeats whose order that is, which must be true. */
+    /** An approver's reply. It names no user, so that the live feed does not send it to the customer. */
+    sealed interface Verdict extends OrderInput {
+
+        String approver();
+    }
+
+    record ApprovalGranted(OrderId orderId, String approver) implements Verdict {}
+
+    record ApprovalRefused(OrderId orderId, String approver, String code) implements Verdict {}
+
+    /** A reply about credit or payment. Its user must be the owner of the order. */
     sealed interface Answer extends OrderInput {
 
         UserId userId();
@@ -65,7 +76,7 @@ public sealed interface OrderInput {
 
     record PaymentRefunded(OrderId orderId, UserId userId, Money amount) implements AnswerAboutMoney {}
 
-    /** The payment waits for somebody, {@code until} then at most. */
+    /** The payment waits for the customer or the bank, {@code until} then at most. */
     record PaymentDelayed(OrderId orderId, UserId userId, Money amount, Order.Delay delay, Instant until)
             implements AnswerAboutMoney {}
 
@@ -88,9 +99,11 @@ public sealed interface OrderInput {
                 new PaymentDelayed(
                         it.orderId(), it.userId(), it.amount(), new Order.Delay("bank", sequence), it.until());
             case PaymentStep it -> new PaymentNoted(it.orderId(), it.userId());
+            case ApprovalEvent.ApprovalGranted it -> new ApprovalGranted(it.orderId(), it.approver());
+            case ApprovalEvent.ApprovalRefused it -> new ApprovalRefused(it.orderId(), it.approver(), it.code());
             default ->
                 throw new IllegalArgumentException("order-service does not consume "
-                        + event.getClass().getSimpleName() + "; it consumes only credit and payment events");
+                        + event.getClass().getSimpleName() + "; it consumes only credit and payment events, and the answers of approvers");
         };
     }
 }

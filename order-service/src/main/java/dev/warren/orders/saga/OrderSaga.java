@@ -1,5 +1,6 @@
 package dev.warren.orders.saga;
 
+import static dev.warren.events.ApprovalEvent.TIMEOUT;
 import static dev.warren.events.CancellationReason.BY_CUSTOMER;
 import static dev.warren.events.CancellationReason.CREDIT_TIMEOUT;
 import static dev.warren.events.CancellationReason.PAYMENT_DECLINED;
@@ -9,6 +10,7 @@ import static dev.warren.orders.saga.Outstanding.NOTHING;
 import static dev.warren.orders.saga.Outstanding.RELEASE;
 import static dev.warren.orders.saga.Outstanding.RELEASE_AND_REFUND;
 
+import dev.warren.events.ApprovalEvent.ApprovalRequested;
 import dev.warren.events.CancellationReason;
 import dev.warren.events.CreditRefusal;
 import dev.warren.events.OrderEvent;
@@ -20,11 +22,14 @@ import dev.warren.events.OrderEvent.PaymentRequested;
 import dev.warren.events.OrderId;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
+import dev.warren.orders.saga.Order.AwaitingApproval;
 import dev.warren.orders.saga.Order.AwaitingCredit;
 import dev.warren.orders.saga.Order.AwaitingPayment;
 import dev.warren.orders.saga.Order.Cancelled;
 import dev.warren.orders.saga.Order.Confirmed;
 import dev.warren.orders.saga.OrderInput.Answer;
+import dev.warren.orders.saga.OrderInput.ApprovalGranted;
+import dev.warren.orders.saga.OrderInput.ApprovalRefused;
 import dev.warren.orders.saga.OrderInput.CancelOrder;
 import dev.warren.orders.saga.OrderInput.CancelOwnOrder;
 import dev.warren.orders.saga.OrderInput.CreditRefused;
@@ -39,6 +44,7 @@ import dev.warren.orders.saga.OrderInput.PaymentNoted;
 import dev.warren.orders.saga.OrderInput.PaymentRefunded;
 import dev.warren.orders.saga.OrderInput.PlaceOrder;
 import dev.warren.orders.saga.OrderInput.ResendRequest;
+import dev.warren.orders.saga.OrderInput.Verdict;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -48,19 +54,30 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The saga table: one row per state and input. Every change of state says one event, so an event's sequence is the order's version.
+ * The saga as a table, with one row per state and input. An order passes the credit check, its approvers if there are
+ * any, and the payment. Each step publishes one event, with the order's next sequence number.
  */
 public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void> {
 
     private final Supplier<Deadlines> deadlines;
+    private final Approvals approvals;
 
     public OrderSaga(Deadlines deadlines) {
-        this(() -> deadlines);
+        this(deadlines, Approvals.NONE);
     }
 
-    /** @param deadlines asked whenever an order begins to wait */
     public OrderSaga(Supplier<Deadlines> deadlines) {
+        this(deadlines, Approvals.NONE);
+    }
+
+    public OrderSaga(Deadlines deadlines, Approvals approvals) {
+        this(() -> deadlines, approvals);
+    }
+
+    /** @param deadlines read whenever an order begins to wait */
+    public OrderSaga(Supplier<Deadlines> deadlines, Approvals approvals) {
         this.deadlines = deadlines;
+        this.approvals = approvals;
     }
 
     @Override
@@ -81,18 +98,40 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                     case ResendRequest unknown -> ignore();
                     case DeadlinePassed unknown -> ignore();
                     case Answer answer -> impossible(answer, "there is no such order");
+                    case Verdict verdict -> impossible(verdict, "there is no such order");
                 };
             case AwaitingCredit it ->
                 switch (input) {
-                    case CreditReserved answer -> requestPayment(it, now);
+                    case CreditReserved answer -> afterCreditCheck(it.purchase(), it.progress().next(now), now);
                     case CreditRefused answer -> cancel(it, because(answer.reason()), NOTHING, now);
                     case PaymentCaptured answer -> impossible(answer, "no payment has been requested yet");
                     case PaymentDeclined answer -> impossible(answer, "no payment has been requested yet");
                     case DeadlinePassed due -> it.isOverdue(now) ? cancel(it, CREDIT_TIMEOUT, RELEASE, now) : ignore();
-                    case CancelOrder wish -> cancelByStaff(it, RELEASE, now);
-                    case CancelOwnOrder wish -> cancel(it, BY_CUSTOMER, RELEASE, now);
-                    case FulfillOrder wish -> notConfirmed(it);
-                    case ResendRequest wish -> say(it.again(now), it.purchase().placed());
+                    case CancelOrder command -> cancelByStaff(it, RELEASE, now);
+                    case CancelOwnOrder command -> cancel(it, BY_CUSTOMER, RELEASE, now);
+                    case FulfillOrder command -> notConfirmed(it);
+                    case ResendRequest command -> publish(it.again(now), it.purchase().placed());
+                    case CreditReleased answer -> ignore();
+                    case PaymentRefunded answer -> ignore();
+                    case PaymentDelayed answer -> impossible(answer, "no payment has been requested yet");
+                    case PaymentNoted news -> ignore();
+                    case Verdict unasked -> ignore();
+                    case PlaceOrder again -> ignore();
+                };
+            case AwaitingApproval it ->
+                switch (input) {
+                    case Verdict unasked when !it.pending().contains(unasked.approver()) -> ignore();
+                    case ApprovalGranted verdict -> grant(it, verdict.approver(), now);
+                    case ApprovalRefused verdict -> refuse(it, List.of(verdict.approver()), verdict.code(), now);
+                    case CreditReserved again -> ignore();
+                    case CreditRefused answer -> impossible(answer, "the order has passed the credit check");
+                    case PaymentCaptured answer -> impossible(answer, "no payment has been requested yet");
+                    case PaymentDeclined answer -> impossible(answer, "no payment has been requested yet");
+                    case DeadlinePassed due -> it.isOverdue(now) ? refuse(it, it.pending(), TIMEOUT, now) : ignore();
+                    case CancelOrder command -> cancelByStaff(it, owedFor(it), now);
+                    case CancelOwnOrder command -> cancel(it, BY_CUSTOMER, owedFor(it), now);
+                    case FulfillOrder command -> notConfirmed(it);
+                    case ResendRequest command -> publish(it.again(now), approvalRequested(it.purchase()));
                     case CreditReleased answer -> ignore();
                     case PaymentRefunded answer -> ignore();
                     case PaymentDelayed answer -> impossible(answer, "no payment has been requested yet");
@@ -107,14 +146,15 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                     case PaymentDeclined answer -> cancel(it, PAYMENT_DECLINED, RELEASE, now);
                     case DeadlinePassed due ->
                         it.isOverdue(now) ? cancel(it, PAYMENT_TIMEOUT, RELEASE_AND_REFUND, now) : ignore();
-                    case CancelOrder wish -> cancelByStaff(it, RELEASE_AND_REFUND, now);
-                    case CancelOwnOrder wish -> cancel(it, BY_CUSTOMER, RELEASE_AND_REFUND, now);
-                    case FulfillOrder wish -> notConfirmed(it);
-                    case ResendRequest wish -> say(it.again(now), paymentRequested(it.purchase()));
+                    case CancelOrder command -> cancelByStaff(it, RELEASE_AND_REFUND, now);
+                    case CancelOwnOrder command -> cancel(it, BY_CUSTOMER, RELEASE_AND_REFUND, now);
+                    case FulfillOrder command -> notConfirmed(it);
+                    case ResendRequest command -> publish(it.again(now), paymentRequested(it.purchase()));
                     case CreditReleased answer -> ignore();
                     case PaymentRefunded answer -> ignore();
                     case PaymentDelayed answer -> waitLonger(it, answer, now);
                     case PaymentNoted news -> ignore();
+                    case Verdict unasked -> ignore();
                     case PlaceOrder again -> ignore();
                 };
             case Confirmed it ->
@@ -124,14 +164,15 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                     case PaymentCaptured again -> ignore();
                     case PaymentDeclined answer -> impossible(answer, "the payment is already captured");
                     case DeadlinePassed late -> ignore();
-                    case CancelOrder wish -> cancelByStaff(it, owedFor(it), now);
-                    case CancelOwnOrder wish -> cancelIfAllowed(it, wish.window(), now);
-                    case FulfillOrder wish -> it.fulfilledAt() == null ? fulfill(it, now) : ignore();
-                    case ResendRequest wish -> nothingToResend(it);
+                    case CancelOrder command -> cancelByStaff(it, owedFor(it), now);
+                    case CancelOwnOrder command -> cancelIfAllowed(it, command.window(), now);
+                    case FulfillOrder command -> it.fulfilledAt() == null ? fulfill(it, now) : ignore();
+                    case ResendRequest command -> nothingToResend(it);
                     case CreditReleased answer -> ignore();
                     case PaymentRefunded answer -> ignore();
                     case PaymentDelayed late -> ignore();
                     case PaymentNoted news -> ignore();
+                    case Verdict unasked -> ignore();
                     case PlaceOrder again -> ignore();
                 };
             case Cancelled it ->
@@ -143,12 +184,13 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                     case DeadlinePassed late -> ignore();
                     case CancelOrder again -> ignore();
                     case CancelOwnOrder again -> ignore();
-                    case FulfillOrder wish -> notConfirmed(it);
-                    case ResendRequest wish -> resend(it, now);
+                    case FulfillOrder command -> notConfirmed(it);
+                    case ResendRequest command -> resend(it, now);
                     case CreditReleased answer -> note(it, it.outstanding().withoutRelease(), now);
                     case PaymentRefunded answer -> note(it, it.outstanding().withoutRefund(), now);
                     case PaymentDelayed late -> ignore();
                     case PaymentNoted news -> ignore();
+                    case Verdict unasked -> ignore();
                     case PlaceOrder again -> ignore();
                 };
         };
@@ -156,20 +198,52 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
 
     private Decision<Order, Void> place(Purchase order, Instant now) {
         if (order.isFree()) {
-            return say(new Confirmed(order, Progress.start(now)), order.placed());
+            return afterCreditCheck(order, Progress.start(now), now);
         }
-        return say(
+        return publish(
                 new AwaitingCredit(
                         order, Progress.start(now), now.plus(deadlines.get().creditDeadline())),
                 order.placed());
     }
 
-    private Decision<Order, Void> requestPayment(AwaitingCredit it, Instant now) {
-        var order = it.purchase();
-        return say(
-                new AwaitingPayment(
-                        order, it.progress().next(now), now.plus(deadlines.get().paymentDeadline())),
-                paymentRequested(order));
+    /** The order keeps its own list of approvers, so a later change of the setting does not affect it. */
+    private Decision<Order, Void> afterCreditCheck(Purchase order, Progress progress, Instant now) {
+        List<String> approvers = approvals.approvers();
+        if (approvers.isEmpty()) {
+            return proceed(order, progress, now);
+        }
+        Instant deadline = now.plus(approvals.approvalDeadline());
+        return publish(new AwaitingApproval(order, progress, deadline, approvers), approvalRequested(order));
+    }
+
+    /** Only the last grant changes the progress, because the customer sees nothing of the others. */
+    private Decision<Order, Void> grant(AwaitingApproval it, String approver, Instant now) {
+        var others = it.pending().stream().filter(name -> !name.equals(approver)).toList();
+        return others.isEmpty()
+                ? proceed(it.purchase(), it.progress().next(now), now)
+                : Decision.become(new AwaitingApproval(it.purchase(), it.progress(), it.deadline(), others));
+    }
+
+    /** Consumers see a cancellation by staff, because the released events cannot gain a reason. */
+    private static Decision<Order, Void> refuse(AwaitingApproval it, List<String> approvers, String code, Instant now) {
+        var refusal = new Order.Refusal(approvers, code);
+        var cancelled = new Cancelled(it.purchase(), it.progress().next(now), BY_CUSTOMER, owedFor(it), true, null, refusal);
+        return publish(cancelled, cancellation(cancelled));
+    }
+
+    /** Confirms a free order, and requests the payment of any other. */
+    private Decision<Order, Void> proceed(Purchase order, Progress progress, Instant now) {
+        if (order.isFree()) {
+            return publish(new Confirmed(order, progress), order.placed());
+        }
+        Instant deadline = now.plus(deadlines.get().paymentDeadline());
+        return publish(new AwaitingPayment(order, progress, deadline), paymentRequested(order));
+    }
+
+    private static ApprovalRequested approvalRequested(Purchase order) {
+        var placed = order.placed();
+        return new ApprovalRequested(
+                order.id(), order.userId(), placed.items(), order.total(), placed.deliveryCountry(), order.reference());
     }
 
     private static PaymentRequested paymentRequested(Purchase order) {
@@ -182,7 +256,7 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                 order.method().returnUrl());
     }
 
-    /** The payment ends its own wait, and has a minute to say so. */
+    /** payment-service ends this wait itself, and gets another minute to report the result. */
     private Decision<Order, Void> waitLonger(AwaitingPayment it, PaymentDelayed news, Instant now) {
         return it.delay() != null && it.delay().sequence() >= news.delay().sequence()
                 ? ignore()
@@ -197,7 +271,7 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
 
     private static Decision<Order, Void> confirm(AwaitingPayment it, Instant now) {
         var order = it.purchase();
-        return say(
+        return publish(
                 new Confirmed(order, it.progress().next(now)),
                 new OrderConfirmed(
                         order.id(),
@@ -208,7 +282,7 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
 
     private static Decision<Order, Void> fulfill(Confirmed it, Instant now) {
         var order = it.purchase();
-        return say(new Confirmed(order, it.progress().next(now), now), new OrderFulfilled(order.id(), order.userId()));
+        return publish(new Confirmed(order, it.progress().next(now), now), new OrderFulfilled(order.id(), order.userId()));
     }
 
     private static Decision<Order, Void> notConfirmed(Order it) {
@@ -228,19 +302,23 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                         .formatted(it.id(), end));
     }
 
+    private static Outstanding owedFor(AwaitingApproval it) {
+        return it.purchase().isFree() ? NOTHING : RELEASE;
+    }
+
     private static Outstanding owedFor(Confirmed it) {
         return it.purchase().isFree() ? NOTHING : RELEASE_AND_REFUND;
     }
 
     private static Decision<Order, Void> cancel(Order it, CancellationReason reason, Outstanding left, Instant now) {
         var cancelled = new Cancelled(it.purchase(), it.progress().next(now), reason, left);
-        return say(cancelled, cancellation(cancelled));
+        return publish(cancelled, cancellation(cancelled));
     }
 
     private static Decision<Order, Void> cancelByStaff(Order it, Outstanding left, Instant now) {
         var cancelled =
                 new Cancelled(it.purchase(), it.progress().next(now), BY_CUSTOMER, left, true, it.fulfilledAt());
-        return say(cancelled, cancellation(cancelled));
+        return publish(cancelled, cancellation(cancelled));
     }
 
     private static OrderEvent cancellation(Cancelled it) {
@@ -252,14 +330,14 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
     }
 
     /**
-     * Says the cancellation again, which user-service always answers. Payment-service answers it only once: what is refunded or declined
-     * already it says again to whoever asks for the payment, and by then it knows of the cancellation.
+     * Publishes the cancellation again, which user-service always answers. payment-service answers it only once, but
+     * repeats a refund or a decline in reply to a payment request, and by then it has received the cancellation.
      */
     private static Decision<Order, Void> resend(Cancelled it, Instant now) {
         var order = it.purchase();
         return switch (it.outstanding()) {
             case NOTHING -> nothingToResend(it);
-            case RELEASE -> say(it.again(now), cancellation(it));
+            case RELEASE -> publish(it.again(now), cancellation(it));
             case REFUND, RELEASE_AND_REFUND -> {
                 var once = it.again(now);
                 var twice = once.again(now);
@@ -275,17 +353,17 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                 .formatted(it.id(), it.status()));
     }
 
-    private static Decision<Order, Void> say(Order next, OrderEvent event) {
+    private static Decision<Order, Void> publish(Order next, Object event) {
         return Decision.<Order, Void>become(next)
                 .publish(event, next.progress().sequence(), next.progress().updatedAt());
     }
 
-    /** An answer that was noted before, or that nobody waits for, changes nothing. */
+    /** A repeated reply, or one that the order does not wait for, changes nothing. */
     private static Decision<Order, Void> note(Cancelled it, Outstanding left, Instant now) {
         return left == it.outstanding() ? ignore() : Decision.become(it.noted(left, now));
     }
 
-    private static Decision<Order, Void> impossible(Answer answer, String because) {
+    private static Decision<Order, Void> impossible(OrderInput answer, String because) {
         return Decision.reject(
                 "%s for order %s was rejected: %s".formatted(Decision.describe(answer), answer.orderId(), because));
     }

@@ -5,7 +5,7 @@ import java.time.Instant;
 /**
  * How far an order has come.
  *
- * @param sequence of the last event it said, from 1
+ * @param sequence of the last event that it published, from 1
  * @param updatedAt when it last changed; equal to the time of its last event unless an answer was noted since
  */
 public record Progress(long sequence, Instant placedAt, Instant updatedAt) {
@@ -14,12 +14,12 @@ public record Progress(long sequence, Instant placedAt, Instant updatedAt) {
         return new Progress(1, now, now);
     }
 
-    /** One more event is said. */
+    /** For a change that publishes an event. */
     Progress next(Instant now) {
         return new Progress(sequence + 1, placedAt, now);
     }
 
-    /** Something is noted and nothing said. */
+    /** For a change that publishes no event. */
     Progress noted(Instant now) {
         return new Progress(sequence, placedAt, now);
     }

@@ -25,9 +25,11 @@ import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Table;
 import dev.warren.messaging.database.Table.Column;
 import dev.warren.orders.saga.Order;
+import dev.warren.orders.saga.Order.AwaitingApproval;
 import dev.warren.orders.saga.Order.Cancelled;
 import dev.warren.orders.saga.Order.Confirmed;
 import dev.warren.orders.saga.Order.Open;
+import dev.warren.orders.saga.Order.Refusal;
 import dev.warren.orders.saga.OrderStatus;
 import dev.warren.orders.saga.Outstanding;
 import dev.warren.orders.saga.Progress;
@@ -80,6 +82,11 @@ final class OrderRows {
                             "delay_sequence",
                             "bigint",
                             it -> delay(it).map(Order.Delay::sequence).orElse(null)),
+                    ofWaiting("awaiting", "text", it -> String.join(",", it.pending())),
+                    // For orders_approval_check, which keeps earlier releases from advancing a waiting order.
+                    ofWaiting("approval_sequence", "bigint", it -> it.progress().sequence()),
+                    ofRefusal("refused_by", it -> String.join(",", it.approvers())),
+                    ofRefusal("refusal_code", Refusal::code),
                     column("fulfilled_at", "timestamptz", Order::fulfilledAt),
                     column("updated_at", "timestamptz", it -> it.progress().updatedAt()))
             .withSteps();
@@ -88,6 +95,14 @@ final class OrderRows {
 
     private static Column<Order> ofPurchase(String name, String type, Function<Purchase, ?> value) {
         return fixed(name, type, it -> value.apply(it.purchase()));
+    }
+
+    private static Column<Order> ofWaiting(String name, String type, Function<AwaitingApproval, ?> value) {
+        return column(name, type, order -> order instanceof AwaitingApproval it ? value.apply(it) : null);
+    }
+
+    private static Column<Order> ofRefusal(String name, Function<Refusal, String> value) {
+        return column(name, "text", order -> order.refusal() instanceof Refusal it ? value.apply(it) : null);
     }
 
     private static Optional<Order.Delay> delay(Order order) {
@@ -107,7 +122,7 @@ final class OrderRows {
                         CancellationReason.valueOf(row.text("reason")),
                         Outstanding.valueOf(row.text("outstanding")),
                         row.flag("cancelled_by_staff"),
-                        row.time("fulfilled_at"));
+ row.time("fulfilled_at"), row.text("refusal_code") == null ? null : new Refusal(names(row, "refused_by"), row.text("refusal_code")));
             case CREDIT_RESERVED ->
                 new Order.AwaitingPayment(
                         purchase,
@@ -116,8 +131,12 @@ final class OrderRows {
                         row.text("delayed_by") == null
                                 ? null
                                 : new Order.Delay(row.text("delayed_by"), row.number("delay_sequence")));
-            default -> status.open(purchase, progress, row.time("deadline"));
+            case PLACED -> row.text("awaiting") == null ? new Order.AwaitingCredit(purchase, progress, row.time("deadline")) : new AwaitingApproval(purchase, progress, row.time("deadline"), names(row, "awaiting"));
         };
+    }
+
+    private static List<String> names(Row row, String column) throws SQLException {
+        return List.of(row.text(column).split(","));
     }
 
     private static Placement placement(Row row) throws SQLException {
