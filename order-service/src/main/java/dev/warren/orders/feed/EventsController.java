@@ -8,6 +8,7 @@ import dev.warren.edge.problem.Ids;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
+import dev.warren.orders.saga.Approvals;
 import io.micronaut.core.io.buffer.ReadBufferFactory;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
@@ -23,6 +24,7 @@ import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.inject.Singleton;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
@@ -96,8 +98,18 @@ final class EventsController {
     @Singleton
     static final class EventOwners implements Owners {
 
+        private final List<String> approvers;
+
+        EventOwners(Approvals approvals) {
+            approvers = approvals.approvers();
+        }
+
         @Override
         public Optional<UUID> of(JsonNode data) {
+            // An approver may copy the request, and with it the user, into its answer.
+            if (approvers.contains(data.path("approver").asText())) {
+                return Optional.empty();
+            }
             try {
                 return Optional.of(UUID.fromString(data.path("userId").asText()));
             } catch (IllegalArgumentException nobodys) {

@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /**
  * Counts and times what this instance has decided since its start: {@code warren.orders}, {@code warren.orders.cancelled},
- * {@code warren.saga.step}, {@code warren.order.duration}. Thread-safe.
+ * {@code warren.orders.refused}, {@code warren.saga.step}, {@code warren.order.duration}. Thread-safe.
  */
 @Singleton
 public final class OrderMeters {
@@ -51,6 +51,8 @@ public final class OrderMeters {
         for (CancellationReason reason : CancellationReason.values()) {
             cancelled(reason);
         }
+        refused("approver");
+        refused("timeout");
     }
 
     /** Takes what was committed. */
@@ -60,6 +62,9 @@ public final class OrderMeters {
             steps.forEach(this::count);
             if (!steps.isEmpty() && change.after() instanceof Cancelled cancelled) {
                 cancelled(cancelled.reason()).increment();
+                if (cancelled.refusal() instanceof Order.Refusal refusal) {
+                    refused(refusal.isTimeout() ? "timeout" : "approver").increment();
+                }
             }
         }
     }
@@ -83,6 +88,14 @@ public final class OrderMeters {
         return Counter.builder("warren.orders.cancelled")
                 .description("Number of cancelled orders, by reason")
                 .tag("reason", reason.name())
+                .register(meters);
+    }
+
+    /** The code is not a tag, because approvers can send any number of codes. */
+    private Counter refused(String cause) {
+        return Counter.builder("warren.orders.refused")
+                .description("Number of orders that an approver refused or whose approval timed out")
+                .tag("cause", cause)
                 .register(meters);
     }
 
@@ -126,7 +139,8 @@ public final class OrderMeters {
             if (before.status() == after.status()) {
                 return List.of();
             }
-            var since = Duration.between(
+            // The status PLACED covers both the credit check and the approval.
+            var since = before instanceof Order.AwaitingApproval ? age(after) : Duration.between(
                     before.progress().updatedAt(), after.progress().updatedAt());
             return List.of(new Step(Optional.of(before.status()), after.status(), since, age(after)));
         }

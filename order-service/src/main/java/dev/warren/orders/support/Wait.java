@@ -17,9 +17,10 @@ public enum Wait {
             "the order is already cancelled; its credit is released when user-service handles the cancellation"),
     REFUND(
             "payment-service",
-            "the order is already cancelled; it is settled when the refund completes, which can take several days");
+            "the order is already cancelled; it is settled when the refund completes, which can take several days"),
+    APPROVAL("the approvers", "the order is cancelled at its deadline; nothing has been charged");
 
-    /** Who has to act: a service, by its name in the registry, unless it is the customer or their bank. */
+    /** Who has to act: a service, by its name in the registry, or else the customer, their bank or the approvers. */
     final String whom;
 
     final String end;

@@ -16,6 +16,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -28,7 +29,8 @@ import org.slf4j.LoggerFactory;
 public final class WaitingOrders {
     private static final Logger log = LoggerFactory.getLogger(WaitingOrders.class);
     private static final String WAIT = """
-            case when deadline is not null then coalesce(upper(delayed_by), case status %s end)
+            case when deadline is not null and awaiting is not null then 'APPROVAL'
+                 when deadline is not null then coalesce(upper(delayed_by), case status %s end)
                  when outstanding = 'REFUND' then 'REFUND' else 'RELEASE' end""".formatted(Stream.of(OrderStatus.values())
             .filter(OrderStatus::isOpen)
             .map(it -> "when '%s' then '%s'".formatted(it, Wait.of(it)))
@@ -36,7 +38,8 @@ public final class WaitingOrders {
     private static final String LONG =
             "(deadline is not null and placed_at < ? or outstanding <> 'NOTHING' and updated_at < ?)";
     private static final String GROUPS = """
-            select %s as wait, count(*), min(case when deadline is null then updated_at else placed_at end) as since, min(deadline) as first_end
+            select %s as wait, count(*), min(case when deadline is null then updated_at else placed_at end) as since, min(deadline) as first_end,
+                coalesce(string_agg(distinct awaiting, ','), '') as approvers
             from orders where %s group by 1 order by since""".formatted(WAIT, LONG);
 
     private final DataSource database;
@@ -101,7 +104,7 @@ public final class WaitingOrders {
                 GROUPS,
                 row -> {
                     Wait wait = row.constant(Wait.class, "wait");
-                    var advice = diagnosis.of(wait);
+                    var advice = diagnosis.of(wait, new TreeSet<>(List.of(row.text("approvers").split(","))));
                     return new Group(
                             wait,
                             row.number("count"),

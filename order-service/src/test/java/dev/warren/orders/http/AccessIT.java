@@ -101,7 +101,7 @@ class AccessIT {
                                     .andSupport()
                                     .operators("GET /orders?q=12.50", null)
                                     .operators("GET /orders/searches", null)
-                                    .operators("GET /orders/waiting", null)
+                                    .operators("GET /orders/approvers", null).andSupport().operators("GET /orders/{id}/approval", null).andSupport().operators("GET /orders/waiting", null)
                                     .andSupport()
                                     .operators("POST /orders/waiting/resend?cause=BANK", "")
                                     .andSupport()
