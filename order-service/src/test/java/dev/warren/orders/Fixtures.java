@@ -1,6 +1,7 @@
 package dev.warren.orders;
 
 import dev.warren.events.CancellationReason;
+import dev.warren.events.OrderEvent.FreeOrderConfirmed;
 import dev.warren.events.OrderEvent.OrderPlaced;
 import dev.warren.events.OrderId;
 import dev.warren.events.OrderItem;
@@ -8,10 +9,12 @@ import dev.warren.events.PaymentMethod;
 import dev.warren.events.TaxRate;
 import dev.warren.events.UserId;
 import dev.warren.orders.saga.Deadlines;
+import dev.warren.orders.saga.Order.AwaitingApproval;
 import dev.warren.orders.saga.Order.AwaitingCredit;
 import dev.warren.orders.saga.Order.AwaitingPayment;
 import dev.warren.orders.saga.Order.Cancelled;
 import dev.warren.orders.saga.Order.Confirmed;
+import dev.warren.orders.saga.Order.Refusal;
 import dev.warren.orders.saga.Outstanding;
 import dev.warren.orders.saga.Progress;
 import dev.warren.orders.saga.Purchase;
@@ -46,6 +49,26 @@ public final class Fixtures {
     public static Purchase aPurchase(OrderId id, UserId user, List<OrderItem> items, String idempotencyKey) {
         var method = PaymentMethod.card("pm_card_visa");
         return new Purchase(new OrderPlaced(id, user, items, OrderItem.total(items), method, "DE"), idempotencyKey);
+    }
+
+    public static Purchase aPurchaseWithReference() {
+        return new Purchase(aPurchase().placed(), null, "cart-1042");
+    }
+
+    public static Purchase aFreePurchase() {
+        Money zero = Money.parse("JPY 0");
+        var items = List.of(new OrderItem("SAMPLE", 2, zero));
+        return new Purchase(new FreeOrderConfirmed(ORDER, USER, items, zero, "JP"), null);
+    }
+
+    public static AwaitingApproval anOrderAwaitingApproval(Purchase purchase, String... pending) {
+        var progress = after(purchase.total().isZero() ? 1 : 2);
+        return new AwaitingApproval(purchase, progress, START.plus(Duration.ofMinutes(6)), List.of(pending));
+    }
+
+    public static Cancelled anUnapprovedOrder(String code, String... approvers) {
+        var refusal = new Refusal(List.of(approvers), code);
+        return new Cancelled(aPurchase(), after(3), CancellationReason.BY_CUSTOMER, Outstanding.RELEASE, true, null, refusal);
     }
 
     /** The n-th of many; ids ascend. */

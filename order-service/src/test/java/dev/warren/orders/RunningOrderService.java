@@ -4,6 +4,7 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Delivery;
 import dev.warren.events.Catalogue;
 import dev.warren.events.Search;
+import dev.warren.events.ShopEvents;
 import dev.warren.events.UserLookup;
 import dev.warren.local.Await;
 import dev.warren.local.RunningService;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The service in this process, on a real broker and a real database of its own, as its users and its neighbours see it. */
@@ -37,14 +39,18 @@ public final class RunningOrderService extends TestSurroundings {
     private final AtomicInteger requests = new AtomicInteger();
 
     private RunningOrderService(int instances, Map<String, ?> configuration) {
-        super(vhost -> Definitions.of(
-                vhost,
-                List.of(OrderService.PARTICIPANT, Somebody.INSTEAD_OF_USER_SERVICE),
-                Catalogue.names(),
-                Set.of()));
+        this(instances, configuration, RunningOrderService::definitions);
+    }
+
+    RunningOrderService(int instances, Map<String, ?> configuration, UnaryOperator<String> definitions) {
+        super(definitions);
         this.instances = Stream.generate(() -> startService(configuration))
                 .limit(instances)
                 .toList();
+    }
+
+    static String definitions(String vhost) {
+        return Definitions.of(vhost, List.of(OrderService.PARTICIPANT, Somebody.INSTEAD_OF_USER_SERVICE), ShopEvents.names(), Set.of());
     }
 
     /** Starts the service; blocks until it is ready and hears its queue. */
@@ -148,6 +154,12 @@ public final class RunningOrderService extends TestSurroundings {
                 .headers(headers)
                 .build();
         publish(noun + ".events", properties, body);
+    }
+
+    /** Publishes an event about an order, as another service would. */
+    public void publish(Object event) {
+        String order = ShopEvents.order(event).orElseThrow().toString();
+        say(ShopEvents.typeOf(event).name(), UUID.randomUUID().toString(), order, ShopEvents.write(event));
     }
 
     /** The next event that the service says; waits for it. */

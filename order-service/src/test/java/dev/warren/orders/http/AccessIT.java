@@ -165,6 +165,17 @@ class AccessIT {
         }
     }
 
+    @Test
+    void a_customer_finds_only_their_own_orders_by_reference() {
+        String[] ada = {"Authorization", "Bearer " + TestTokens.customer(ADA)};
+        String[] bob = {"Authorization", "Bearer " + TestTokens.customer(BOB)};
+        String body = Bodies.withReference("cart-1");
+        String adas = service.post("/orders", body.replace(Bodies.USER, ADA), ada).id();
+        service.post("/orders", body.replace(Bodies.USER, BOB), bob).json(202);
+
+        assertThat(service.client().get("/orders?reference=cart-1", ada).json(200).findValuesAsText("id")).containsExactly(adas);
+    }
+
     private List<String> amounts(String path, String token) {
         return service.client()
                 .get(path, "Authorization", "Bearer " + token)

@@ -4,15 +4,19 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Bodies that people send to {@code POST /orders}. */
-final class Bodies {
+public final class Bodies {
 
     static final String USER = "019b2f4e-6a10-7c3d-9f21-0b5e8d4c7a62";
 
     private Bodies() {}
 
     /** Two items, 64.40 EUR. */
-    static String anOrder() {
+    public static String anOrder() {
         return order(item("TEA-DARJEELING-250G", "3", "12.50", "EUR") + "," + item("TEAPOT", "1", "26.9", "EUR"));
+    }
+
+    static String withReference(String reference) {
+        return "{\"reference\":\"" + reference + "\"," + anOrder().substring(1);
     }
 
     static String order(String items) {

@@ -4,11 +4,14 @@ import static dev.warren.orders.Fixtures.aCancelledOrderWithoutItsRefund;
 import static dev.warren.orders.Fixtures.aConfirmedOrder;
 import static dev.warren.orders.Fixtures.aDeclinedOrder;
 import static dev.warren.orders.Fixtures.aRefusedOrder;
+import static dev.warren.orders.Fixtures.anOrderAwaitingApproval;
 import static dev.warren.orders.Fixtures.anOrderAwaitingCredit;
 import static dev.warren.orders.Fixtures.anOrderAwaitingPayment;
+import static dev.warren.orders.Fixtures.anUnapprovedOrder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.messaging.States.Change;
+import dev.warren.orders.Fixtures;
 import dev.warren.orders.saga.Order;
 import dev.warren.orders.saga.OrderStatus;
 import io.micrometer.core.instrument.Timer;
@@ -78,6 +81,27 @@ class OrderMetersTest {
 
         assertThat(orders("CANCELLED")).isZero();
         assertThat(cancelled("PAYMENT_DECLINED")).isZero();
+    }
+
+    @Test
+    void refusals_and_timeouts_count_separately_and_once() {
+        var waiting = anOrderAwaitingApproval(Fixtures.aPurchase(), "stock");
+        var timedOut = anUnapprovedOrder("timeout", "stock");
+        assertThat(refused("timeout")).isZero();
+
+        meters.count(List.of(
+                new Change<>(waiting, anUnapprovedOrder("out-of-stock", "stock")),
+                new Change<>(waiting, anUnapprovedOrder("unknown-article", "stock")),
+                new Change<>(waiting, timedOut),
+                new Change<>(timedOut, timedOut)));
+
+        assertThat(refused("approver")).isEqualTo(2);
+        assertThat(refused("timeout")).isEqualTo(1);
+        assertThat(step("PLACED", "CANCELLED").mean(TimeUnit.MINUTES)).isEqualTo(2);
+    }
+
+    private double refused(String cause) {
+        return registry.get("warren.orders.refused").tag("cause", cause).counter().count();
     }
 
     private double orders(String status) {

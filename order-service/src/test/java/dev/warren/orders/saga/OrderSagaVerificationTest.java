@@ -7,11 +7,15 @@ import static dev.warren.simulation.Reaction.become;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.events.ApprovalEvent.ApprovalRequested;
 import dev.warren.events.CreditRefusal;
 import dev.warren.events.OrderEvent.OrderCancelled;
 import dev.warren.events.OrderEvent.OrderPlaced;
 import dev.warren.events.OrderEvent.PaymentRequested;
+import dev.warren.events.UserLookup.Credit;
 import dev.warren.orders.Fixtures;
+import dev.warren.orders.saga.OrderInput.ApprovalGranted;
+import dev.warren.orders.saga.OrderInput.ApprovalRefused;
 import dev.warren.orders.saga.OrderInput.CancelOrder;
 import dev.warren.orders.saga.OrderInput.CreditRefused;
 import dev.warren.orders.saga.OrderInput.CreditReleased;
@@ -46,6 +50,12 @@ class OrderSagaVerificationTest {
         RESERVED,
         REFUSED,
         RELEASED
+    }
+
+    private enum Approval {
+        NONE,
+        GRANTED,
+        REFUSED
     }
 
     private enum Payment {
@@ -106,8 +116,12 @@ class OrderSagaVerificationTest {
     }
 
     private static DeciderVerifier<Order, OrderInput, Void> verifier(FakeParticipant<Credit> users) {
+        return verifier(users, Approvals.NONE);
+    }
+
+    private static DeciderVerifier<Order, OrderInput, Void> verifier(FakeParticipant<Credit> users, Approvals approvals) {
         var verifier = DeciderVerifier.of(
-                        new OrderSaga(Fixtures.DEADLINES), new PlaceOrder(Fixtures.aPurchase()), Order::isSettled)
+                        new OrderSaga(Fixtures.DEADLINES, approvals), new PlaceOrder(Fixtures.aPurchase()), Order::isSettled)
                 .deadline(
                         order -> order instanceof Order.Open open ? open.deadline() : null,
                         order -> new DeadlinePassed(ORDER))
@@ -137,5 +151,29 @@ class OrderSagaVerificationTest {
     void the_saga_relies_on_user_service_to_remember_a_cancellation_that_overtakes_its_order() {
         assertThatThrownBy(verifier(users(RESERVE))::verify)
                 .hasMessageContaining("a settled cancellation has given back credit and money");
+    }
+
+    @Test
+    void no_payment_begins_before_both_approvers_have_granted_the_order() {
+        var stock = approver("stock");
+        var fraud = approver("fraud");
+        var verifier = verifier(users(become(Credit.RELEASED)), new Approvals("stock,fraud", Duration.ofMinutes(5)))
+                .participant(stock)
+                .participant(fraud)
+                .invariant("a payment follows both grants",
+                        it -> it.stateOf(PAYMENTS) == Payment.NONE || it.stateOf(PAYMENTS) == Payment.CANCELLED_BEFORE_REQUEST
+                                || (it.stateOf(stock) == Approval.GRANTED && it.stateOf(fraud) == Approval.GRANTED));
+
+        assertThat(verifier.verify().statesAtBound()).isZero();
+    }
+
+    private static FakeParticipant<Approval> approver(String name) {
+        var grant = become(Approval.GRANTED).reply(new ApprovalGranted(ORDER, name));
+        var refuse = become(Approval.REFUSED).reply(new ApprovalRefused(ORDER, name, "no"));
+        return FakeParticipant.of(name, Approval.NONE).on(ApprovalRequested.class, (approval, request) -> switch (approval) {
+            case NONE -> List.of(grant, refuse);
+            case GRANTED -> List.of(grant);
+            case REFUSED -> List.of(refuse);
+        });
     }
 }

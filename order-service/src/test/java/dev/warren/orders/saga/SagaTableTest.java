@@ -1,6 +1,7 @@
 package dev.warren.orders.saga;
 
 import static dev.warren.orders.Fixtures.ORDER;
+import static dev.warren.orders.Fixtures.aFreePurchase;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.events.CreditRefusal;
@@ -151,6 +152,42 @@ class SagaTableTest {
             not refunded yet     | captured       | ignore
             not refunded yet     | declined       | CANCELLED BY_CUSTOMER awaits NOTHING
             not refunded yet     | refunded       | CANCELLED BY_CUSTOMER awaits NOTHING
+
+            awaits stock         | stock grants   | CREDIT_RESERVED, says PaymentRequested 3
+            awaits stock         | resend         | PLACED, says ApprovalRequested 3
+            awaits stock         | stock refuses  | CANCELLED BY_CUSTOMER awaits RELEASE, says OrderCancelled 3
+            awaits stock         | deadline       | CANCELLED BY_CUSTOMER awaits RELEASE, says OrderCancelled 3
+            awaits stock         | cancel         | CANCELLED BY_CUSTOMER awaits RELEASE, says OrderCancelled 3
+            awaits stock         | no window      | CANCELLED BY_CUSTOMER awaits RELEASE, says OrderCancelled 3
+            awaits stock         | place          | ignore
+            awaits stock         | early deadline | ignore
+            awaits stock         | reserved       | ignore
+            awaits stock         | released       | ignore
+            awaits stock         | refunded       | ignore
+            awaits stock         | refused        | dead-letter
+            awaits stock         | captured       | dead-letter
+            awaits stock         | declined       | dead-letter
+            awaits stock         | fulfill        | dead-letter
+            awaits both          | stock grants   | PLACED
+            awaits both          | stock refuses  | CANCELLED BY_CUSTOMER awaits RELEASE, says OrderCancelled 3
+            free, awaits stock   | stock grants   | CONFIRMED, says FreeOrderConfirmed 2
+            free, awaits stock   | resend         | PLACED, says ApprovalRequested 2
+            free, awaits stock   | stock refuses  | CANCELLED BY_CUSTOMER awaits NOTHING, says FreeOrderCancelled 2
+            free, awaits stock   | deadline       | CANCELLED BY_CUSTOMER awaits NOTHING, says FreeOrderCancelled 2
+            free, awaits stock   | cancel         | CANCELLED BY_CUSTOMER awaits NOTHING, says FreeOrderCancelled 2
+            free, awaits stock   | no window      | CANCELLED BY_CUSTOMER awaits NOTHING, says FreeOrderCancelled 2
+            none                 | stock grants   | dead-letter
+            none                 | stock refuses  | dead-letter
+            placed               | stock grants   | ignore
+            placed               | stock refuses  | ignore
+            awaits fraud         | stock grants   | ignore
+            awaits fraud         | stock refuses  | ignore
+            credit reserved      | stock grants   | ignore
+            credit reserved      | stock refuses  | ignore
+            confirmed            | stock grants   | ignore
+            confirmed            | stock refuses  | ignore
+            refused              | stock grants   | ignore
+            refused              | stock refuses  | ignore
             """)
     void the_table(String state, String input, String outcome) {
         Instant now = input.equals("deadline") ? AFTER_EVERY_DEADLINE : LATER;
@@ -166,6 +203,10 @@ class SagaTableTest {
         return switch (name) {
             case "none" -> null;
             case "placed" -> Fixtures.anOrderAwaitingCredit();
+            case "awaits stock" -> Fixtures.anOrderAwaitingApproval(Fixtures.aPurchase(), "stock");
+            case "awaits fraud" -> Fixtures.anOrderAwaitingApproval(Fixtures.aPurchase(), "fraud");
+            case "awaits both" -> Fixtures.anOrderAwaitingApproval(Fixtures.aPurchase(), "fraud", "stock");
+            case "free, awaits stock" -> Fixtures.anOrderAwaitingApproval(aFreePurchase(), "stock");
             case "credit reserved" -> Fixtures.anOrderAwaitingPayment();
             case "confirmed" -> Fixtures.aConfirmedOrder();
             case "fulfilled" -> new Order.Confirmed(Fixtures.aPurchase(), Fixtures.after(4), LATER);
@@ -179,12 +220,6 @@ class SagaTableTest {
         };
     }
 
-    private static Purchase aFreePurchase() {
-        Money zero = Money.parse("JPY 0");
-        var items = List.of(new OrderItem("SAMPLE", 2, zero));
-        return new Purchase(new OrderEvent.FreeOrderConfirmed(ORDER, Fixtures.USER, items, zero, "JP"), null);
-    }
-
     private static OrderInput input(String name) {
         return switch (name) {
             case "place" -> new PlaceOrder(Fixtures.aPurchase());
@@ -195,6 +230,8 @@ class SagaTableTest {
             // The order was confirmed one minute before LATER.
             case "within window" -> new OrderInput.CancelOwnOrder(ORDER, Duration.ofSeconds(61));
             case "window ends" -> new OrderInput.CancelOwnOrder(ORDER, Duration.ofSeconds(60));
+            case "stock grants" -> new OrderInput.ApprovalGranted(ORDER, "stock");
+            case "stock refuses" -> new OrderInput.ApprovalRefused(ORDER, "stock", "out-of-stock");
             case "fulfill" -> new OrderInput.FulfillOrder(ORDER);
             case "resend" -> new ResendRequest(ORDER);
             case "deadline", "early deadline" -> new DeadlinePassed(ORDER);

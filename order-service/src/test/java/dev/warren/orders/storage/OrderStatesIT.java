@@ -4,7 +4,9 @@ import static dev.warren.orders.Fixtures.ORDER;
 import static dev.warren.orders.Fixtures.START;
 import static dev.warren.orders.Fixtures.USER;
 import static dev.warren.orders.Fixtures.aConfirmedOrder;
+import static dev.warren.orders.Fixtures.aFreePurchase;
 import static dev.warren.orders.Fixtures.aPurchase;
+import static dev.warren.orders.Fixtures.anOrderAwaitingApproval;
 import static dev.warren.orders.Fixtures.anOrderAwaitingCredit;
 import static dev.warren.orders.Fixtures.anOrderAwaitingPayment;
 import static dev.warren.orders.Fixtures.anOrderId;
@@ -52,6 +54,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("slow")
@@ -79,6 +82,9 @@ class OrderStatesIT {
                 anOrderAwaitingCredit(
                         aPurchase(ORDER, USER, List.of(new OrderItem("茶\"\\,{}", 1, Money.parse("JPY 1"))), null)),
                 anOrderAwaitingPayment(),
+                anOrderAwaitingCredit(Fixtures.aPurchaseWithReference()),
+                Fixtures.anOrderAwaitingApproval(aPurchase(), "fraud", "stock"),
+                Fixtures.anUnapprovedOrder("timeout", "fraud", "stock"),
                 aConfirmedOrder(),
                 new Order.Cancelled(
                         aPurchase(),
@@ -232,6 +238,43 @@ class OrderStatesIT {
         assertThat(waiting.deadline())
                 .isEqualTo(anOrderAwaitingPayment().deadline().plusMillis(61_001));
         assertThat(load(anOrderId(1)).get(anOrderId(1))).isInstanceOf(Confirmed.class);
+    }
+
+    /** Each row is what a release without approvals writes, because it takes the order for one that awaits credit. */
+    @ParameterizedTest(name = "{0}, free: {1}")
+    @CsvSource(delimiter = '|', textBlock = """
+            credit reserved            | false | CREDIT_RESERVED |                |
+            credit refused             | false | CANCELLED       | UNKNOWN_USER   | NOTHING
+            reserved and cancelled     | false | CANCELLED       | BY_CUSTOMER    | RELEASE_AND_REFUND
+            resend                     | false | PLACED          |                |
+            deadline                   | false | CANCELLED       | CREDIT_TIMEOUT | RELEASE
+            resend                     | true  | PLACED          |                |
+            deadline                   | true  | CANCELLED       | CREDIT_TIMEOUT | RELEASE
+            cancellation               | true  | CANCELLED       | BY_CUSTOMER    | RELEASE
+            """)
+    void an_earlier_release_cannot_advance_an_order_that_awaits_approval(String input, boolean isFree, String status, String reason, String outstanding) throws SQLException {
+        insert(anOrderAwaitingApproval(isFree ? aFreePurchase() : aPurchase(), "stock"));
+
+        assertThatThrownBy(() -> updateAsEarlierRelease(status, reason, outstanding)).hasMessageContaining("orders_approval_check");
+    }
+
+    @Test
+    void an_earlier_release_can_postpone_and_cancel_an_order_with_credit_that_awaits_approval() throws SQLException {
+        var waiting = anOrderAwaitingApproval(aPurchase(), "stock");
+        insert(waiting);
+
+        states.postpone(connection, Duration.ofMinutes(1));
+        assertThat(load(ORDER)).containsValue(waiting.postponed(Duration.ofMinutes(1)));
+
+        updateAsEarlierRelease("CANCELLED", "BY_CUSTOMER", "RELEASE");
+        updateAsEarlierRelease("CANCELLED", "BY_CUSTOMER", "NOTHING");
+        assertThat(load(ORDER).get(ORDER).isSettled()).isTrue();
+    }
+
+    private void updateAsEarlierRelease(String status, String reason, String outstanding) throws SQLException {
+        Sql.update(connection, """
+                update orders set sequence = sequence + 1, status = ?, reason = ?, outstanding = ?,
+                    deadline = case when ? then deadline end""", status, reason, outstanding, reason == null);
     }
 
     private static AwaitingCredit waitingUntil(Instant deadline, OrderId id) {
