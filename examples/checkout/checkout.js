@@ -8,6 +8,12 @@ const DECLINED = {
   METHOD_UNUSABLE: "This payment method cannot be used.",
 };
 
+/** By an order's `refusalCode`. Add the codes of your own approvers. */
+const REFUSED = new Map([
+  ["out-of-stock", "The article is out of stock."],
+  ["timeout", "We could not check your order in time. Please try again later."],
+]);
+
 const $ = (id) => document.getElementById(id);
 const show = (text) => ($("status").textContent = text);
 // Survives the redirect to a bank. A real shop takes the user and the token from its own login.
@@ -125,6 +131,9 @@ async function place() {
 async function follow({ mayAuthenticate }) {
   for (; ; await new Promise((later) => setTimeout(later, 500))) {
     const order = await api("GET", `/orders/${session.orderId}`);
+    if (order.refusalCode) {
+      return finish(`Order ${order.id} is cancelled (${order.refusalCode}). ${REFUSED.get(order.refusalCode) ?? "We cannot accept it."}`);
+    }
     if (order.status === "CONFIRMED" || order.status === "CANCELLED") {
       return finish(`Order ${order.id} is ${order.status.toLowerCase()}.`);
     }

@@ -5,6 +5,8 @@ import {h} from "./console/dom.js";
 import {indented} from "./console/format.js";
 import {code, facts, notice} from "./console/parts.js";
 
+export const REFUSAL_IN_JSON = "BY_CUSTOMER with byStaff also stands for an approval that was refused or timed out.";
+
 export const publisherOf = (event) => event.source.replace(/^\//, "");
 
 /** Knows the running services that consume each event type. `of` returns null if they are unknown, as they are to customers. */

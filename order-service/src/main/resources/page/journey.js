@@ -39,6 +39,15 @@ export const EDGES = {
   "REFUND>SETTLED": "refunded or not charged",
 };
 
+const APPROVAL_EDGES = {
+  "CREDIT>CONFIRMED": "",
+};
+
+/** Returns {nodes, edges}. The map has no room for another node, so orders await their approval at CREDIT. */
+export const graph = (hasApprovals) => (hasApprovals
+  ? {nodes: {...NODES, CREDIT: {...NODES.CREDIT, title: "Checks", list: "Waiting for credit or approval", note: "credit, approval"}}, edges: {...EDGES, ...APPROVAL_EDGES}}
+  : {nodes: NODES, edges: EDGES});
+
 const unversioned = (type) => type.replace(/\.v\d+$/, "");
 
 const step = (from, to) => ({edges: [`${from}>${to}`], at: [to]});
@@ -50,12 +59,27 @@ const CANCELLED_AT = {
   PAYMENT_DECLINED: "PAYMENT", PAYMENT_TIMEOUT: "PAYMENT",
 };
 
-function cancel(at, {reason}) {
+/** The event of a refusal is that of a cancellation by staff. For an unseen order it takes this edge, which is counted but not drawn. */
+const FROM_UNKNOWN = "UNKNOWN>CANCELLED";
+
+function cancel(at, {reason, byStaff}, hasApprovals) {
+  if (hasApprovals && byStaff && at.length === 0) return {edges: [FROM_UNKNOWN, "CANCELLED>RELEASE"], at: ["RELEASE"]};
   if (at.includes("RELEASE") || at.includes("REFUND")) return stay(at);
   const from = at[0] ?? CANCELLED_AT[reason] ?? "CONFIRMED";
   const isRefused = CANCELLED_AT[reason] === "CREDIT" && reason !== "CREDIT_TIMEOUT";
   const next = isRefused ? ["SETTLED"] : from === "CREDIT" || reason === "PAYMENT_DECLINED" ? ["RELEASE"] : ["RELEASE", "REFUND"];
   return {edges: [`${from}>CANCELLED`, ...next.map((node) => `CANCELLED>${node}`)], at: next};
+}
+
+function cancelFree(at, {byStaff}, hasApprovals) {
+  const first = hasApprovals && byStaff && at.length === 0 ? FROM_UNKNOWN : `${at[0] ?? "CONFIRMED"}>CANCELLED`;
+  return {edges: [first, "CANCELLED>SETTLED"], at: ["SETTLED"]};
+}
+
+/** The request is the first event of a free order. Any other order is already at CREDIT. */
+function requestApproval(at, {total}) {
+  if (at.length > 0) return stay(at);
+  return Number(total?.amount) === 0 ? step("PLACED", "CREDIT") : stay(["CREDIT"]);
 }
 
 const undone = (node) => (at) => {
@@ -69,12 +93,13 @@ const refundLost = (at) => stay(at, [at.includes("REFUND") ? "REFUND>REFUND" : "
 
 const MOVES = new Map([
   ["order.placed", (at) => (at.length ? stay(at) : step("PLACED", "CREDIT"))],
-  ["order.free-confirmed", () => step("PLACED", "CONFIRMED")],
+  ["order.approval-requested", requestApproval],
+  ["order.free-confirmed", (at) => step(at[0] === "CREDIT" ? "CREDIT" : "PLACED", "CONFIRMED")],
   ["order.payment-requested", (at) => (at[0] === "CREDIT" ? step("CREDIT", "PAYMENT") : stay(at))],
   ["order.confirmed", (at) => step(at[0] === "DELAYED" ? "DELAYED" : "PAYMENT", "CONFIRMED")],
   ["order.fulfilled", () => step("CONFIRMED", "FULFILLED")],
   ["order.cancelled", cancel],
-  ["order.free-cancelled", (at) => ({edges: [`${at[0] ?? "CONFIRMED"}>CANCELLED`, "CANCELLED>SETTLED"], at: ["SETTLED"]})],
+  ["order.free-cancelled", cancelFree],
   ["user.credit-released", undone("RELEASE")],
   ["payment.refunded", undone("REFUND")],
   ["payment.declined", undone("REFUND")],
@@ -90,7 +115,7 @@ const MOVES = new Map([
  * Returns {edges, at}: the edges that an event makes an order take, and the nodes at which it is then.
  * `at` is empty for an order that is not known. A request that is sent again takes no edge.
  */
-export const move = (at, {type, data}) => MOVES.get(unversioned(type))?.(at, data ?? {}) ?? stay(at);
+export const move = (at, {type, data}, hasApprovals = false) => MOVES.get(unversioned(type))?.(at, data ?? {}, hasApprovals) ?? stay(at);
 
 /** Returns the node of an order from the HTTP API. */
 export function stageOf({stage, status, waitingFor, fulfilledAt}) {

@@ -70,7 +70,7 @@ export function liveView({session, feed, counted, log, status}) {
       figures(counted, inProgress, totals),
       h("div", {class: `live ${tour && tour.isRunning() ? "touring" : ""}`},
         h("div", {class: "stack"},
-          card("Order saga", [sagaMap(counted, {stages, totals, paused: status.latest().paused}), legend(counted)], button(isPaused ? "Play animation" : "Pause animation", togglePause)),
+          card("Order saga", [sagaMap(counted, {stages, totals, paused: status.latest().paused, hasApprovals: session.hasApprovals}), legend(counted)], button(isPaused ? "Play animation" : "Pause animation", togglePause)),
           h("div", {class: "last"}, card("Latest orders", latestOrders(latest, customers, session), h("a", {href: link("orders")}, "All orders")))),
         h("div", {class: "stack"}, tour && h("div", {class: "tour-place"}, tour.card()), events.card())),
     ],

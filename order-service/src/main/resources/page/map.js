@@ -2,7 +2,7 @@
 import {h} from "./console/dom.js";
 import {duration, number, rate} from "./console/format.js";
 import {link} from "./console/shell.js";
-import {EDGES, NODES} from "./journey.js";
+import {graph} from "./journey.js";
 import {NARROW, NODE_HEIGHT, NODE_WIDTH, roundedPath, WIDE} from "./map-layout.js";
 
 /** An order that has waited for a shorter time is in progress, not stuck. */
@@ -11,12 +11,13 @@ const STUCK_MILLIS = 5000;
 export const currentLayout = () => (matchMedia("(max-width: 820px)").matches ? NARROW : WIDE);
 
 /** `stages` counts the orders at the nodes where they wait, and `totals` those of today at the others. `paused` lists services. */
-export function sagaMap(counted, {stages, totals, paused}) {
+export function sagaMap(counted, {stages, totals, paused, hasApprovals}) {
+  const saga = graph(hasApprovals);
   const {size, nodes, edges} = currentLayout();
   return h("svg", {class: "map", viewBox: `0 0 ${size.join(" ")}`, role: "group", "aria-label": "The order saga"},
     h("marker", {id: "arrow", viewBox: "0 0 8 8", refX: 8, refY: 4, markerWidth: 9, markerHeight: 9, markerUnits: "userSpaceOnUse", orient: "auto"},
       h("path", {d: "M0 0L8 4L0 8z"})),
-    h("g", {"aria-hidden": "true"}, Object.entries(EDGES).map(([name, label]) => {
+    h("g", {"aria-hidden": "true"}, Object.entries(saga.edges).map(([name, label]) => {
       const [corners, x, y, anchor] = edges[name];
       return [
         h("path", {class: "edge", d: roundedPath(corners), "marker-end": "url(#arrow)"}),
@@ -24,15 +25,15 @@ export function sagaMap(counted, {stages, totals, paused}) {
       ];
     })),
     h("g", {id: "dots", "data-unmanaged": true}),
-    Object.entries(NODES).map(([id, node]) =>
+    Object.entries(saga.nodes).map(([id, node]) =>
       box(id, nodes[id], node.waitsFor ? waiting(node, stages.find((it) => it.stage === id), paused) : passing(node, totals[id], counted.rate(id)))));
 }
 
-function waiting({title, waitsFor}, {orders, since}, paused) {
+function waiting({title, waitsFor, note: usualNote = waitsFor}, {orders, since}, paused) {
   const millis = orders > 0 ? Date.now() - Date.parse(since) : 0;
   const isStuck = millis > STUCK_MILLIS;
   const pause = paused.includes("order-service") ? "the saga is paused" : paused.includes(waitsFor) && "service is paused";
-  const note = pause || (isStuck ? `for up to ${duration(Math.round(millis / 1000) * 1000)}` : waitsFor);
+  const note = pause || (isStuck ? `for up to ${duration(Math.round(millis / 1000) * 1000)}` : usualNote);
   return {title, count: orders, unit: "waiting", note, kind: isStuck ? "warn stuck" : "info"};
 }
 

@@ -2,8 +2,8 @@
 import {h} from "./console/dom.js";
 import {absolute, brief, duration, relative} from "./console/format.js";
 import {card, detail, notice} from "./console/parts.js";
-import {showEvent} from "./event-dialog.js";
-import {cancelledBecause} from "./order-words.js";
+import {REFUSAL_IN_JSON, showEvent} from "./event-dialog.js";
+import {cancelledBecause, isApproversAnswer, isCancellation, orderInWords} from "./order-words.js";
 import {clock, money, sentence} from "./words.js";
 
 /** Beyond this, the time since the first step says less than the time of day. */
@@ -13,16 +13,22 @@ const LATE_MILLIS = 2000;
 
 /** @param problem why the steps of order-service or the emails are missing, if they are */
 export function timelineCard({order, steps, problem, uncovered}, {session, journal, consumers}) {
+  const awaited = order.waitingFor === "approval" && steps.findLast((it) => it.type.startsWith("order.approval-requested."));
+
   function step(it, index) {
     const elapsed = it.at - steps[0].at;
     const open = () => showEvent({
-      type: it.type || it.title, publisher: it.service, consumers: it.type ? consumers.of(it.type) : null, json: it.json, withoutJson: journal.whyNoJson(it),
-      more: [["Time", absolute(it.at)]],
+      type: it.type || it.title, publisher: it.service, consumers: it.type ? consumers.of(it.type) : null, json: it.json,
+      withoutJson: isApproversAnswer(it.type) && !session.isStaff ? "Only staff can read this event." : journal.whyNoJson(it),
+      more: [["Time", absolute(it.at)], ["Reason", isCancellation(it.type) && order.refusalCode ? `${sentence(cancelledBecause(order))}. ${REFUSAL_IN_JSON}` : null]],
     });
     return h("li", {"data-key": it.key, class: it.failures.length ? (it.failures.some((one) => one.isParked) ? "bad" : "warn") : it.tone},
       h("div", null,
         h("button", {type: "button", onclick: open}, it.title),
-        detail([about(it, order), session.isStaff && it.service, session.isStaff && it.type !== it.title && it.type].filter(Boolean).join(" · "))),
+        detail([
+          it === awaited && `Waiting for ${orderInWords(order).waits}`, about(it, order),
+          session.isStaff && it.service !== it.event?.data?.approver && it.service, session.isStaff && it.type !== it.title && it.type,
+        ].filter(Boolean).join(" · "))),
       h("time", {datetime: new Date(it.at).toISOString(), title: absolute(it.at)},
         index === 0 || elapsed > ELAPSED_MILLIS ? clock(it.at) : `+${duration(elapsed)}`),
       it.failures.map(failure));
@@ -47,9 +53,17 @@ function about({type, event, email, at, handledAt}, order) {
     /^payment\.refund-/.test(type) && typeof event?.data?.amount?.amount === "string" && money(event.data.amount),
     // It also follows a cancellation if earlier refunds have left nothing to refund.
     type.startsWith("payment.refunded.") && "Nothing of the payment is left",
-    /^order\.(free-)?cancelled\./.test(type) && order.reason && sentence(cancelledBecause(order)),
+    ...isApproversAnswer(type) ? answer(type, event?.data ?? {}, order) : [],
+    isCancellation(type) && order.reason && sentence(cancelledBecause(order)),
     handledAt - at > LATE_MILLIS && `Handled ${duration(handledAt - at)} later`,
   ].filter(Boolean).join(" · ");
+}
+
+/** The saga ignores a refusal that comes late, or from an approver that is not listed. */
+function answer(type, {approver, code}, {status, refusalCode, approvers}) {
+  const isCause = refusalCode && refusalCode !== "timeout" && (!approver || !approvers || approvers.includes(approver));
+  const isIgnored = type.startsWith("order-approval.refused.") && status !== "PLACED" && !isCause;
+  return [...[approver, code].filter((it) => typeof it === "string"), isIgnored && "No effect on the order"];
 }
 
 const failure = ({isParked, service, reason, time, href}) => h("div", {class: "failure"}, notice(isParked ? "bad" : "warn",

@@ -10,7 +10,7 @@ const STAGES = {
   PLACED: {state: "Unknown status", tone: "", next: "This status comes from a newer release. Reload the page to see its details."},
   CREDIT: {
     state: "Checking credit", tone: "info", waits: "user-service to reserve the credit",
-    next: "Once the credit is reserved, the payment is requested. If the reservation is refused or times out, the order is cancelled.",
+    next: "Once the credit is reserved and any approval is granted, the payment is requested. If the reservation is refused or times out, the order is cancelled.",
   },
   PAYMENT: {
     state: "Taking payment", tone: "info", waits: "payment-service to capture the payment",
@@ -28,6 +28,10 @@ const REFUND = "payment-service to refund the payment or confirm that nothing wa
 
 /** Details by the API's `waitingFor`. */
 const WAITS = {
+  approval: {
+    state: "Awaiting approval",
+    next: "Nothing is charged or confirmed until the order is approved. If the approval is refused or times out, the order is cancelled.",
+  },
   customer: {
     state: "Waiting for the customer", waits: "the customer to authenticate, or to choose another card",
     next: "Once the customer pays, the order is confirmed. If the customer takes no action, the order is cancelled and nothing is charged.",
@@ -57,11 +61,22 @@ function reversalInWords(order) {
     : {state, tone: "warn", warning, next: `${warning} The order is not cancelled, but it should not be shipped.`};
 }
 
-export const cancelledBecause = ({reason, cancelledByStaff}) => (cancelledByStaff ? "requested by staff" : because(reason));
+const LIST = new Intl.ListFormat("en-US");
+
+/** Only staff know an order's `approvers`. */
+const byApprovers = ({approvers}) => (approvers?.length ? ` by ${LIST.format(approvers)}` : "");
+
+/** A refusal also has the reason and the flag of a cancellation by staff, so its code decides first. */
+export function cancelledBecause(order) {
+  if (order.refusalCode === "timeout") return `approval${byApprovers(order)} timed out`;
+  if (order.refusalCode) return `approval refused${byApprovers(order)} (${order.refusalCode})`;
+  return order.cancelledByStaff ? "requested by staff" : because(order.reason);
+}
 
 /** Returns {state, tone, next}, `waits` if the order waits, `why` if it is cancelled, and a `warning` against fulfilling it. */
 export const orderInWords = (order) => ({
   ...STAGES[stageOf(order)] ?? STAGES.PLACED, ...WAITS[order.waitingFor], ...reversalInWords(order),
+  ...order.waitingFor === "approval" && {waits: `approval${byApprovers(order)}`},
   why: order.reason && `Cancelled: ${cancelledBecause(order)}`,
 });
 
@@ -72,6 +87,9 @@ export function stageBadge(order) {
 
 const EVENTS = {
   "order.placed": ["Order placed", "info"],
+  "order.approval-requested": ["Approval requested", "info"],
+  "order-approval.granted": ["Approval granted", "info"],
+  "order-approval.refused": ["Approval refused", "bad"],
   "order.payment-requested": ["Payment requested", "info"],
   "order.confirmed": ["Order confirmed", "good"],
   "order.cancelled": ["Order cancelled", "bad"],
@@ -95,9 +113,13 @@ const EVENTS = {
   "notification.failed": ["Email failed", "bad"],
 };
 
-/** Returns {title, tone, service} for an event type of any version. */
+export const isApproversAnswer = (type) => /^order-approval\.(granted|refused)\./.test(type);
+
+export const isCancellation = (type) => /^order\.(free-)?cancelled\./.test(type);
+
+/** Returns {title, tone, service} for an event type of any version. The service is null if the type does not reveal it. */
 export function eventInWords(type) {
   const name = type.replace(/\.v\d+$/, "");
   const [title, tone] = Object.hasOwn(EVENTS, name) ? EVENTS[name] : [type, ""];
-  return {title, tone, service: `${type.split(".")[0]}-service`};
+  return {title, tone, service: isApproversAnswer(type) ? null : `${type.split(".")[0]}-service`};
 }

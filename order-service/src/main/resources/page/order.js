@@ -1,5 +1,6 @@
 // One order: its state and timeline, then what the other services know about it.
 import {api, Problem, tryGet} from "./api.js";
+import {approverNames} from "./approvers.js";
 import {partCard} from "./cards.js";
 import {ask} from "./console/dialog.js";
 import {h} from "./console/dom.js";
@@ -28,6 +29,7 @@ export function orderView({session, feed, log, status}, id) {
   const journal = orderJournal(id, log);
   const consumers = consumerList(session);
   const readFailures = orderFailures(status, id);
+  const withApprovers = approverNames(session);
   let timer;
   const stopListening = feed.on((event) => {
     journal.add(event);
@@ -41,8 +43,8 @@ export function orderView({session, feed, log, status}, id) {
       throw [400, 404].includes(problem.status) ? new Problem(`Order ${id} does not exist or belongs to another customer.`, {status: 404}) : problem;
     });
     const timelineRead = tryGet(`/orders/${id}/events?limit=200`);
-    const [[checked], failed, stored, payments, emails, user, notes, trace] = await Promise.all([
-      withReversals([order]),
+    const [checked, failed, stored, payments, emails, user, notes, trace] = await Promise.all([
+      withReversals([order]).then(([it]) => withApprovers(it)),
       session.isOperator && readFailures(),
       timelineRead,
       tryGet(`/payments?orderId=${id}`),
@@ -73,6 +75,7 @@ export function orderView({session, feed, log, status}, id) {
       h("div", {class: "stack"},
         timelineCard({order, steps, problem, uncovered: failed.uncovered}, {session, journal, consumers}),
         card("Items", [itemTable(order), facts([
+          ["Reference", order.reference && h("code", {class: "prose"}, order.reference)],
           ["Fulfilled", order.fulfilledAt && absolute(order.fulfilledAt)],
           ["Payment method", mono(order.paymentMethod)],
           ["Delivery country", order.deliveryCountry === "ZZ" ? null : order.deliveryCountry],
@@ -89,7 +92,7 @@ export function orderView({session, feed, log, status}, id) {
 
 function state(order, pausedServices) {
   const {state: name, tone, why, waits, next} = orderInWords(order);
-  const paused = waits ? pausedServices.filter((it) => it === "order-service" || waits.includes(it)) : [];
+  const paused = waits ? pausedServices.filter((it) => it === "order-service" || waits.split(/,? /).includes(it)) : [];
   const deadline = order.deadline && (Date.parse(order.deadline) > Date.now()
     ? `The deadline is ${clock(order.deadline)}, ${relative(order.deadline)}.`
     : !paused.includes("order-service") && "The deadline has passed, so the order is about to be cancelled.");

@@ -1,5 +1,6 @@
 // The Orders view: all orders, those at one node of the map, those that wait for one cause, or the result of a search.
 import {api, tryGet} from "./api.js";
+import {approverNames} from "./approvers.js";
 import {isChoosingFrom} from "./choosing.js";
 import {h} from "./console/dom.js";
 import {query} from "./console/format.js";
@@ -7,14 +8,17 @@ import {button, card, detail, empty, heading, mono, pager, table, time} from "./
 import {link} from "./console/shell.js";
 import {customerNames} from "./customer-names.js";
 import {finder} from "./finder.js";
-import {NODES} from "./journey.js";
+import {graph} from "./journey.js";
 import {customerLink} from "./order-customer.js";
-import {cancelledBecause, stageBadge} from "./order-words.js";
+import {cancelledBecause, orderInWords, stageBadge} from "./order-words.js";
 import {withReversals} from "./reversals.js";
 import {money, sentence, shortId} from "./words.js";
 
 const LIMIT = 25;
 const MOST_CUSTOMERS = 5;
+
+/** The approvers take one request per order, so only the lists of Waiting name them, and read them this often. */
+const APPROVERS_MILLIS = 10_000;
 
 /** The page shows times in this zone. A browser that does not know its zone shows them in UTC. */
 const ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone?.replace("Etc/Unknown", "UTC");
@@ -24,12 +28,14 @@ export function ordersView({session, parameters}) {
   const isSearch = Boolean(q || waiting);
   const path = isSearch ? `/orders?${query({q, zone: q && ZONE, waiting, cursor, limit: LIMIT})}` : `/page/api/orders?${query({stage, cursor, limit: LIMIT})}`;
   const customers = customerNames();
+  const withApprovers = approverNames(session, APPROVERS_MILLIS);
   let page;
   let found = [];
 
   /** Support may not list users, so it finds a customer only through that customer's orders. */
   async function findCustomers() {
-    const owners = [...new Set(page.items.map((it) => it.userId))];
+    // A reference identifies no customer: it can be another customer's name or address.
+    const owners = [...new Set(page.items.filter((it) => it.reference !== q).map((it) => it.userId))];
     const named = session.isOperator ? (await tryGet(`/page/api/customers?${query({q})}`)).data : null;
     return named ?? (owners.length === 1 ? owners : []);
   }
@@ -37,7 +43,7 @@ export function ordersView({session, parameters}) {
   async function loadOrders() {
     try {
       const read = await api.get(path);
-      page = {...read, items: await withReversals(read.items)};
+      page = {...read, items: await withReversals(waiting ? await Promise.all(read.items.map(withApprovers)) : read.items)};
     } catch (problem) {
       // The user must be able to correct a search that was refused.
       if (!q || problem.status < 400 || problem.status >= 500) throw problem;
@@ -65,7 +71,7 @@ export function ordersView({session, parameters}) {
       heading("Orders", {about: session.isStaff ? "The newest orders are listed first." : "Your orders, the newest first."}),
       h("div", {class: "filters"},
         session.isStaff && searchForm(q),
-        isSearch ? button(q ? "Clear search" : "Show all orders", () => (location.hash = link("orders"))) : stageChoice(stage)),
+        isSearch ? button(q ? "Clear search" : "Show all orders", () => (location.hash = link("orders"))) : stageChoice(stage, session)),
       customersCard(),
       card(waiting && "Orders that have waited longer than usual", page.items.length ? orderTable(page.items, session.isStaff && customers) : nothing(page, isSearch, stage)),
       pager(page, parameters, (changed) => link("orders", changed)),
@@ -73,22 +79,26 @@ export function ordersView({session, parameters}) {
   };
 }
 
-const searchForm = (text) => finder("Email, name, amount, date or ID", text, (q) => (location.hash = link("orders", {q: q || null})));
+const searchForm = (text) => finder("Email, name, amount, date, ID or reference", text, (q) => (location.hash = link("orders", {q: q || null})));
 
-const stageChoice = (stage) =>
+const stageChoice = (stage, {hasApprovals}) =>
   h("select", {"aria-label": "Step", onchange: ({target}) => (location.hash = link("orders", {stage: target.value}))},
-    Object.entries(NODES).map(([value, {list}]) => h("option", {value, selected: value === stage}, list)));
+    Object.entries(graph(hasApprovals).nodes).map(([value, {list}]) => h("option", {value, selected: value === stage}, list)));
 
 function nothing({refusal}, isSearch, stage) {
   if (refusal) return empty("This search is not possible", refusal, "alert");
-  if (isSearch) return empty("No matching orders", "Try an email address, a name, an amount, a date or the end of an order ID.", "search");
+  if (isSearch) return empty("No matching orders", "Try an email address, a name, an amount, a date, the end of an order ID or an exact reference.", "search");
   return stage === "PLACED" ? empty("No orders yet", "New orders appear here.", "box") : empty("No orders at this step", "Choose another step to see its orders.", "box");
 }
 
 export const orderTable = (orders, customers) => h("div", {class: "orders"}, table([
-  {title: "Order", cell: (it) => [h("a", {href: link(`orders/${it.id}`)}, mono(shortId(it.id))), detail(it.items.map(({sku, quantity}) => `${quantity} × ${sku}`).join(", "))]},
+  {title: "Order", cell: (it) => [
+    h("a", {href: link(`orders/${it.id}`)}, mono(shortId(it.id))),
+    detail(it.items.map(({sku, quantity}) => `${quantity} × ${sku}`).join(", ")),
+    it.reference && detail(`Reference: ${it.reference}`),
+  ]},
   customers && {title: "Customer", cell: (it) => customer(customers.get(it.userId), it.userId)},
-  {title: "Status", cell: (it) => [stageBadge(it), it.reason && detail(sentence(cancelledBecause(it)))]},
+  {title: "Status", cell: (it) => [stageBadge(it), it.reason ? detail(sentence(cancelledBecause(it))) : it.approvers && detail(`Needs ${orderInWords(it).waits}`)]},
   {title: "Total", kind: "number", cell: (it) => money(it.total)},
   {title: "Placed", kind: "short", cell: (it) => time(it.placedAt)},
 ], orders, (it) => it.id));

@@ -17,6 +17,8 @@ import {alerts, counts, watchStatus} from "./status.js";
 import {traceView} from "./trace.js";
 import {waitingView} from "./waiting.js";
 
+const KEPT_SECONDS = 60;
+
 const everyone = () => true;
 const staff = (session) => session.isStaff;
 const operators = (session) => session.isOperator;
@@ -61,7 +63,7 @@ const connecting = {
 
 function start(session) {
   const feed = openFeed();
-  const counted = statistics();
+  const counted = statistics(KEPT_SECONDS, session.hasApprovals);
   const log = eventLog(() => counted.rate("PLACED", 3));
   const status = watchStatus(session, showFrame);
   let current;

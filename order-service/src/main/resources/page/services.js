@@ -1,6 +1,7 @@
 // The Services view: each service's instances, backlog and pause, the queues, and the simulated provider.
 import {toolLinks} from "./account.js";
 import {api, tryGet} from "./api.js";
+import {approversCard, readApprovers} from "./approvers.js";
 import {ask} from "./console/dialog.js";
 import {h} from "./console/dom.js";
 import {duration, number, plural, relative} from "./console/format.js";
@@ -25,11 +26,11 @@ const PAUSE_WARNING = "While user-service or payment-service is paused, new orde
 export const servicesView = ({session, status}) => ({
   title: "Services",
   async load() {
-    const {services, provider, problem} = await status.read();
+    const [{services, provider, problem}, approvers] = await Promise.all([status.read(), readApprovers()]);
     if (problem) throw problem;
-    return {provider, services: await Promise.all(services.map(withMetrics))};
+    return {provider, approvers, services: await Promise.all(services.map(withMetrics))};
   },
-  render: ({services, provider}) => [
+  render: ({services, provider, approvers}) => [
     heading("Services", {
       about: "The instances in the service registry, with the health that each one reports.",
       status: services.some(needsAttention) ? badge("Degraded", "bad") : badge("Healthy", "good"),
@@ -38,7 +39,7 @@ export const servicesView = ({session, status}) => ({
     h("div", {class: "services"}, services.map(serviceCard)),
     h("div", {class: "columns"},
       card("Queues", queueTable(services.flatMap(queues))),
-      providerCard(provider)),
+      h("div", {class: "stack"}, providerCard(provider), approversCard(approvers))),
   ],
 });
 

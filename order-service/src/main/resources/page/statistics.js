@@ -11,7 +11,7 @@ const ascending = (numbers) => numbers.toSorted((a, b) => a - b);
 const newSecond = () => ({arrivals: {}, millis: []});
 
 /** @param length the number of seconds that are kept */
-export function statistics(length = 60) {
+export function statistics(length = 60, hasApprovals = false) {
   const orders = new Map();
   const listeners = new Set();
   let seconds = [];
@@ -22,12 +22,12 @@ export function statistics(length = 60) {
     add(event, isPast = false) {
       const id = event.correlationid;
       const before = orders.get(id) ?? {at: []};
-      const {edges, at} = move(before.at, event);
-      if (edges.length === 0) return;
+      const {edges, at} = move(before.at, event, hasApprovals);
+      if (edges.length === 0 && at === before.at) return;
       const second = isPast ? newSecond() : current;
       const arrive = (node) => (second.arrivals[node] = (second.arrivals[node] ?? 0) + 1);
       let {placedAt} = before;
-      if (edges[0].startsWith("PLACED>")) {
+      if (edges[0]?.startsWith("PLACED>")) {
         placedAt = Date.parse(event.time);
         arrive("PLACED");
       }
@@ -42,7 +42,7 @@ export function statistics(length = 60) {
       orders.delete(id);
       orders.set(id, {at, placedAt});
       if (orders.size > MAX_ORDERS) orders.delete(orders.keys().next().value);
-      if (!isPast) listeners.forEach((listener) => listener(id, edges));
+      if (!isPast && edges.length > 0) listeners.forEach((listener) => listener(id, edges));
     },
 
     /** Calls the listener with an order's id and the edges that it takes. Returns a function that stops the calls. */

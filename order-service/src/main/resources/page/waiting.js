@@ -1,5 +1,6 @@
 // The Waiting view: orders that have waited longer than usual, by cause, and payments that need an operator.
 import {api, tryGet} from "./api.js";
+import {approversCard, readApprovers} from "./approvers.js";
 import {blank, partCard} from "./cards.js";
 import {ask} from "./console/dialog.js";
 import {h} from "./console/dom.js";
@@ -10,17 +11,18 @@ import {paymentBadge} from "./order-payment.js";
 import {because, clock, money, sentence, shortId} from "./words.js";
 
 const CAUSES = {
-  CREDIT: "a credit check", PAYMENT: "payment", CUSTOMER: "the customer", BANK: "the bank", RELEASE: "a credit release", REFUND: "a refund",
+  CREDIT: "a credit check", APPROVAL: "approval", PAYMENT: "payment", CUSTOMER: "the customer", BANK: "the bank", RELEASE: "a credit release", REFUND: "a refund",
 };
 
 export const waitingTitle = ({orders, cause}) => `${plural(orders, "order")} waiting for ${CAUSES[cause] ?? cause}`;
 
 export const waitingView = ({session}) => ({
   title: "Waiting",
-  load: () => Promise.all([api.get("/orders/waiting"), tryGet("/payments?needsSomebody=true")]),
-  render: ([{items}, payments]) => [
+  load: () => Promise.all([api.get("/orders/waiting"), tryGet("/payments?needsSomebody=true"), readApprovers()]),
+  render: ([{items}, payments, approvers]) => [
     heading("Waiting", {about: "Orders that have waited longer than usual, grouped by cause."}),
     items.length ? items.map((group) => groupCard(group, session)) : card(null, empty("No orders are waiting", "All orders are moving at their usual speed.")),
+    approversCard(approvers),
     partCard("Payments that need an operator", payments, (page) => (page.items.length ? paymentTable(page.items) : blank("No payment is stuck or disputed."))),
   ],
 });

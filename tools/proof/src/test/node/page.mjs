@@ -108,6 +108,25 @@ test("events move orders along every edge of the map and no other, and a resent 
   assert.deepEqual(new Set(STORIES.flatMap(([, edges]) => edges.split(" "))), new Set(Object.keys(EDGES)));
 });
 
+test("with approvals, a free order passes the checks, and no refusal is drawn as a cancellation on request", () => {
+  const request = (amount) => ["order.approval-requested", { total: { amount } }];
+  const refusal = { reason: "BY_CUSTOMER", byStaff: true };
+  for (const [events, expected] of [
+    [[request("0.00"), request("0.00"), ["order-approval.granted"], ["order.free-confirmed"]], "PLACED>CREDIT CREDIT>CONFIRMED"],
+    [[request("0"), ["order.free-cancelled", refusal]], "PLACED>CREDIT CREDIT>CANCELLED CANCELLED>SETTLED"],
+    [[["order.placed"], request("5.00"), ["order-approval.refused"], ["order.payment-requested"]], "PLACED>CREDIT CREDIT>PAYMENT"],
+    [[request("5.00"), ["order.cancelled", refusal]], "CREDIT>CANCELLED CANCELLED>RELEASE"],
+    [[["order.cancelled", refusal], ["user.credit-released"]], "UNKNOWN>CANCELLED CANCELLED>RELEASE RELEASE>SETTLED"],
+    [[["order.free-cancelled", refusal]], "UNKNOWN>CANCELLED CANCELLED>SETTLED"],
+  ]) {
+    const counted = statistics(1, true);
+    const taken = [];
+    counted.onMove((id, edges) => taken.push(edges.join(" ")));
+    events.forEach(([type, data]) => counted.add(event(`${type}.v1`, "a", 0, data)));
+    assert.equal(taken.join(" "), expected);
+  }
+});
+
 test("an order that waits for two replies is settled once, by the second", () => {
   const counted = statistics();
   const settled = ["order.cancelled.v1", "payment.refunded.v1", "user.credit-released.v1"].map((type) => {
@@ -325,6 +344,12 @@ test("an order's state is described in words, whatever it is", () => {
   assert.equal(orderInWords(orders[4]).why, "Cancelled: the payment was declined");
   assert.equal(eventInWords("payment.captured.v1").service, "payment-service");
   assert.equal(eventInWords("points.earned.v1").title, "points.earned.v1");
+});
+
+test("a timed-out approval is not a cancellation by staff, whether or not its approvers are known", () => {
+  const order = { status: "CANCELLED", reason: "BY_CUSTOMER", cancelledByStaff: true, refusalCode: "timeout" };
+  assert.deepEqual([undefined, ["fraud", "stock"]].map((approvers) => orderInWords({ ...order, approvers }).why),
+    ["Cancelled: approval timed out", "Cancelled: approval by fraud and stock timed out"]);
 });
 
 test("health without details is described by its status", () => {

@@ -120,28 +120,39 @@ class MapController {
                 .getFirst();
     }
 
-    /** A line of the page's order lists. */
+    /**
+     * A line of the page's order lists. Customers read it too, so it names no approver.
+     *
+     * @param waitingFor {@code approval}, which has no stage of its own, or null
+     */
     @Introspected
     record Line(
             OrderId id,
             UserId userId,
             List<OrderItem> items,
             Money total,
+            @Nullable String reference,
             Stage stage,
+            @Nullable String waitingFor,
             @Nullable CancellationReason reason,
             boolean cancelledByStaff,
+            @Nullable String refusalCode,
             Instant placedAt) {
 
         static Line of(Order order) {
             var placed = order.purchase().placed();
+            var refusal = order instanceof Order.Cancelled cancelled ? cancelled.refusal() : null;
             return new Line(
                     order.id(),
                     placed.userId(),
                     placed.items(),
                     placed.total(),
+                    order.purchase().reference(),
                     Stage.of(order).getFirst(),
+                    order instanceof Order.AwaitingApproval ? "approval" : null,
                     order instanceof Order.Cancelled cancelled ? cancelled.reason() : null,
                     order instanceof Order.Cancelled cancelled && cancelled.byStaff(),
+                    refusal == null ? null : refusal.code(),
                     order.progress().placedAt());
         }
     }

@@ -3,6 +3,7 @@ package dev.warren.orders.page;
 import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
 import dev.warren.events.Provider;
+import dev.warren.orders.saga.Approvals;
 import io.micronaut.core.annotation.Introspected;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.annotation.Controller;
@@ -21,6 +22,7 @@ class SessionController {
     /**
      * @param role {@code operator}, {@code support} or {@code customer}; everyone is an operator unless secured
      * @param simulated whether payments are simulated, which the tour and the sample orders require
+     * @param hasApprovals whether any approver is listed, which changes the saga map
      * @param links null unless the caller is an operator
      */
     @Introspected
@@ -29,22 +31,25 @@ class SessionController {
             String role,
             boolean secured,
             boolean simulated,
+            boolean hasApprovals,
             @Nullable Links links) {}
 
     private final boolean isSimulated;
+    private final boolean hasApprovals;
 
     private final Links links;
 
-    SessionController(Provider provider, Links links) {
+    SessionController(Provider provider, Approvals approvals, Links links) {
         this.links = links;
         isSimulated = provider == Provider.SIMULATED;
+        hasApprovals = !approvals.approvers().isEmpty();
     }
 
     @Get
     Session session(HttpRequest<?> request, Caller caller) {
         var token = request.getUserPrincipal(Authentication.class);
         String role = token.map(SessionController::role).orElse("operator");
-        return new Session(caller.name(), role, token.isPresent(), isSimulated, role.equals("operator") ? links : null);
+        return new Session(caller.name(), role, token.isPresent(), isSimulated, hasApprovals, role.equals("operator") ? links : null);
     }
 
     private static String role(Authentication token) {

@@ -11,6 +11,7 @@ import java.util.List;
 enum Stage {
     /** The start of the map, which every order has passed. */
     PLACED("true"),
+    /** The order waits for its credit or for its approvers. */
     CREDIT("status = 'PLACED'"),
     PAYMENT("status = 'CREDIT_RESERVED' and delayed_by is null"),
     /** The payment waits for the customer or for the customer's bank. */

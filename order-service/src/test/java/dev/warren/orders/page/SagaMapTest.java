@@ -10,6 +10,7 @@ import dev.warren.events.OrderEvent.FreeOrderConfirmed;
 import dev.warren.events.OrderItem;
 import dev.warren.messaging.Decision.Decided;
 import dev.warren.orders.Fixtures;
+import dev.warren.orders.saga.Approvals;
 import dev.warren.orders.saga.Order;
 import dev.warren.orders.saga.OrderInput;
 import dev.warren.orders.saga.OrderSaga;
@@ -48,19 +49,22 @@ class SagaMapTest {
             new OrderInput.CreditReserved(ORDER, USER, TOTAL),
             new OrderInput.CreditRefused(ORDER, USER, CreditRefusal.INSUFFICIENT_CREDIT),
             new OrderInput.CreditReleased(ORDER, USER, TOTAL),
+            new OrderInput.ApprovalGranted(ORDER, "stock"),
+            new OrderInput.ApprovalRefused(ORDER, "stock", "out-of-stock"),
             new OrderInput.PaymentCaptured(ORDER, USER, TOTAL),
             new OrderInput.PaymentDeclined(ORDER, USER, TOTAL),
             new OrderInput.PaymentRefunded(ORDER, USER, TOTAL),
             new OrderInput.PaymentDelayed(ORDER, USER, TOTAL, new Order.Delay("bank", 1), Fixtures.START),
             new OrderInput.PaymentNoted(ORDER, USER));
 
-    private final OrderSaga saga = new OrderSaga(Fixtures.DEADLINES);
     private final Set<String> transitions = new TreeSet<>();
     private final Set<String> explored = new HashSet<>();
 
     @Test
     void the_map_has_exactly_the_transitions_of_the_saga() throws IOException {
-        explore(null, Fixtures.START);
+        explore(new OrderSaga(Fixtures.DEADLINES), null, Fixtures.START);
+        explored.clear();
+        explore(new OrderSaga(Fixtures.DEADLINES, new Approvals("stock", Duration.ofMinutes(5))), null, Fixtures.START);
 
         // An edge from a node to itself is not a transition.
         assertThat(inTheMap("(?m)^  \"((\\w+)>(?!\\2\")\\w+)\":")).containsExactlyInAnyOrderElementsOf(transitions);
@@ -80,14 +84,14 @@ class SagaMapTest {
     }
 
     /** Each input arrives a day after the one before, so that every deadline has passed. */
-    private void explore(@Nullable Order state, Instant now) {
+    private void explore(OrderSaga saga, @Nullable Order state, Instant now) {
         for (OrderInput input : INPUTS) {
             if (saga.decide(state, input, now) instanceof Decided<Order, Void> decided) {
                 Order next = decided.state();
                 record(state, next);
                 boolean isFree = next.purchase().total().isZero();
-                if (explored.add(Stage.of(next) + " " + isFree)) {
-                    explore(next, now.plus(Duration.ofDays(1)));
+                if (explored.add(next.getClass() + " " + Stage.of(next) + " " + isFree)) {
+                    explore(saga, next, now.plus(Duration.ofDays(1)));
                 }
             }
         }
