@@ -39,6 +39,13 @@ const groupCard = (group, session) => h("div", {class: "group", "data-key": grou
 /** The API's `step` names shell commands for a wait on a service, so the page gives its own advice for those. */
 function advice({cause, waitsFor, step, resendHelps}, {isOperator}) {
   if (cause === "CUSTOMER" || cause === "BANK") return `${sentence(step)}.`;
+  if (cause === "APPROVAL" && waitsFor.endsWith("not running")) {
+    return `${isOperator ? "Start" : "Ask an operator to start"} each missing approver, or correct orders.approvals. If it runs without registering, resend the requests.`;
+  }
+  // Services has no button that resumes an added service.
+  if (cause === "APPROVAL" && waitsFor.endsWith("paused") && !waitsFor.startsWith("order-service,")) {
+    return isOperator ? "Resume each paused approver in its console. The deadlines are not extended." : `${sentence(step)}.`;
+  }
   if (waitsFor.endsWith("is paused")) return isOperator ? ["Resume it under ", h("a", {href: link("services")}, "Services"), "."] : `${sentence(step)}.`;
   if (!resendHelps) return isOperator ? ["End the outage that ", h("a", {href: link("services")}, "Services"), " shows. The orders then continue."] : "Notify an operator. The orders continue when the outage ends.";
   return cause === "PAYMENT" || cause === "REFUND"

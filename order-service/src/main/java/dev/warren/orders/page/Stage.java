@@ -1,6 +1,7 @@
 package dev.warren.orders.page;
 
 import dev.warren.orders.saga.Order;
+import dev.warren.orders.saga.Order.AwaitingApproval;
 import dev.warren.orders.saga.Order.AwaitingCredit;
 import dev.warren.orders.saga.Order.AwaitingPayment;
 import dev.warren.orders.saga.Order.Cancelled;
@@ -40,7 +41,7 @@ enum Stage {
     static List<Stage> of(Order order) {
         return switch (order) {
             case AwaitingCredit it -> List.of(CREDIT);
-            case Order.AwaitingApproval it -> List.of(CREDIT);
+            case AwaitingApproval it -> List.of(CREDIT);
             case AwaitingPayment it -> List.of(it.delay() == null ? PAYMENT : DELAYED);
             case Confirmed it -> List.of(it.fulfilledAt() == null ? CONFIRMED : FULFILLED);
             case Cancelled it ->
