@@ -24,7 +24,7 @@ public class Consumer {
 
     static void handle(String id, String type, JsonNode data) {
         // An event can be delivered more than once. Store its id together with your changes, and skip known ids.
-        System.out.println(id + " " + type + " " + data.get("userId").asText());
+        System.out.println(id + " " + type + " " + data.get(data.has("userId") ? "userId" : "orderId").asText());
     }
 
     public static void main(String[] arguments) throws Exception {

@@ -6,7 +6,7 @@ const QUEUE = 'NAME.listener'
 
 async function handle(id, type, data) {
   // An event can be delivered more than once. Store its id together with your changes, and skip known ids.
-  console.log(id, type, data.userId)
+  console.log(id, type, data.userId ?? data.orderId)
 }
 
 function end(why) {

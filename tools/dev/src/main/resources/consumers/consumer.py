@@ -11,7 +11,7 @@ QUEUE = "NAME.listener"
 
 def handle(event_id, event_type, data):
     # An event can be delivered more than once. Store its id together with your changes, and skip known ids.
-    print(event_id, event_type, data["userId"], flush=True)
+    print(event_id, event_type, data.get("userId") or data["orderId"], flush=True)
 
 
 broker = pika.URLParameters(os.environ["BROKER_URI"])

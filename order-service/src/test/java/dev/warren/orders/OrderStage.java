@@ -1,9 +1,10 @@
 package dev.warren.orders;
 
+import java.util.HashMap;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.warren.events.Catalogue;
+import dev.warren.events.ShopEvents;
 import dev.warren.events.OrderEvent.Placement;
 import dev.warren.events.OrderId;
 import dev.warren.local.fixtures.Flow;
@@ -32,7 +33,7 @@ final class OrderStage extends Stage {
         super(
                 SERVICE,
                 OrderService.PARTICIPANT.consumes(),
-                vhost -> Definitions.of(vhost, List.of(OrderService.PARTICIPANT), Catalogue.names(), Set.of()));
+                vhost -> Definitions.of(vhost, List.of(OrderService.PARTICIPANT), ShopEvents.names(), Set.of()));
     }
 
     /** A command can overtake a reply that is already published. */
@@ -72,16 +73,35 @@ final class OrderStage extends Stage {
                 && (index + 1 == own.size() || isCancellation(own.get(index + 1)));
     }
 
-    /** Publishes each event in the version of the flow. */
+    /** Publishes each event in the version of the flow, and asks for approval if the flow does. */
     @Override
     protected Map<String, ?> configuration(Flow flow) {
         String older = own.stream()
-                .flatMap(event -> Catalogue.find(event.type()).stream())
-                .filter(type -> !Catalogue.newest(type).equals(type))
+                .flatMap(event -> ShopEvents.find(event.type()).stream())
+                .filter(type -> !ShopEvents.newest(type).equals(type))
                 .map(type -> type.name())
                 .distinct()
                 .collect(Collectors.joining(","));
-        return older.isEmpty() ? Map.of() : Map.of("messaging.versions", older);
+        var settings = new HashMap<String, String>();
+        if (!older.isEmpty()) {
+            settings.put("messaging.versions", older);
+        }
+        approvalRequest().ifPresent(request -> settings.put("orders.approvals", decidingApprover(flow)));
+        return settings;
+    }
+
+    private Optional<FlowEvent> approvalRequest() {
+        return own.stream().filter(event -> event.isA("order.approval-requested")).findFirst();
+    }
+
+    /** No event lists the approvers. The one whose answer ended the wait is enough to cause the same events. */
+    private String decidingApprover(Flow flow) {
+        return flow.events().stream()
+                .filter(event -> event.data().has("approver"))
+                .filter(answer -> own.stream().anyMatch(event -> answer.id().equals(event.cause())))
+                .map(answer -> answer.data().get("approver").asText())
+                .findFirst()
+                .orElse("silent-approver");
     }
 
     @Override
@@ -90,7 +110,8 @@ final class OrderStage extends Stage {
         int index = own.indexOf(event);
         boolean wasCancelled = own.subList(0, index).stream().anyMatch(OrderStage::isCancellation);
         if (index == 0) {
-            submit(new OrderInput.PlaceOrder(new Purchase(placement(event, scene), null)), scene);
+            String reference = approvalRequest().map(it -> it.data().path("reference").textValue()).orElse(null);
+submit(new OrderInput.PlaceOrder(new Purchase(placement(event, scene), null, reference)), scene);
         } else if (event.isA("order.fulfilled")) {
             submit(new OrderInput.FulfillOrder(order), scene);
         } else if (isCancellation(event) && !wasCancelled) {
@@ -109,7 +130,9 @@ final class OrderStage extends Stage {
         for (String id : List.of("orderId", "userId")) {
             data.put(id, scene.actual(data.get(id).asText()));
         }
-        return (Placement) Catalogue.read(placed.type(), data.toString().getBytes(UTF_8));
+        // Only a free order begins with its approval request, which has all fields of its confirmation.
+String type = placed.isA("order.approval-requested") ? "order.free-confirmed.v1" : placed.type();
+return (Placement) ShopEvents.read(type, data.toString().getBytes(UTF_8));
     }
 
     private static void cancel(OrderId order, FlowEvent cancellation, Scene scene) {

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 /** Support's questions, from the command line. */
 @Command(
         name = "orders",
-        description = "Find orders, list delayed orders, or repeat the credit or payment request that they wait for.",
+        description = "Find orders, list delayed orders, or repeat the request that they wait for.",
         subcommands = HelpCommand.class)
 public final class OrdersCommand extends WritingCommand {
 
@@ -42,8 +42,8 @@ public final class OrdersCommand extends WritingCommand {
             @Parameters(
                             paramLabel = "TEXT",
                             arity = "1..*",
-                            description = "An email address, customer name, amount, date, payment"
-                                    + " reference or id, or the beginning or end of an order id.")
+                            description = "An email address, customer name, amount, date, order reference, payment"
+ + " reference or id, or the beginning or end of an order id.")
                     List<String> words,
             @Option(
                             names = "--limit",
@@ -181,13 +181,21 @@ public final class OrdersCommand extends WritingCommand {
                             text(it, "total/amount"),
                             text(it, "total/currency"),
                             text(it, "status"),
-                            it.hasNonNull("reason") ? " " + text(it, "reason") : "",
+                            reason(it),
                             it.hasNonNull("waitingFor") ? ", waiting for " + text(it, "waitingFor") : "",
                             customers.getOrDefault(text(it, "userId"), ""));
         }
         if (page.hasNonNull("nextCursor")) {
             out().println("  … more orders match; raise --limit to see them");
         }
+    }
+
+    /** A refusal has the reason BY_CUSTOMER, which would mislead. */
+    static String reason(JsonNode order) {
+        if (order.hasNonNull("refusalCode")) {
+            return ", not approved: " + text(order, "refusalCode");
+        }
+        return order.hasNonNull("reason") ? " " + text(order, "reason") : "";
     }
 
     private static String text(JsonNode it, String path) {

@@ -1,7 +1,7 @@
 package dev.warren.system.commands;
 
 import com.rabbitmq.client.ConnectionFactory;
-import dev.warren.events.Catalogue;
+import dev.warren.events.ShopEvents;
 import dev.warren.events.EventType;
 import dev.warren.local.LocalException;
 import dev.warren.messaging.Participant;
@@ -220,9 +220,8 @@ public final class ReplayCommand extends WritingCommand {
                 && participants.stream().noneMatch(it -> it.queue().equals(queue))) {
             return Target.onBroker(queue, administrator);
         }
-        var everything = Catalogue.types().stream().map(EventType::name).collect(Collectors.toSet());
         return queue == null
-                ? new Target(new Participant("anybody", "anything", everything), missed)
+                ? new Target(new Participant("anybody", "anything", ShopEvents.names()), missed)
                 : Target.queue(queue, participants, missed);
     }
 

@@ -1,5 +1,6 @@
 package dev.warren.system.commands;
 
+import dev.warren.system.topology.ApprovalAnswers;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -113,12 +114,21 @@ public final class WatchCommand extends WritingCommand {
                 return "%s  %-8s  %s%s"
                         .formatted(
                                 time(event),
-                                shortId(event.path("correlationid").asText()),
+                                shortId(order(event)),
                                 said,
-                                about(event.path("data")));
+                                about(event));
             } catch (JsonProcessingException e) {
                 throw new IllegalArgumentException("The event is not valid JSON: " + cloudEvent, e);
             }
+        }
+
+        /** An approver may omit the correlation id. */
+        private static String order(JsonNode event) {
+            return event.at(isAnswer(event) ? "/data/orderId" : "/correlationid").asText();
+        }
+
+        private static boolean isAnswer(JsonNode event) {
+            return ApprovalAnswers.TYPES.contains(event.path("type").asText());
         }
 
         private String time(JsonNode event) {
@@ -133,7 +143,8 @@ public final class WatchCommand extends WritingCommand {
             return id.substring(Math.max(0, id.length() - SHORT_ID));
         }
 
-        private static String about(JsonNode data) {
+        private static String about(JsonNode event) {
+JsonNode data = event.path("data");
             var about = new StringBuilder();
             for (String field : List.of("total", "amount", "creditLimit")) {
                 JsonNode money = data.path(field);
@@ -144,7 +155,7 @@ public final class WatchCommand extends WritingCommand {
                             .append(money.path("currency").asText());
                 }
             }
-            for (String field : List.of("reason", "template")) {
+            for (String field : isAnswer(event) ? List.of("approver", "code") : List.of("reason", "template")) {
                 if (data.hasNonNull(field)) {
                     about.append("  ").append(data.get(field).asText());
                 }

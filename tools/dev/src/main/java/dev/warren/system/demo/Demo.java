@@ -1,5 +1,6 @@
 package dev.warren.system.demo;
 
+import dev.warren.system.load.SampleOrders;
 import static dev.warren.system.demo.Demo.Story.Cancel.AFTER_PAYMENT;
 import static dev.warren.system.demo.Demo.Story.Cancel.BEFORE_PAYMENT;
 import static dev.warren.system.demo.Demo.Story.Cancel.NEVER;
@@ -172,7 +173,7 @@ public final class Demo {
     }
 
     private JsonNode order(String id) {
-        return system.edge("order-service").read("/orders/" + id);
+        return SampleOrders.readUnlessRefused("DEMO_STUCK", system.edge("order-service"), id);
     }
 
     private List<JsonNode> payments(String id) {

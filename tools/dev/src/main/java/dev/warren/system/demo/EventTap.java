@@ -1,5 +1,10 @@
 package dev.warren.system.demo;
 
+import dev.warren.system.topology.ApprovalAnswers;
+import dev.warren.messaging.broker.Sight;
+import dev.warren.system.replay.Told;
+import dev.warren.system.replay.AnswerEnvelope;
+import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rabbitmq.client.AMQP.BasicProperties;
@@ -22,6 +27,8 @@ public final class EventTap implements AutoCloseable {
     /** An event as it went by. */
     public record Overheard(String type, String order, Instant at, JsonNode data) {}
 
+    private static final ObjectMapper JSON = new ObjectMapper();
+
     private final Connection connection;
 
     public EventTap(ConnectionFactory factory, Consumer<Overheard> listener) throws IOException, TimeoutException {
@@ -31,19 +38,31 @@ public final class EventTap implements AutoCloseable {
         for (Participant participant : SystemTopology.PARTICIPANTS) {
             channel.queueBind(queue, participant.exchange(), "#");
         }
-        var json = new ObjectMapper();
+        // The definitions of earlier releases lack this exchange.
+        if (Sight.ofExchange(connection, ApprovalAnswers.EXCHANGE).outcome() == Sight.Outcome.THERE) {
+            channel.queueBind(queue, ApprovalAnswers.EXCHANGE, "#");
+        }
         channel.basicConsume(queue, true, new DefaultConsumer(channel) {
             @Override
             public void handleDelivery(String tag, Envelope envelope, BasicProperties properties, byte[] body)
                     throws IOException {
-                var at = Instant.parse(String.valueOf(properties.getHeaders().get("cloudEvents:time")));
-                listener.accept(new Overheard(
-                        properties.getType(),
-                        properties.getCorrelationId(),
-                        at,
-                        json.readTree(Encodings.asJson(properties, body).orElse(body))));
+                var sent = new Told(properties, body);
+                Optional<Told> event = envelope.getExchange().equals(ApprovalAnswers.EXCHANGE)
+                        ? AnswerEnvelope.complete(sent, Instant.now())
+                        : Optional.of(sent);
+                if (event.isPresent()) {
+                    listener.accept(overheard(event.get()));
+                }
             }
         });
+    }
+
+    private static Overheard overheard(Told event) throws IOException {
+        return new Overheard(
+                event.type(),
+                event.properties().getCorrelationId(),
+                event.at().orElseThrow(),
+                JSON.readTree(event.inJson().body()));
     }
 
     @Override

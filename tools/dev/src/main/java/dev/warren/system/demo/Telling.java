@@ -36,12 +36,16 @@ public record Telling(PrintWriter out, Ansi ansi) {
         return switch (type.substring(0, type.indexOf('.'))) {
             case "order" -> 0;
             case "user" -> 2;
+            case "order-approval" -> 3;
             case "payment" -> 4;
             default -> 6;
         };
     }
 
     private static String detail(JsonNode data) {
+        if (data.has("approver")) {
+            return "  %s  %s".formatted(data.get("approver").asText(), data.path("code").asText()).stripTrailing();
+        }
         if (data.hasNonNull("reason")) {
             return "  " + data.get("reason").asText();
         }

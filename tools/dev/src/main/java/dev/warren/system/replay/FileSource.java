@@ -3,7 +3,7 @@ package dev.warren.system.replay;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.events.Catalogue;
+import dev.warren.events.ShopEvents;
 import dev.warren.events.InvalidEventException;
 import dev.warren.local.LocalException;
 import dev.warren.local.files.EventFile;
@@ -45,9 +45,9 @@ public final class FileSource implements Source {
     private Told validMessage(JsonNode event, int line) {
         try {
             var message = new Told(properties(event), body(event));
-            Catalogue.find(message.type())
+            ShopEvents.find(message.type())
                     .ifPresent(
-                            type -> Catalogue.read(type.name(), message.inJson().body()));
+                            type -> ShopEvents.read(type.name(), message.inJson().body()));
             return message;
         } catch (InvalidEventException e) {
             throw file.unreadable(

@@ -53,10 +53,16 @@ public final class JournalSource implements Source {
     public void each(Consumer<Told> consumer) throws InterruptedException {
         var end = new CompletableFuture<Void>();
         read(new Start.Since(from.minus(MARGIN)), PREFETCH, end, new Receiver() {
+            /** The time of the preceding event, for an answer that has none. */
+            private Instant latest = from;
+
             @Override
             public void accept(Entry entry) {
                 if (!end.isDone()) {
-                    consumer.accept(told(entry));
+                    Told sent = told(entry);
+Told message = AnswerEnvelope.complete(sent, latest).orElse(sent);
+                    latest = message.at().orElse(latest);
+                    consumer.accept(message);
                 }
             }
 

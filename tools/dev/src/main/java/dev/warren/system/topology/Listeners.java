@@ -1,7 +1,7 @@
 package dev.warren.system.topology;
 
 import com.rabbitmq.client.ConnectionFactory;
-import dev.warren.events.Catalogue;
+import dev.warren.events.ShopEvents;
 import dev.warren.local.LocalException;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RabbitAdmin.BindingView;
@@ -103,11 +103,13 @@ public record Listeners(RabbitAdmin admin, ConnectionFactory broker) {
                             + " contains names and email addresses, which could not be removed from a"
                             + " listener's queue when a user is erased. Remove it from --events.");
         }
-        if (!Catalogue.names().contains(type)) {
+        var offered = new TreeSet<>(ShopEvents.names());
+        offered.removeAll(SystemTopology.personal());
+        if (!offered.contains(type)) {
             throw new LocalException(
                     "UNKNOWN_EVENT",
                     "unknown event type %s. Available types: %s"
-                            .formatted(type, String.join(", ", new TreeSet<>(Catalogue.impersonal()))));
+                            .formatted(type, String.join(", ", offered)));
         }
     }
 

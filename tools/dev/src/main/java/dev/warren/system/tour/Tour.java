@@ -1,5 +1,6 @@
 package dev.warren.system.tour;
 
+import dev.warren.system.load.SampleOrders;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.local.LocalException;
@@ -210,7 +211,7 @@ public final class Tour {
     }
 
     private JsonNode order(String id) {
-        return door.read("/orders/" + id);
+        return SampleOrders.readUnlessRefused(STUCK, door, id);
     }
 
     private static Predicate<JsonNode> is(String status) {

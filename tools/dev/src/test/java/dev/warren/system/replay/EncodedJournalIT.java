@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.uuid.Generators;
 import com.rabbitmq.client.ConnectionFactory;
-import dev.warren.events.Catalogue;
+import dev.warren.events.ShopEvents;
 import dev.warren.events.EventContract;
 import dev.warren.events.OrderEvent;
 import dev.warren.events.OrderId;
@@ -41,7 +41,7 @@ class EncodedJournalIT {
         var orders = new Participant("order-service", "order", Set.of());
         var watched = new CopyOnWriteArrayList<JsonNode>();
         try (var world = new TestSurroundings(
-                vhost -> Definitions.of(vhost, SystemTopology.PARTICIPANTS, Set.copyOf(Catalogue.names()), Set.of()))) {
+                vhost -> Definitions.of(vhost, SystemTopology.PARTICIPANTS, Set.copyOf(ShopEvents.names()), Set.of()))) {
             var broker = new ConnectionFactory();
             broker.setUri(world.vhost().amqpUri());
             try (var tap = new EventTap(broker, it -> watched.add(it.data()))) {

@@ -55,7 +55,8 @@ class ListenersIT {
         vhost.admin().put("exchanges/" + vhost.name() + "/order.events", Map.of("type", "topic"));
         String password = listeners.add(name, Set.of("order.placed.v2"), false).orElseThrow();
         login = "amqp://%s:%s@%s:%s/%s".formatted(queue, password, vhost.host(), vhost.port(), vhost.name());
-        assertThat(listeners.add(name, Set.of(TYPE), false)).isEmpty();
+        assertThat(listeners.add(name, Set.of("order.approval-requested.v1"), false)).isEmpty();
+assertThat(listeners.add(name, Set.of(TYPE), false)).isEmpty();
         assertThat(listeners.list()).singleElement().asString().endsWith("bound to " + TYPE);
     }
 
@@ -80,9 +81,11 @@ class ListenersIT {
         try (var connection = listeners.broker().newConnection();
                 var channel = connection.createChannel()) {
             publish(channel, language + "-good", 0, "{\"userId\":\"ada\"}");
-            publish(channel, language + "-bad", 9, "{");
+            publish(channel, language + "-answer", 0, "{\"orderId\":\"42\"}");
+publish(channel, language + "-bad", 9, "{");
             var patiently = await().atMost(Duration.ofMinutes(1));
             patiently.untilAsserted(() -> assertThat(log).content().contains(language + "-good " + TYPE + " ada"));
+patiently.untilAsserted(() -> assertThat(log).content().contains(language + "-answer " + TYPE + " 42"));
             patiently.until(() -> channel.messageCount(queue + ".dead") > 0);
             channel.queuePurge(queue + ".retry");
 
