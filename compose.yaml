@@ -49,6 +49,9 @@ x-environment: &environment
   NOTIFICATIONS_WEBHOOK_SECRET:
   NOTIFICATIONS_WEBHOOK_TIMEOUT:
   NOTIFICATIONS_WEBHOOK_ALLOW_HTTP:
+  # Set these in your shell to have your own services approve each order.
+  ORDERS_APPROVALS:
+  ORDERS_APPROVAL_DEADLINE:
   # Traces go to the endpoint set in your shell or, if none is set, to Jaeger when --profile observability is running.
   OTEL_EXPORTER_OTLP_ENDPOINT:
   COLLECTOR: jaeger

@@ -47,6 +47,17 @@ class ComposeFileTest {
                 .containsEntry("MP_SMTP_DISABLE_RDNS", "true");
     }
 
+    /** A default, even an empty one, would stop an earlier release, which refuses unknown settings. */
+    @Test
+    void the_settings_of_approvals_are_passed_on_only_if_they_are_set() throws IOException {
+        for (String service : List.of("order-service", "order-service-2")) {
+            assertThat(services().get(service))
+                    .extractingByKey("environment", MAP)
+                    .containsEntry("ORDERS_APPROVALS", null)
+                    .containsEntry("ORDERS_APPROVAL_DEADLINE", null);
+        }
+    }
+
     private static Map<String, Map<String, Object>> services() throws IOException {
         Map<String, Map<String, Map<String, Object>>> file =
                 new Yaml().load(Files.readString(Path.of("../../compose.yaml")));

@@ -1,5 +1,6 @@
 package dev.warren.system.commands;
 
+import dev.warren.system.launcher.Running;
 import dev.warren.local.LocalException;
 import dev.warren.local.Together;
 import dev.warren.system.launcher.Debugger;
@@ -211,7 +212,15 @@ final class Launch {
                 "The code of %s has changed since it was started. To use it, %srun ./warren restart %s%n",
                 service.label(), needsOwnBuild(service) ? "build it if necessary, and " : "", service.label()));
         state.all().stream().filter(parts.services()::isOutside).forEach(this::updateHandover);
+        warnAboutApprovers();
         return 0;
+    }
+
+    private void warnAboutApprovers() {
+        List<String> listed = ApproverWarnings.listed(
+                Running.partlyIn(home).edge(Service.ORDER), earlier().overriddenBy(given.values()));
+        ApproverWarnings.of(listed, state.all().stream().map(Service::described).toList())
+                .forEach(System.out::println);
     }
 
     private static boolean needsOwnBuild(Service service) {

@@ -1,0 +1,76 @@
+package dev.warren.system.commands;
+
+import dev.warren.events.ApprovalEvent;
+import dev.warren.system.load.Edge;
+import dev.warren.system.topology.DescribedService;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Compares the approvers that order-service waits for with the services of the system. */
+final class ApproverWarnings {
+
+    private static final String VARIABLE = "ORDERS_APPROVALS";
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    private ApproverWarnings() {}
+
+    /**
+     * Asks order-service, because a file may contain the setting. If it does not reply, for example because an IDE has
+     * yet to start it, the environment decides.
+     */
+    static List<String> listed(Edge orders, Map<String, String> environment) {
+        try {
+            Edge.Answer answer = orders.within(TIMEOUT).get("/orders/approvers");
+            return answer.status() == 200 ? answer.body().findValuesAsText("name") : listedIn(environment);
+        } catch (IOException noReply) {
+            return listedIn(environment);
+        }
+    }
+
+    private static List<String> listedIn(Map<String, String> environment) {
+        return Stream.of(environment.getOrDefault(VARIABLE, "").split(","))
+                .map(String::strip)
+                .filter(name -> !name.isEmpty())
+                .toList();
+    }
+
+    static List<String> of(List<String> listed, List<DescribedService> services) {
+        var warnings = new ArrayList<String>();
+        List<String> unlisted = services.stream()
+                .filter(DescribedService::isApprover)
+                .map(it -> it.participant().name())
+                .filter(name -> !listed.contains(name))
+                .toList();
+        var all = new TreeSet<>(listed);
+        all.addAll(unlisted);
+        for (String name : unlisted) {
+            warnings.add(("Warning: %s is an approver, but %s does not list it, so orders are paid without its"
+                            + " approval. Run %2$s=%s ./warren up")
+                    .formatted(name, VARIABLE, String.join(",", all)));
+        }
+        for (String name : listed) {
+            whyItCannotAnswer(name, services)
+                    .ifPresent(reason -> warnings.add(
+                            "Warning: %s lists %s, and every order is cancelled at its approval deadline unless %2$s answers. %s"
+                                    .formatted(VARIABLE, name, reason)));
+        }
+        return warnings;
+    }
+
+    private static Optional<String> whyItCannotAnswer(String name, List<DescribedService> services) {
+        Optional<DescribedService> service =
+                services.stream().filter(it -> it.participant().name().equals(name)).findFirst();
+        if (service.isEmpty()) {
+            return Optional.of("No service has that name. Correct it, or add the service with ./warren up --with FOLDER");
+        }
+        return service.filter(it -> !it.isApprover() || !it.participant().consumes().contains(ApprovalEvent.REQUESTED))
+                .map(it -> "%s must have %s under consumes, and %s under publishes."
+                        .formatted(it.folder().resolve("service.yml"), ApprovalEvent.REQUESTED, ApprovalEvent.GRANTED));
+    }
+}
