@@ -24,6 +24,8 @@ public record Books(
      * @param reason of a cancellation, or null
      * @param outstanding what a cancelled order still waits for: NOTHING, RELEASE, REFUND, RELEASE_AND_REFUND; null unless cancelled
      * @param sequence of the last event it said
+     * @param awaiting the approvers that have yet to answer, separated by commas, or null
+     * @param refusedBy the approver that refused it, those that missed the deadline, or null
      */
     public record Order(
             UUID id,
@@ -34,7 +36,17 @@ public record Books(
             @Nullable String reason,
             @Nullable String outstanding,
             long sequence,
-            @Nullable Instant deadline) {
+            @Nullable Instant deadline, @Nullable String awaiting, @Nullable String refusedBy, @Nullable String refusalCode) {
+
+        /** An order that neither awaits approval nor was refused. */
+        public Order(UUID id, UUID userId, Amount total, @Nullable String key, String status, @Nullable String reason, @Nullable String outstanding, long sequence, @Nullable Instant deadline) {
+            this(id, userId, total, key, status, reason, outstanding, sequence, deadline, null, null, null);
+        }
+
+        /** An earlier release keeps the approvers' names when it cancels the order. */
+        boolean awaitsApproval() {
+            return status.equals("PLACED") && awaiting != null;
+        }
 
         boolean isOpen() {
             return !status.equals("CONFIRMED") && !status.equals("CANCELLED");
@@ -42,7 +54,7 @@ public record Books(
 
         /** From the answer about its credit until it is cancelled. */
         boolean holdsCredit() {
-            return !isFree() && !status.equals("PLACED") && !status.equals("CANCELLED");
+            return !isFree() && (!status.equals("PLACED") || awaitsApproval()) && !status.equals("CANCELLED");
         }
 
         boolean isFree() {

@@ -33,29 +33,30 @@ final class Deadlines {
             List<Event> life = facts.lifeOf(order.id());
             for (int i = 0; i < life.size(); i++) {
                 Optional<Event> next = i + 1 < life.size() ? Optional.of(life.get(i + 1)) : Optional.empty();
-                kept(order.id(), life.get(i), next, facts.evidence.takenAt(), limits, found);
+                kept(order, life.get(i), next, facts.evidence.takenAt(), limits, found);
             }
         }
     }
 
     private static void kept(
-            UUID order, Event waiting, Optional<Event> next, Instant takenAt, Limits limits, Findings found) {
+            Order order, Event waiting, Optional<Event> next, Instant takenAt, Limits limits, Findings found) {
         var patience =
                 SagaTable.after(waiting.kind()).map(SagaTable.Stage::patience).orElse(null);
-        if (patience == null) {
+        Duration limit = patience == null ? null : patience.limit().apply(limits);
+if (patience == null || limit == null) {
             return;
         }
         String timeout = patience.reason();
-        Instant due = waiting.at().plus(patience.limit().apply(limits));
+        Instant due = waiting.at().plus(limit);
         Instant ended = next.map(Event::at).orElse(takenAt);
-        boolean fired = next.isPresent() && timeout.equals(next.get().reason());
+        boolean fired = next.isPresent() && (timeout.equals(next.get().reason()) || timeout.equals(order.refusalCode()));
         if (fired && ended.plus(limits.clocks()).plus(ROUNDING).isBefore(due)) {
-            found.add(timeout + " of order", order, "not before " + due, ended);
+            found.add(timeout + " of order", order.id(), "not before " + due, ended);
         }
         if (ended.isAfter(due.plus(limits.slack()))) {
             // An order that is still open violates I3 as well.
             found.addDelay(
-                    "deadline of order " + order + " after",
+                    "deadline of order " + order.id() + " after",
                     waiting.kind(),
                     "no later than " + due.plus(limits.slack()),
                     ended);

@@ -62,6 +62,10 @@ final class Deliveries {
         Map<Effect, UUID> effects = new HashMap<>();
         Map<Version, UUID> versions = new HashMap<>();
         for (Event event : facts.byId.values()) {
+            if (event.approver() != null) {
+                // Each approver answers the same request, possibly more than once.
+                continue;
+            }
             UUID other = event.cause() == null
                     ? null
                     : effects.put(new Effect(event.cause(), event.type(), event.subject()), event.id());

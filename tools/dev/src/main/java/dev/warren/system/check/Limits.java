@@ -1,10 +1,12 @@
 package dev.warren.system.check;
 
+import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 
 /**
  * How long things may take in the checked run.
  *
+ * @param approvalDeadline null if it is unknown, and therefore not checked
  * @param slack how late a deadline may fire; outages that move deadlines count in
  * @param refund from a late capture to its refund, outages counted in
  * @param clocks how far two clocks may be apart: events closer than this have no order
@@ -12,6 +14,7 @@ import java.time.Duration;
 public record Limits(
         Duration creditDeadline,
         Duration paymentDeadline,
+@Nullable Duration approvalDeadline,
         Duration slack,
         Duration refund,
         Duration registry,
@@ -26,17 +29,22 @@ public record Limits(
             Duration.ofMinutes(1),
             Duration.ofSeconds(1));
 
+    /** For a real system, which keeps no record of the approval deadline that each order had. */
+    public Limits(Duration creditDeadline, Duration paymentDeadline, Duration slack, Duration refund, Duration registry, Duration clocks) {
+        this(creditDeadline, paymentDeadline, null, slack, refund, registry, clocks);
+    }
+
     public Limits withDeadlines(Duration credit, Duration payment) {
-        return new Limits(credit, payment, slack, refund, registry, clocks);
+        return new Limits(credit, payment, approvalDeadline, slack, refund, registry, clocks);
     }
 
     /** The same, with so much more time for everything that waits for what was away. */
     public Limits withOutages(Duration outages) {
-        return new Limits(creditDeadline, paymentDeadline, slack.plus(outages), refund.plus(outages), registry, clocks);
+        return new Limits(creditDeadline, paymentDeadline, approvalDeadline, slack.plus(outages), refund.plus(outages), registry, clocks);
     }
 
     /** The same, for clocks that may be apart by so much. */
     public Limits withClocks(Duration apart) {
-        return new Limits(creditDeadline, paymentDeadline, slack, refund, registry, apart);
+        return new Limits(creditDeadline, paymentDeadline, approvalDeadline, slack, refund, registry, apart);
     }
 }

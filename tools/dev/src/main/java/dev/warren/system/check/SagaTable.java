@@ -1,5 +1,6 @@
 package dev.warren.system.check;
 
+import dev.warren.events.ApprovalEvent;
 import dev.warren.system.check.Traffic.Event;
 import java.time.Duration;
 import java.util.List;
@@ -37,7 +38,10 @@ final class SagaTable {
     }
 
     private static final String PLACED = "order.placed";
-    private static final String REQUESTED = "order.payment-requested";
+    static final String APPROVAL_REQUESTED = "order.approval-requested";
+private static final String APPROVAL_GRANTED = "order-approval.granted";
+static final String APPROVAL_REFUSED = "order-approval.refused";
+private static final String REQUESTED = "order.payment-requested";
     private static final String CONFIRMED = "order.confirmed";
     private static final String CANCELLED = "order.cancelled";
     private static final String FULFILLED = "order.fulfilled";
@@ -58,13 +62,14 @@ final class SagaTable {
      */
     record Stage(String status, String enteredBy, @Nullable Patience patience) {}
 
-    /** @param reason with which an order is cancelled that has waited for so long */
-    record Patience(String reason, Function<Limits, Duration> limit) {}
+    /** @param reason the cancellation reason or refusal code of an order that has waited for so long */
+    record Patience(String reason, Function<Limits, @Nullable Duration> limit) {}
 
     /** In the only order in which a client may see them. */
     private static final List<Stage> STAGES = List.of(
             new Stage("PLACED", PLACED, new Patience("CREDIT_TIMEOUT", Limits::creditDeadline)),
-            new Stage("CREDIT_RESERVED", REQUESTED, new Patience("PAYMENT_TIMEOUT", Limits::paymentDeadline)),
+            new Stage("PLACED", APPROVAL_REQUESTED, new Patience(ApprovalEvent.TIMEOUT, Limits::approvalDeadline)),
+new Stage("CREDIT_RESERVED", REQUESTED, new Patience("PAYMENT_TIMEOUT", Limits::paymentDeadline)),
             new Stage("CONFIRMED", CONFIRMED, null),
             new Stage("CONFIRMED", FREE_CONFIRMED, null),
             new Stage("CONFIRMED", FULFILLED, null),
@@ -82,7 +87,11 @@ final class SagaTable {
             new Row(PLACED, CANCELLED, "CURRENCY_MISMATCH", REFUSED),
             new Row(PLACED, CANCELLED, "CREDIT_TIMEOUT", null),
             new Row(PLACED, CANCELLED, "BY_CUSTOMER", null),
-            new Row(REQUESTED, CONFIRMED, null, CAPTURED),
+            new Row(PLACED, APPROVAL_REQUESTED, null, RESERVED),
+new Row(APPROVAL_REQUESTED, REQUESTED, null, APPROVAL_GRANTED),
+new Row(APPROVAL_REQUESTED, CANCELLED, "BY_CUSTOMER", APPROVAL_REFUSED),
+new Row(APPROVAL_REQUESTED, CANCELLED, "BY_CUSTOMER", null),
+new Row(REQUESTED, CONFIRMED, null, CAPTURED),
             new Row(REQUESTED, CANCELLED, "PAYMENT_DECLINED", DECLINED),
             new Row(REQUESTED, CANCELLED, "PAYMENT_TIMEOUT", null),
             new Row(REQUESTED, CANCELLED, "BY_CUSTOMER", null),
@@ -90,7 +99,11 @@ final class SagaTable {
             new Row(CONFIRMED, FULFILLED, null, null),
             new Row(FULFILLED, CANCELLED, "BY_CUSTOMER", null),
             new Row(null, FREE_CONFIRMED, null, null),
-            new Row(FREE_CONFIRMED, FULFILLED, null, null),
+            new Row(null, APPROVAL_REQUESTED, null, null),
+new Row(APPROVAL_REQUESTED, FREE_CONFIRMED, null, APPROVAL_GRANTED),
+new Row(APPROVAL_REQUESTED, FREE_CANCELLED, "BY_CUSTOMER", APPROVAL_REFUSED),
+new Row(APPROVAL_REQUESTED, FREE_CANCELLED, "BY_CUSTOMER", null),
+new Row(FREE_CONFIRMED, FULFILLED, null, null),
             new Row(FREE_CONFIRMED, FREE_CANCELLED, "BY_CUSTOMER", null),
             new Row(FULFILLED, FREE_CANCELLED, "BY_CUSTOMER", null));
 
@@ -137,7 +150,7 @@ final class SagaTable {
     static boolean isResent(Event event, List<Event> steps) {
         if (event.cause() != null
                 || steps.isEmpty()
-                || !Set.of(PLACED, REQUESTED, CANCELLED)
+                || !Set.of(PLACED, APPROVAL_REQUESTED, REQUESTED, CANCELLED)
                         .contains(steps.getLast().kind())) {
             return false;
         }

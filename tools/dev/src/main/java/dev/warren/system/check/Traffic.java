@@ -30,6 +30,7 @@ public record Traffic(
      * @param cause the id of the message that caused it; null if a command, a deadline or the result of a call did
      * @param amount total, amount or limit, or null
      * @param reason of a refusal, a decline, a cancellation or a failure; otherwise null
+     * @param approver of an answer to an approval request; otherwise null
      */
     public record Event(
             UUID id,
@@ -39,8 +40,21 @@ public record Traffic(
             Instant at,
             @Nullable UUID order,
             @Nullable UUID cause,
-            @Nullable Amount amount,
-            @Nullable String reason) {
+            @Nullable Amount amount, @Nullable String reason, @Nullable String approver) {
+
+        /** Any event except an approver's answer. */
+        public Event(UUID id, String type, UUID subject, long sequence, Instant at, @Nullable UUID order, @Nullable UUID cause, @Nullable Amount amount, @Nullable String reason) {
+            this(id, type, subject, sequence, at, order, cause, amount, reason, null);
+        }
+
+        /**
+         * An approver's answer. Its sequence and cause are left out, because order-service ignores them.
+         *
+         * @param code null for a grant
+         */
+        public static Event ofApprover(UUID id, String type, UUID order, Instant at, String approver, @Nullable String code) {
+            return new Event(id, type, order, 1, at, order, null, null, code, approver);
+        }
 
         /** Returns the type without its version, so that a new version of an event needs no change of the checks. */
         public String kind() {

@@ -38,6 +38,11 @@ interface Archive extends AutoCloseable {
     /** What a service has handled, by the last eight bytes of the ids. */
     Iterator<UUID> inbox(String service);
 
+    /** Replaces {@link #inbox}, which is then empty, for a service that needs {@link HandlerInboxes}. */
+    default Set<UUID> completedByHandlers(String service, List<Event> events) {
+        return Set.of();
+    }
+
     Set<UUID> handled(String service, Set<UUID> messages);
 
     List<Parked> parked(String service, Set<UUID> messages);

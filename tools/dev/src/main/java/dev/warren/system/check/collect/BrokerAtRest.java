@@ -1,5 +1,8 @@
 package dev.warren.system.check.collect;
 
+import dev.warren.system.topology.ApprovalAnswers;
+import dev.warren.events.ApprovalEvent;
+import java.util.HashSet;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -30,7 +33,19 @@ final class BrokerAtRest {
         Set<Binding> bindings = system.admin().bindings(system.vhost()).stream()
                 .map(binding -> new Binding(binding.source(), binding.destination(), binding.routingKey()))
                 .collect(Collectors.toSet());
-        return new Broker(queues(system), bindings, catalogue(system.vhost()));
+        var expected = new HashSet<>(catalogue(system.vhost()));
+        if (!hasApprovalExchange(system)) {
+            // A shop without approvers may keep the definitions of an earlier release.
+            expected.removeIf(it -> it.exchange().equals(ApprovalAnswers.EXCHANGE) || it.routingKey().equals(ApprovalEvent.REQUESTED));
+        }
+        return new Broker(queues(system), bindings, expected);
+    }
+
+    private static boolean hasApprovalExchange(LiveSystem system) {
+        return system.admin()
+                .get("exchanges/" + RabbitAdmin.encoded(system.vhost()) + "?disable_stats=true")
+                .findValuesAsText("name")
+                .contains(ApprovalAnswers.EXCHANGE);
     }
 
     /** Those that must be empty: whatever is on its way to a service, or waits to be tried again. Of services that are not there it may wait for ever. */
@@ -51,7 +66,7 @@ final class BrokerAtRest {
 
     private static Stream<String> onTheWayTo(Participant service) {
         return Stream.concat(
-                Stream.of(service.queue()),
+                Stream.concat(Stream.of(service.queue()), service.queues().keySet().stream()),
                 Participant.RETRY_QUEUE_DELAYS.stream().map(service::retryQueue));
     }
 

@@ -100,6 +100,7 @@ public record Collector(LiveSystem system, Limits limits, Interference interfere
                 .flatMap(Set::stream);
         events.addAll(
                 PersonalEvents.named(PersonalEvents.of(accounts, events), Stream.concat(met, ids(rest.parked()))));
+        inboxes.forEach((service, inbox) -> inbox.addAll(archive.completedByHandlers(service, events)));
         return new Traffic(rest.hears(), events, inboxes, rest.outboxes(), rest.parked(), interference.poison());
     }
 

@@ -1,9 +1,11 @@
 package dev.warren.system.check.collect;
 
+import dev.warren.system.topology.ApprovalAnswers;
+import dev.warren.events.ApprovalEvent;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.events.Catalogue;
+import dev.warren.events.ShopEvents;
 import dev.warren.events.EventType;
 import dev.warren.local.LocalException;
 import dev.warren.system.check.Amount;
@@ -74,7 +76,7 @@ final class Journal {
             String type = told.attribute("type").orElse("");
             String id = told.attribute("id").orElse("");
             boolean isForged = !id.equals(properties.getMessageId()) || !type.equals(properties.getType());
-            Optional<EventType> known = Catalogue.find(type);
+            Optional<EventType> known = ShopEvents.find(type);
             if (known.isEmpty()
                     && system.participants().stream()
                             .anyMatch(it -> it.consumes().contains(type))) {
@@ -83,14 +85,20 @@ final class Journal {
             if (isForged || known.isEmpty()) {
                 return Optional.empty();
             }
+            UUID subject = UUID.fromString(told.attribute("subject").orElse(""));
+            Instant time = Instant.parse(told.attribute("time").orElse(""));
+            if (ApprovalAnswers.TYPES.contains(type)) {
+                String code = type.equals(ApprovalEvent.REFUSED) ? data.path("code").asText() : null;
+                return Optional.of(Event.ofApprover(UUID.fromString(id), type, subject, time, data.path("approver").asText(), code));
+            }
             String order = properties.getCorrelationId();
             String cause = told.attribute("causationid").orElse("");
             return Optional.of(new Event(
                     UUID.fromString(id),
-                    Catalogue.newest(known.get()).name(),
-                    UUID.fromString(told.attribute("subject").orElse("")),
+                    ShopEvents.newest(known.get()).name(),
+                    subject,
                     Long.parseLong(told.attribute("sequence").orElse("")),
-                    Instant.parse(told.attribute("time").orElse("")),
+                    time,
                     order == null ? null : UUID.fromString(order),
                     cause.isEmpty() ? null : UUID.fromString(cause),
                     data.path("waived").asBoolean() ? null : amount(data),

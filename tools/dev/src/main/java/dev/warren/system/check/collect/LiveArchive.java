@@ -1,5 +1,6 @@
 package dev.warren.system.check.collect;
 
+import java.util.Collections;
 import dev.warren.local.LocalException;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.messaging.Participant;
@@ -53,8 +54,10 @@ final class LiveArchive implements Archive {
             where (user_id, idempotency_key) in (
                 select user_id, idempotency_key from orders where idempotency_key is not null group by 1, 2 having count(*) > 1)""";
     private static final String SPENDING = """
-            select user_id, user_id, sum(total_minor)::bigint, currency, null, 'CONFIRMED', null, null, 0::bigint, null::timestamptz
-            from orders where status not in ('PLACED', 'CANCELLED') group by user_id, currency order by user_id""";
+            select user_id, user_id, sum(total_minor)::bigint, currency, null, 'CONFIRMED', null, null, 0::bigint, null::timestamptz,
+                null, null, null
+            from orders where status <> 'CANCELLED' and (status <> 'PLACED' or awaiting is not null)
+            group by user_id, currency order by user_id""";
     private static final String PARKED =
             "select '%s', message_id, reason from dead_letters where status = 'PARKED' and ";
 
@@ -69,7 +72,8 @@ final class LiveArchive implements Archive {
     private static final Map<Class<?>, Table> TABLES = Map.of(
             Order.class,
             new Table("order-service", """
-                    select id, user_id, total_minor, currency, idempotency_key, status, reason, outstanding, sequence, deadline
+                    select id, user_id, total_minor, currency, idempotency_key, status, reason, outstanding, sequence, deadline,
+                        awaiting, refused_by, refusal_code
                     from orders""", "id"),
             Line.class,
             new Table("order-service", "select order_id, event_id, said from order_events", "order_id, position"),
@@ -107,6 +111,7 @@ final class LiveArchive implements Archive {
     private final Instant takenAt = Instant.now();
     private final Map<String, Snapshot> databases = new HashMap<>();
     private final Map<String, Set<String>> hears;
+    private final boolean hasApprovalColumns;
     private List<Parked> parked = List.of();
 
     LiveArchive(LiveSystem system, Limits limits) {
@@ -115,6 +120,13 @@ final class LiveArchive implements Archive {
         this.elsewhere = StripeLedger.entries(system.stripe().get());
         hears = system.participants().stream().collect(Collectors.toMap(Participant::name, Participant::consumes));
         hears.keySet().forEach(this::database);
+        hasApprovalColumns = database("order-service")
+                .count("select count(*) from pg_attribute where attrelid = to_regclass('orders') and attname = 'awaiting'") > 0;
+    }
+
+    /** Reads nulls in place of the columns that the database of an earlier release lacks. */
+    private String forThisSchema(String query) {
+        return hasApprovalColumns ? query : query.replaceAll("awaiting|refused_by|refusal_code", "null");
     }
 
     private Snapshot database(String service) {
@@ -123,6 +135,9 @@ final class LiveArchive implements Archive {
 
     private Table table(Class<?> type) {
         Table table = Optional.ofNullable(TABLES.get(type)).orElseThrow();
+        if (type == Order.class) {
+            return new Table(table.service(), forThisSchema(table.rows()), table.order());
+        }
         return type == Payment.class && !elsewhere.isEmpty()
                 ? new Table(table.service(), table.rows().replace("reason", BOOKED_REASON), table.order())
                 : table;
@@ -206,7 +221,7 @@ final class LiveArchive implements Archive {
 
     @Override
     public Iterator<Order> spending() {
-        return database("order-service").each(Order.class, SPENDING);
+        return database("order-service").each(Order.class, forThisSchema(SPENDING));
     }
 
     @Override
@@ -221,11 +236,26 @@ final class LiveArchive implements Archive {
 
     @Override
     public Iterator<UUID> inbox(String service) {
+        if (handlerInboxes(service).isPresent()) {
+            return Collections.emptyIterator();
+        }
         return database(service)
                 .each(
                         UUID.class,
                         "select message_id from inbox %s order by right(message_id::text, 17) collate \"C\""
                                 .formatted(service.equals("user-service") ? NOT_OF_THE_TOUR : ""));
+    }
+
+    @Override
+    public Set<UUID> completedByHandlers(String service, List<Event> events) {
+        return handlerInboxes(service).map(it -> it.completed(events)).orElse(Set.of());
+    }
+
+    private Optional<HandlerInboxes> handlerInboxes(String service) {
+        return system.participants().stream()
+                .filter(it -> it.name().equals(service) && HandlerInboxes.areNeededFor(it))
+                .findFirst()
+                .map(it -> new HandlerInboxes(it, database(service)));
     }
 
     @Override

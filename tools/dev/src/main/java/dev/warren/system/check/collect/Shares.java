@@ -215,7 +215,8 @@ public final class Shares implements AutoCloseable {
                 Set<UUID> kept = named.stream().map(Event::id).collect(Collectors.toSet());
                 handled.values().forEach(ids -> ids.retainAll(kept));
             }
-            check(rest.books(), traffic(named, handled, parked(named, handled)), Scope.MESSAGE);
+            handled.forEach((service, ids) -> ids.addAll(archive.completedByHandlers(service, named)));
+check(rest.books(), traffic(named, handled, parked(named, handled)), Scope.MESSAGE);
         } while (events.next() != null);
     }
 

@@ -1,0 +1,195 @@
+package dev.warren.system.check.collect;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import com.fasterxml.uuid.Generators;
+import com.rabbitmq.client.AMQP.BasicProperties;
+import com.rabbitmq.client.ConnectionFactory;
+import dev.warren.Event;
+import dev.warren.Warren;
+import dev.warren.events.ApprovalEvent;
+import dev.warren.events.Catalogue;
+import dev.warren.local.Await;
+import dev.warren.local.TestSurroundings;
+import dev.warren.local.TestVhost;
+import dev.warren.local.WithBrokerAndDatabase;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.inbox.Recipient;
+import dev.warren.messaging.topology.Definitions;
+import dev.warren.system.check.Books;
+import dev.warren.system.check.Evidence;
+import dev.warren.system.check.Limits;
+import dev.warren.system.check.Traffic;
+import dev.warren.system.demo.EventTap;
+import dev.warren.system.replay.FileSource;
+import dev.warren.system.replay.Recording;
+import dev.warren.system.topology.ApprovalAnswers;
+import dev.warren.system.topology.SystemTopology;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the tools read about approvals from a real broker and database. */
+@WithBrokerAndDatabase
+@Tag("slow")
+class ApprovalEvidenceIT {
+
+    @Event(ApprovalEvent.REQUESTED)
+    record Requested(UUID orderId) {}
+
+    private final UUID order = Generators.timeBasedEpochGenerator().generate();
+    private final ConnectionFactory broker = new ConnectionFactory();
+    private DataSource database;
+    private TestVhost vhost;
+
+    @BeforeEach
+    void connect(DataSource database, TestVhost vhost) throws Exception {
+        this.database = database;
+        this.vhost = vhost;
+        broker.setUri(vhost.amqpUri());
+    }
+
+    @Test
+    void answers_with_the_smallest_envelopes_are_shown_checked_recorded_and_replayed(@TempDir Path folder)
+            throws Exception {
+        importDefinitions(SystemTopology.definitions(vhost.name()));
+        var shown = new CopyOnWriteArrayList<String>();
+
+        try (var tap = new EventTap(broker, it -> shown.add(it.order()))) {
+            publish(ApprovalEvent.GRANTED, new BasicProperties(), "not an event");
+            publishBinary(ApprovalEvent.GRANTED, "{\"orderId\":\"%s\",\"approver\":\"stock\"}");
+            publish(
+                    ApprovalEvent.REFUSED,
+                    new BasicProperties.Builder().contentType("application/cloudevents+json").build(),
+                    """
+                    {"specversion":"1.0","id":"%s","source":"/fraud","type":"order-approval.refused.v1","sequence":"1",
+                     "data":{"orderId":"%s","approver":"fraud","code":"too-risky"}}""".formatted(UUID.randomUUID(), order));
+            assertThat(Await.until(Await.LIMIT, () -> shown.size() == 2)).isTrue();
+        }
+
+        assertThat(shown).containsOnly(order.toString());
+        assertThat(Journal.read(system(), Instant.EPOCH))
+                .extracting(Traffic.Event::order, Traffic.Event::approver, Traffic.Event::reason)
+                .containsExactly(tuple(order, "stock", null), tuple(order, "fraud", "too-risky"));
+        Path recording = Files.write(
+                folder.resolve("order.jsonl"),
+                Recording.of(order, broker, Await.LIMIT).stream().map(String::valueOf).toList());
+        var replayed = new ArrayList<String>();
+        new FileSource(recording).each(it -> replayed.add(it.type()));
+        assertThat(replayed).containsExactly(ApprovalEvent.GRANTED, ApprovalEvent.REFUSED);
+    }
+
+    @Test
+    void each_handler_of_an_approver_must_have_handled_the_events_since_it_was_added() throws Exception {
+        var stock = Warren.service("stock")
+                .database(database)
+                .broker(vhost.amqpUri().toString())
+                .on(Requested.class, (request, transaction) -> {})
+                .handler("audit", Requested.class, it -> it.transactional((request, transaction) -> {}));
+        LiveSystem system = system(stock.participant());
+        Traffic.Event earlier = request(UUID.randomUUID(), Instant.now().minusSeconds(60));
+        Traffic.Event handled;
+        try (var warren = stock.start()) {
+            handled = request(publishBinary(ApprovalEvent.REQUESTED, "{\"orderId\":\"%s\"}"), Instant.now());
+            warren.awaitIdle(Await.LIMIT);
+            assertThat(Await.until(Await.LIMIT, () -> system.count("stock", "select count(*) from warren_subscriptions") == 2))
+                    .isTrue();
+        }
+        var events = List.of(earlier, handled, request(UUID.randomUUID(), Instant.now()));
+
+        try (var archive = new LiveArchive(system, Limits.DEFAULT)) {
+            assertThat(archive.inbox("stock")).isExhausted();
+            assertThat(archive.completedByHandlers("stock", events)).containsOnly(earlier.id(), handled.id());
+        }
+        assertThat(system.foreignQueues()).noneMatch(it -> it.startsWith("stock."));
+
+        run("delete from inbox where message_id = '%s'".formatted(new Recipient(stock.participant(), "audit").inboxId(handled.id())));
+        try (var archive = new LiveArchive(system, Limits.DEFAULT)) {
+            assertThat(archive.completedByHandlers("stock", events)).containsOnly(earlier.id());
+        }
+    }
+
+    @Test
+    void orders_are_read_with_and_without_the_columns_of_approvals() throws SQLException {
+        run("""
+                create table orders as
+                select gen_random_uuid() as id, gen_random_uuid() as user_id, 100::bigint as total_minor,
+                    'EUR' as currency, 'key' as idempotency_key, 'PLACED' as status, null as reason,
+                    null as outstanding, 1::bigint as sequence, now() as deadline""");
+        try (var archive = new LiveArchive(system(), Limits.DEFAULT)) {
+            assertThat(archive.rows(Books.Order.class).next().awaiting()).isNull();
+            assertThat(archive.spending()).isExhausted();
+        }
+
+        run("alter table orders add awaiting text default 'stock', add refused_by text, add refusal_code text");
+        try (var archive = new LiveArchive(system(), Limits.DEFAULT)) {
+            assertThat(archive.rows(Books.Order.class).next().awaiting()).isEqualTo("stock");
+            assertThat(archive.spending().next().total().minor()).isEqualTo(100);
+        }
+    }
+
+    @Test
+    void the_bindings_of_approvals_are_expected_only_on_a_broker_that_has_their_exchange() throws Exception {
+        importDefinitions(Definitions.of(vhost.name(), List.of(), Catalogue.names(), Set.of()));
+        new EventTap(broker, it -> {}).close();
+        assertThat(BrokerAtRest.of(system()).catalogue()).noneMatch(it -> it.routingKey().contains("approval"));
+
+        vhost.admin().put("exchanges/%s/%s".formatted(vhost.name(), ApprovalAnswers.EXCHANGE), Map.of("type", "topic"));
+
+        assertThat(BrokerAtRest.of(system()).catalogue())
+                .extracting(Evidence.Broker.Binding::routingKey)
+                .contains(ApprovalEvent.REQUESTED, ApprovalEvent.GRANTED, ApprovalEvent.REFUSED);
+    }
+
+    private LiveSystem system(Participant... services) {
+        return new LiveSystem(List.of(services), service -> database.getConnection(), vhost.admin(), vhost.name(), broker, List::of, List::of, Map.of(), Map.of());
+    }
+
+    private Traffic.Event request(UUID id, Instant at) {
+        return new Traffic.Event(id, ApprovalEvent.REQUESTED, order, 2, at, order, null, null, null);
+    }
+
+    private void importDefinitions(String definitions) {
+        vhost.admin().importDefinitions(TestSurroundings.withoutUsers(definitions));
+    }
+
+    private void run(String sql) throws SQLException {
+        Sql.transact(database, transaction -> Sql.update(transaction, sql));
+    }
+
+    private UUID publishBinary(String type, String bodyFormat) throws Exception {
+        UUID id = UUID.randomUUID();
+        Map<String, Object> headers = Map.of(
+                "cloudEvents_specversion", "1.0",
+                "cloudEvents_id", id.toString(),
+                "cloudEvents_source", "/test",
+                "cloudEvents_type", type,
+                "cloudEvents_sequence", "1790000000000000");
+        publish(type, new BasicProperties.Builder().contentType("application/json").headers(headers).build(), bodyFormat.formatted(order));
+        return id;
+    }
+
+    private void publish(String type, BasicProperties properties, String body) throws Exception {
+        try (var connection = broker.newConnection();
+                var channel = connection.createChannel()) {
+            channel.confirmSelect();
+            channel.basicPublish(Participant.exchangeOf(type), type, properties, body.getBytes(UTF_8));
+            channel.waitForConfirmsOrDie(Await.LIMIT.toMillis());
+        }
+    }
+}
