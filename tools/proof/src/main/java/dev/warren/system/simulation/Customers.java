@@ -1,5 +1,7 @@
 package dev.warren.system.simulation;
 
+import dev.warren.events.OrderEvent.Placement;
+import dev.warren.events.OrderEvent.FreeOrderConfirmed;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.events.OrderEvent.OrderPlaced;
 import dev.warren.events.OrderId;
@@ -77,7 +79,8 @@ final class Customers {
         var stranger = new UserId(world.newId());
         for (int i = 0; i < world.setting.orders(); i++) {
             var user = world.chance.below(12) == 11 ? stranger : users.get(world.chance.below(users.size()));
-            var items = List.of(new OrderItem("sku-" + i, 1 + world.chance.below(3), price()));
+            boolean isFree = !user.equals(stranger) && withApproversOneIn(4);
+var items = List.of(new OrderItem("sku-" + i, 1 + world.chance.below(3), isFree ? Money.zero(EURO) : price()));
             shoppers.add(new Shopper("shopper-" + i, user, world.chance.below(4) > 0, items));
         }
     }
@@ -85,6 +88,11 @@ final class Customers {
     private Money price() {
         var currency = world.chance.below(20) == 19 ? CurrencyUnit.USD : EURO;
         return Money.ofMinor(currency, 100L * (1 + world.chance.below(50)));
+    }
+
+    /** Only worlds with approvers have free orders and resends, so that the seeds of other worlds stay valid. */
+    private boolean withApproversOneIn(int cases) {
+        return world.approvers.filter(it -> it.oneIn(cases)).isPresent();
     }
 
     /** How far each of them is. */
@@ -142,6 +150,7 @@ final class Customers {
         private int cancels;
         private int looks;
         private int repeats;
+private int resends = withApproversOneIn(2) ? 2 : 0;
         private @Nullable OrderId placed;
         private boolean asking;
         private boolean givenUp;
@@ -159,11 +168,11 @@ final class Customers {
 
         /** How far it is. */
         int history() {
-            return Objects.hash(cancels, looks, repeats, placed, asking, givenUp);
+            return Objects.hash(cancels, looks, repeats, resends, placed, asking, givenUp);
         }
 
         boolean isDone() {
-            return !asking && (givenUp || placed != null && cancels == 0 && looks == 0 && repeats == 0);
+            return !asking && (givenUp || placed != null && cancels == 0 && looks == 0 && repeats == 0 && resends == 0);
         }
 
         boolean canAct() {
@@ -171,7 +180,7 @@ final class Customers {
         }
 
         void act(Process<OrderId, Order, OrderInput, Void> edge) {
-            int which = placed == null ? 0 : world.chance.below(cancels + looks + repeats);
+            int which = placed == null ? 0 : world.chance.below(cancels + looks + repeats + resends);
             if (placed == null) {
                 order(edge);
             } else if (which < cancels) {
@@ -180,9 +189,12 @@ final class Customers {
             } else if (which < cancels + looks) {
                 looks--;
                 look(placed);
-            } else {
+            } else if (which < cancels + looks + repeats) {
                 repeats--;
                 order(edge);
+            } else {
+                resends--;
+                ask(edge, new Call.Resend(placed.value()), edge.commands().submit(new OrderInput.ResendRequest(placed)), Function.identity());
             }
         }
 
@@ -198,10 +210,15 @@ final class Customers {
                             .place(
                                     new OrderId(world.newId()),
                                     id -> new Purchase(
-                                            new OrderPlaced(
-                                                    id, user, items, total, method, OrderPlaced.UNKNOWN_COUNTRY),
+                                            placement(id, total),
                                             key)),
                     Placed::order);
+        }
+
+        private Placement placement(OrderId id, Money total) {
+            return total.isZero()
+                    ? new FreeOrderConfirmed(id, user, items, total, OrderPlaced.UNKNOWN_COUNTRY)
+                    : new OrderPlaced(id, user, items, total, method, OrderPlaced.UNKNOWN_COUNTRY);
         }
 
         private void cancel(Process<OrderId, Order, OrderInput, Void> edge, OrderId order) {

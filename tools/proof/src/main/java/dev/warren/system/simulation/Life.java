@@ -1,5 +1,7 @@
 package dev.warren.system.simulation;
 
+import java.util.Optional;
+import java.util.SplittableRandom;
 import dev.warren.orders.saga.Deadlines;
 import dev.warren.payments.provider.ProviderTerms;
 import dev.warren.simulation.internal.Chance;
@@ -23,16 +25,23 @@ record Life(long seed, int orders, List<Long> ways, List<Violation> violations) 
         return Setting.by(new Dice(seed, coverage::hit)).orders();
     }
 
-    /** Lives the world of a seed; the same seed gives the same life. */
+    /** Lives the world of a seed; the same seed gives the same life. A quarter of the worlds have approvers. */
     static Life of(long seed, Parts parts, Coverage coverage) {
+        var random = new SplittableRandom(seed).split();
+        return of(seed, parts, coverage, random.nextInt(4) == 0 ? Optional.of(new Approvers(random)) : Optional.empty());
+    }
+
+    static Life of(long seed, Parts parts, Coverage coverage, Optional<Approvers> approvers) {
         var dice = new Dice(seed, coverage::hit);
-        var world = new Shop(dice, Setting.by(dice), parts, coverage);
+        var world = new Shop(dice, Setting.by(dice), parts, coverage, approvers);
         var violations = new ArrayList<Violation>();
         if (!world.live(world.setting.chaos())) {
             violations.add(
                     new Violation(Invariant.QUIET, "run with seed", Long.toString(seed), "idle", world.unrest()));
         }
-        violations.addAll(Checker.check(new Witness(world).evidence()));
+        var evidence = new Witness(world).evidence();
+violations.addAll(Checker.check(evidence));
+approvers.ifPresent(it -> violations.addAll(it.missingGrants(evidence.traffic().events())));
         return new Life(seed, world.setting.orders(), world.ways(), violations);
     }
 

@@ -1,5 +1,6 @@
 package dev.warren.system.simulation;
 
+import dev.warren.orders.saga.Approvals;
 import dev.warren.events.Channel;
 import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
@@ -31,6 +32,10 @@ class Parts extends Wiring {
 
     Decider<OrderId, Order, OrderInput, Void> orders(Deadlines deadlines) {
         return new OrderSaga(deadlines);
+    }
+
+    Decider<OrderId, Order, OrderInput, Void> ordersWithApprovers(Deadlines deadlines, Approvals approvals) {
+        return new OrderSaga(deadlines, approvals);
     }
 
     Decider<UserId, Account, UserInput, Void> credit() {

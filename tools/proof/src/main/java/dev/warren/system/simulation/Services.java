@@ -1,5 +1,7 @@
 package dev.warren.system.simulation;
 
+import dev.warren.system.topology.ApprovalAnswers;
+import java.util.stream.Collectors;
 import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
 import dev.warren.messaging.Decider;
@@ -31,6 +33,12 @@ import org.jspecify.annotations.Nullable;
 /** The processes of a world. */
 final class Services {
 
+    /** Faults pick from the consumed types, so types that a world never publishes would waste them. */
+    private static final Participant ORDERS_WITHOUT_APPROVERS = new Participant(
+            OrderService.PARTICIPANT.name(),
+            OrderService.PARTICIPANT.noun(),
+            OrderService.PARTICIPANT.consumes().stream().filter(type -> !ApprovalAnswers.TYPES.contains(type)).collect(Collectors.toSet()));
+
     private final Shop world;
 
     final List<Process<UserId, Account, UserInput, Void>> users;
@@ -47,8 +55,8 @@ final class Services {
                 tables.accounts,
                 Optional.<Effects<UserInput, Void>>empty());
         orders = start(
-                OrderService.PARTICIPANT,
-                coverage.ofSaga(parts.orders(setting.deadlines())),
+                world.approvers.isPresent() ? OrderService.PARTICIPANT : ORDERS_WITHOUT_APPROVERS,
+coverage.ofSaga(world.approvers.map(it -> parts.ordersWithApprovers(setting.deadlines(), it.setting)).orElseGet(() -> parts.orders(setting.deadlines()))),
                 tables.orders,
                 Optional.<Effects<OrderInput, Void>>empty());
         start(

@@ -1,8 +1,7 @@
 package dev.warren.system.simulation;
 
-import dev.warren.events.Catalogue;
-import dev.warren.events.Event;
-import dev.warren.events.EventContract;
+import dev.warren.events.ShopEvents;
+import dev.warren.orders.OrderService;
 import dev.warren.events.OrderId;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Privacy;
@@ -22,6 +21,7 @@ final class Shop extends World {
 
     final Setting setting;
     final Parts parts;
+    final Optional<Approvers> approvers;
     final WorldEvents events = new WorldEvents();
     final List<Contract<?>> contracts =
             List.of(events.contract(), events.contract().publishing(List.of("order.placed.v1")));
@@ -35,12 +35,17 @@ final class Shop extends World {
     final List<Call> calls = new ArrayList<>();
 
     Shop(Chance chance, Setting setting, Parts parts, Coverage coverage) {
+        this(chance, setting, parts, coverage, Optional.empty());
+    }
+
+    Shop(Chance chance, Setting setting, Parts parts, Coverage coverage, Optional<Approvers> approvers) {
         super(
                 chance,
                 setting.batchSize(),
-                type -> Catalogue.find(type).filter(it -> !it.personal()).isPresent());
+                type -> ShopEvents.find(type).filter(it -> !it.personal()).isPresent());
         this.setting = setting;
         this.parts = parts;
+this.approvers = approvers;
         this.tables = new Tables(this);
         this.provider = parts.acquirer(chance, clock);
         this.mail = new SimulatedMail(chance, tables.recipients, parts::messageId);
@@ -54,6 +59,7 @@ final class Shop extends World {
             steps.add(provider::catchUp);
         }
         customers.offer(steps, services);
+approvers.ifPresent(it -> it.offer(this, steps));
     }
 
     @Override
@@ -63,7 +69,7 @@ final class Shop extends World {
 
     @Override
     protected boolean isSettled() {
-        return !provider.isLate() && tables.orders.rows.values().stream().allMatch(Order::isSettled);
+        return !provider.isLate() && approvers.map(Approvers::areDone).orElse(true) && tables.orders.rows.values().stream().allMatch(Order::isSettled);
     }
 
     @Override
@@ -95,16 +101,17 @@ final class Shop extends World {
         private static final byte UNWRITTEN = 0;
         private static final int SIZE = 1 + Integer.BYTES;
 
-        private final List<Event> unwritten = new ArrayList<>();
+        private final List<Object> unwritten = new ArrayList<>();
         private int said;
 
-        Contract<Event> contract() {
-            return EventContract.with(this::read, this::write, Privacy.NONE);
+        Contract<Object> contract() {
+            Contract<Object> real = OrderService.CONTRACT;
+return new Contract<>(real.types(), real.type(), real.schema(), this::read, this::write, real.subject(), real.correlation(), Privacy.NONE);
         }
 
-        private byte[] write(String type, Event event) {
+        private byte[] write(String type, Object event) {
             if (said++ % WRITTEN == 0) {
-                return Catalogue.write(type, event);
+                return ShopEvents.write(type, event);
             }
             unwritten.add(event);
             return ByteBuffer.allocate(SIZE)
@@ -113,10 +120,10 @@ final class Shop extends World {
                     .array();
         }
 
-        Event read(String type, byte[] body) {
+        Object read(String type, byte[] body) {
             return body.length == SIZE && body[0] == UNWRITTEN
                     ? unwritten.get(ByteBuffer.wrap(body).getInt(1))
-                    : Catalogue.read(type, body);
+                    : ShopEvents.read(type, body);
         }
     }
 }

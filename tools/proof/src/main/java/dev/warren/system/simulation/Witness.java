@@ -1,7 +1,8 @@
 package dev.warren.system.simulation;
 
-import dev.warren.events.Catalogue;
-import dev.warren.events.Event;
+import java.time.Instant;
+import dev.warren.events.ShopEvents;
+import dev.warren.events.ApprovalEvent;
 import dev.warren.events.NotificationEvent;
 import dev.warren.events.OrderEvent;
 import dev.warren.events.PaymentEvent;
@@ -52,6 +53,7 @@ final class Witness {
         var limits = new Limits(
                 deadlines.creditDeadline(),
                 deadlines.paymentDeadline(),
+world.approvers.map(it -> it.setting.approvalDeadline()).orElse(null),
                 slack,
                 lifetime,
                 Duration.ofMinutes(1),
@@ -87,7 +89,8 @@ final class Witness {
     }
 
     private static Books.Order order(Order order) {
-        return new Books.Order(
+        Order.Refusal refusal = order.refusal();
+return new Books.Order(
                 order.id().value(),
                 order.purchase().userId().value(),
                 amount(order.purchase().total()),
@@ -96,7 +99,10 @@ final class Witness {
                 order instanceof Order.Cancelled it ? it.reason().name() : null,
                 order instanceof Order.Cancelled it ? it.outstanding().name() : null,
                 order.progress().sequence(),
-                order instanceof Order.Open it ? it.deadline() : null);
+                order instanceof Order.Open it ? it.deadline() : null,
+order instanceof Order.AwaitingApproval it ? String.join(",", it.pending()) : null,
+refusal == null ? null : String.join(",", refusal.approvers()),
+refusal == null ? null : refusal.code());
     }
 
     private static Books.Account account(User user) {
@@ -194,41 +200,50 @@ final class Witness {
                 .orElse(published);
         var properties = message.properties();
         var headers = properties.getHeaders();
-        Event event = world.events.read(properties.getType(), message.body());
+        Object event = world.events.read(properties.getType(), message.body());
+        String type = ShopEvents.typeOf(event).name();
+        UUID subject = ShopEvents.subject(event);
+        Instant time = properties.getTimestamp().toInstant();
+        if (event instanceof ApprovalEvent.ApprovalGranted it) {
+            return Traffic.Event.ofApprover(message.id(), type, subject, time, it.approver(), null);
+        }
+        if (event instanceof ApprovalEvent.ApprovalRefused it) {
+            return Traffic.Event.ofApprover(message.id(), type, subject, time, it.approver(), it.code());
+        }
         Object cause = headers.get("cloudEvents:causationid");
         return new Traffic.Event(
                 message.id(),
-                Catalogue.typeOf(event).name(),
-                event.subject(),
+                type, subject,
                 Long.parseLong(String.valueOf(headers.get("cloudEvents:sequence"))),
-                properties.getTimestamp().toInstant(),
-                event.order().map(order -> order.value()).orElse(null),
+                time, ShopEvents.order(event).map(order -> order.value()).orElse(null),
                 cause == null ? null : UUID.fromString(cause.toString()),
                 Optional.ofNullable(money(event)).map(Witness::amount).orElse(null),
                 reason(event));
     }
 
-    private static @Nullable Money money(Event event) {
+    private static @Nullable Money money(Object event) {
         return switch (event) {
             case OrderEvent.OrderPlaced it -> it.total();
-            case OrderEvent.PaymentRequested it -> it.amount();
+            case ApprovalEvent.ApprovalRequested it -> it.total();
+case OrderEvent.PaymentRequested it -> it.amount();
             case OrderEvent.OrderConfirmed it -> it.total();
             case OrderEvent.OrderCancelled it -> it.total();
             case PaymentEvent it -> it.amount();
             case UserEvent.CreditReserved it -> it.amount();
             case UserEvent.CreditReleased it -> it.amount();
             case UserEvent.CreditLimitChanged it -> it.creditLimit();
-            case Event it -> null;
+            default -> null;
         };
     }
 
-    private static @Nullable String reason(Event event) {
+    private static @Nullable String reason(Object event) {
         return switch (event) {
             case OrderEvent.OrderCancelled it -> it.reason().name();
-            case PaymentEvent.PaymentDeclined it -> it.reason().name();
+            case OrderEvent.FreeOrderCancelled it -> it.reason().name();
+case PaymentEvent.PaymentDeclined it -> it.reason().name();
             case UserEvent.CreditRefused it -> it.reason().name();
             case NotificationEvent.NotificationFailed it -> it.reason().name();
-            case Event it -> null;
+            default -> null;
         };
     }
 

@@ -1,5 +1,7 @@
 package dev.warren.system.simulation;
 
+import dev.warren.orders.saga.Approvals;
+import java.util.function.BiFunction;
 import dev.warren.events.CreditRefusal;
 import dev.warren.events.OrderId;
 import dev.warren.events.PaymentRefusal;
@@ -168,6 +170,23 @@ enum Mutant {
             state instanceof Order.Cancelled it && input instanceof OrderInput.PaymentCaptured
                     ? Decision.become(new Order.Confirmed(it.purchase(), it.progress()))
                     : decider.decide(state, input, now))),
+    PAYS_AFTER_THE_FIRST_GRANT(awaitingApproval((order, input) ->
+            input instanceof OrderInput.ApprovalGranted grant && order.pending().contains(grant.approver())
+                    ? List.of(grant.approver())
+                    : order.pending())),
+
+    COUNTS_GRANTS_INSTEAD_OF_APPROVERS(awaitingApproval((order, input) ->
+            input instanceof OrderInput.ApprovalGranted grant && order.pending().size() == 1
+                    ? List.of(grant.approver())
+                    : order.pending())),
+
+    GIVES_APPROVERS_TOO_LITTLE_TIME(new Parts() {
+        @Override
+        Decider<OrderId, Order, OrderInput, Void> ordersWithApprovers(Deadlines deadlines, Approvals approvals) {
+            return new OrderSaga(deadlines, new Approvals(approvals.approvals(), approvals.approvalDeadline().dividedBy(2)));
+        }
+    }),
+
     IGNORES_A_LATE_CAPTURE(payments((decider, state, input, now) -> state instanceof Payment.Capturing it
                     && it.isCancelled()
                     && input instanceof PaymentInput.CaptureAnswered result
@@ -297,6 +316,21 @@ enum Mutant {
             @Override
             Decider<OrderId, Order, OrderInput, Void> orders(Deadlines deadlines) {
                 return changed(super.orders(deadlines), mistake);
+            }
+        };
+    }
+
+    /** A saga that is wrong about which approvers an order waits for. */
+    private static Parts awaitingApproval(BiFunction<Order.AwaitingApproval, OrderInput, List<String>> pending) {
+        return new Parts() {
+            @Override
+            Decider<OrderId, Order, OrderInput, Void> ordersWithApprovers(Deadlines deadlines, Approvals approvals) {
+                return changed(super.ordersWithApprovers(deadlines, approvals), (decider, state, input, now) -> {
+                    Order mistaken = state instanceof Order.AwaitingApproval it
+                            ? new Order.AwaitingApproval(it.purchase(), it.progress(), it.deadline(), pending.apply(it, input))
+                            : state;
+                    return decider.decide(mistaken, input, now);
+                });
             }
         };
     }

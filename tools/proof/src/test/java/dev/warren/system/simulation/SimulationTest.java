@@ -1,5 +1,6 @@
 package dev.warren.system.simulation;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.local.TestSeed;
@@ -33,6 +34,9 @@ class SimulationTest {
                 outcome.orders(), outcome.interleavings(), outcome.violations(), SEED);
         assertThat(outcome.failures()).isEmpty();
         assertThat(outcome.interleavings()).isGreaterThanOrEqualTo(INTERLEAVINGS);
+        assertThat(outcome.coverage().getFirst())
+                .as("the decisions that are not covered")
+                .doesNotContain("AwaitingApproval × Approval", "AwaitingApproval × DeadlinePassed", "AwaitingApproval × ResendRequest", "AwaitingApproval × CancelOrder", "AwaitingApproval × CreditReserved", "AwaitingPayment × Approval", "Confirmed × Approval", "Cancelled × Approval");
     }
 
     @Test
@@ -56,8 +60,8 @@ class SimulationTest {
     void what_went_wrong_once_does_not_go_wrong_again() throws IOException {
         for (long seed : seedsThatFailedOnce()) {
             assertThat(Life.of(seed, new Parts(), new Coverage()).violations())
-                    .as("./warren simulate --orders 1 --seed %s", seed)
-                    .isEmpty();
+                    .as("./warren simulate --orders 1 --seed %s", seed).isEmpty();
+            assertThat(Life.of(seed, new Parts(), new Coverage(), Optional.empty()).violations()).as("seed %s without approvers", seed).isEmpty();
         }
     }
 
