@@ -297,6 +297,33 @@ tests:
               summary: "415 orders are waiting longer than usual for PAYMENT"
               description: "Run ./warren orders waiting to see which service they are waiting for and how to fix it."
               runbook: 'docs/operations/runbooks.md#an-order-is-stuck'
+  - name: An approver refuses orders, and then stops answering
+    interval: 30s
+    input_series:
+      - series: 'warren_orders_refused_total{cause="approver",instance="a"}'
+        values: '0+5x10 50+0x60'
+      - series: 'warren_orders_refused_total{cause="timeout",instance="a"}'
+        values: '0+0x20 1+1x50'
+      - series: 'warren_orders_waiting{cause="APPROVAL",instance="a"}'
+        values: '0+0x10 12+0x60'
+    alert_rule_test:
+      - { eval_time: 5m, alertname: WarrenApprovalsTimeOut, exp_alerts: [] }
+      - eval_time: 9m
+        alertname: WarrenOrdersWaiting
+        exp_alerts:
+          - exp_labels: { severity: 'warning', cause: 'APPROVAL' }
+            exp_annotations:
+              summary: "12 orders are waiting longer than usual for APPROVAL"
+              description: "Run ./warren orders waiting to see which service they are waiting for and how to fix it."
+              runbook: 'docs/operations/runbooks.md#an-order-is-stuck'
+      - eval_time: 20m
+        alertname: WarrenApprovalsTimeOut
+        exp_alerts:
+          - exp_labels: { severity: 'warning' }
+            exp_annotations:
+              summary: "Orders are being cancelled because an approver does not answer"
+              description: "Check that every service in orders.approvals is running and answers under that name."
+              runbook: 'docs/operations/runbooks.md#an-approver-does-not-answer'
   - name: WarrenPaymentsStuck
     interval: 30s
     input_series:

@@ -164,8 +164,16 @@ groups:
             running and consuming.
           runbook: docs/operations/runbooks.md#an-order-is-stuck
 
+      - alert: WarrenApprovalsTimeOut
+        expr: sum(increase(warren_orders_refused_total{cause="timeout"}[10m])) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "Orders are being cancelled because an approver does not answer"
+          description: "Check that every service in orders.approvals is running and answers under that name."
+          runbook: docs/operations/runbooks.md#an-approver-does-not-answer
+
       - alert: WarrenOrdersWaiting
-        expr: max by (cause) (warren_orders_waiting{cause=~"CREDIT|PAYMENT|RELEASE"}) > 0
+        expr: max by (cause) (warren_orders_waiting{cause=~"CREDIT|APPROVAL|PAYMENT|RELEASE"}) > 0
         for: 2m
         labels: { severity: warning }
         annotations:
