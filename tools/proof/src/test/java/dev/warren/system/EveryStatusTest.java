@@ -3,7 +3,7 @@ package dev.warren.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.events.CancellationReason;
-import dev.warren.events.Catalogue;
+import dev.warren.events.ShopEvents;
 import dev.warren.orders.saga.OrderStatus;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +46,7 @@ class EveryStatusTest {
     void the_map_of_the_page_has_a_place_for_every_event_of_order_service() {
         assertThat(Path.of("../../order-service/src/main/resources/page/journey.js"))
                 .content()
-                .contains(Catalogue.types().stream()
+                .contains(ShopEvents.types().stream()
                         .map(type -> type.name().replaceFirst("\\.v\\d+$", ""))
                         .filter(it -> it.startsWith("order."))
                         // The map ends with the confirmation; the timeline shows what the shop does afterwards.

@@ -2,7 +2,7 @@ package dev.warren.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.events.Catalogue;
+import dev.warren.events.ShopEvents;
 import dev.warren.system.documents.CommandsPage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -105,7 +105,7 @@ class ManualTest {
 
     @Test
     void every_event_is_in_the_table() throws IOException {
-        assertThat(text("docs/shop/events.md")).contains(Catalogue.names());
+        assertThat(text("docs/shop/events.md")).contains(ShopEvents.names());
     }
 
     private static void assertResolves(String link, String page) throws IOException {

@@ -1,5 +1,6 @@
 package dev.warren.system.documents;
 
+import java.util.Map;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -15,6 +16,10 @@ import java.util.regex.Pattern;
 final class Schemas {
 
     static final String PREFIX = "#/components/schemas/";
+
+    /** The optional fields of responses, by schema. */
+    private static final Map<String, Set<String>> OMITTED_IF_NULL =
+            Map.of("OrderView", Set.of("reference", "refusalCode"));
 
     private final ObjectNode document;
     private final ObjectNode schemas;
@@ -34,7 +39,7 @@ final class Schemas {
         for (String name : answered) {
             if (!asked.contains(name)
                     && !Set.of("Problem", "FieldError", "Health").contains(name)) {
-                complete((ObjectNode) schemas.get(name));
+                complete((ObjectNode) schemas.get(name), OMITTED_IF_NULL.getOrDefault(name, Set.of()));
             }
         }
         Set<String> used = new TreeSet<>(asked);
@@ -55,11 +60,17 @@ final class Schemas {
         }
     }
 
-    /** Every field is there, if only as null. */
-    private static void complete(ObjectNode schema) {
+    /** Every other field is there, if only as null. */
+    private static void complete(ObjectNode schema, Set<String> optional) {
         if (schema.has("properties")) {
             ArrayNode required = schema.putArray("required");
-            schema.get("properties").fieldNames().forEachRemaining(required::add);
+            for (var property : schema.get("properties").properties()) {
+                if (optional.contains(property.getKey())) {
+                    Words.present((ObjectNode) property.getValue());
+                } else {
+                    required.add(property.getKey());
+                }
+            }
         }
     }
 
@@ -107,7 +118,7 @@ final class Schemas {
         static void modern(JsonNode node) {
             if (node instanceof ObjectNode object) {
                 object.remove(object.properties().stream()
-                        .map(java.util.Map.Entry::getKey)
+                        .map(Map.Entry::getKey)
                         .filter(name -> name.startsWith("x-"))
                         .toList());
                 unwrapped(object);

@@ -1,5 +1,8 @@
 package dev.warren.system.documents;
 
+import dev.warren.events.ShopEvents;
+import dev.warren.events.ApprovalEvent;
+import dev.warren.system.topology.ApprovalAnswers;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.warren.events.Catalogue;
@@ -30,7 +33,7 @@ public final class ShopMessages {
 
     private ObjectNode complete() {
         schemas.addShared(Catalogue.sharedSchema());
-        for (EventType type : Catalogue.types()) {
+        for (EventType type : ShopEvents.types()) {
             message(type.name(), note(type));
             api.channel(type.name(), type.name(), exchange(type.exchange(), "topic"));
         }
@@ -41,12 +44,13 @@ public final class ShopMessages {
         for (Participant participant : SystemTopology.PARTICIPANTS) {
             operations(participant);
         }
+        approverOperations();
         Catalogue.requests().forEach(this::request);
         return document;
     }
 
     private static String note(EventType type) {
-        EventType newest = Catalogue.newest(type);
+        EventType newest = ShopEvents.newest(type);
         String older = newest.equals(type)
                 ? ""
                 : " This is an older version of %s and is published only if configured.".formatted(newest.name());
@@ -87,7 +91,7 @@ public final class ShopMessages {
     }
 
     private void operations(Participant participant) {
-        for (EventType type : Catalogue.types()) {
+        for (EventType type : ShopEvents.types()) {
             if (type.exchange().equals(participant.exchange())) {
                 publishes(participant, type.name(), true);
             }
@@ -98,6 +102,16 @@ public final class ShopMessages {
         for (String type : new TreeSet<>(RegistryEvent.types())) {
             publishes(participant, type, false);
             consumes(participant, type, "registry." + participant.name() + ".<uuid>");
+        }
+    }
+
+    private void approverOperations() {
+        api.receive(
+                "approver.hears." + ApprovalEvent.REQUESTED,
+                ApprovalEvent.REQUESTED,
+                "Each service in the setting orders.approvals consumes this event from its own queue.");
+        for (String type : new TreeSet<>(ApprovalAnswers.TYPES)) {
+            api.send("approver.says." + type, type, "An approver publishes this event.", true);
         }
     }
 

@@ -84,7 +84,7 @@ components:
           description: The $id of the JSON Schema, which order-service serves at /schemas/{type}.
         "cloudEvents:sequence":
           type: string
-          description: The position of the event among those of its subject. It starts at 1 and has no gaps.
+          description: The position of the event among those of its subject. It starts at 1 and has no gaps, except in an approver's answers.
           pattern: "^[1-9][0-9]*$"
         "cloudEvents:correlationid":
           type: string

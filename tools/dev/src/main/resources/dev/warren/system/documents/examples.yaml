@@ -29,6 +29,13 @@ OrderView: &order
   placedAt: &placed "2026-01-31T12:00:00.123Z"
   updatedAt: *placed
   fulfilledAt: null
+ApprovalsController.Approver:
+  name: stock
+  running: true
+ApprovalsController.ApprovalView:
+  awaiting: []
+  refusedBy: [stock]
+  refusalCode: out-of-stock
 OrderEventView:
   id: 019b2f51-091f-7c3e-a5d0-1b2c3d4e5f60
   type: user.credit-reserved.v1

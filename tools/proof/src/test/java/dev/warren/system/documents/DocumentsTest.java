@@ -1,5 +1,6 @@
 package dev.warren.system.documents;
 
+import dev.warren.events.ShopEvents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -27,6 +28,19 @@ class DocumentsTest {
     @Test
     void the_asyncapi_document_is_the_generated_one() throws IOException {
         assertUpToDate(DocumentsCommand.ASYNCAPI, ShopMessages.asyncApi());
+    }
+
+    @Test
+    void every_event_has_a_publisher_in_the_asyncapi_document() {
+        assertThat(found("\\.says\\.([a-z0-9.-]+)", ShopMessages.asyncApi())).containsAll(ShopEvents.names());
+    }
+
+    @Test
+    void an_order_need_not_have_the_fields_that_are_omitted_if_null() {
+        var order = Yaml.read(OpenApi.text()).at("/components/schemas/OrderView");
+
+        assertThat(order.get("properties").fieldNames()).toIterable().contains("reference", "refusalCode");
+        assertThat(order.get("required").toString()).contains("reason").doesNotContain("reference", "refusalCode");
     }
 
     @Test
