@@ -116,11 +116,13 @@ class OrderSagaVerificationTest {
     }
 
     private static DeciderVerifier<Order, OrderInput, Void> verifier(FakeParticipant<Credit> users) {
-        return verifier(users, Approvals.NONE);
+        var verifier = verifier(users, Approvals.NONE);
+        COMMANDS.forEach(verifier::mayReceive);
+        return verifier;
     }
 
     private static DeciderVerifier<Order, OrderInput, Void> verifier(FakeParticipant<Credit> users, Approvals approvals) {
-        var verifier = DeciderVerifier.of(
+        return DeciderVerifier.of(
                         new OrderSaga(Fixtures.DEADLINES, approvals), new PlaceOrder(Fixtures.aPurchase()), Order::isSettled)
                 .deadline(
                         order -> order instanceof Order.Open open ? open.deadline() : null,
@@ -137,8 +139,6 @@ class OrderSagaVerificationTest {
                                 || (it.stateOf(users) != Credit.RESERVED
                                         && it.stateOf(PAYMENTS) != Payment.CAPTURED
                                         && it.stateOf(PAYMENTS) != Payment.WAITS_FOR_CUSTOMER));
-        COMMANDS.forEach(verifier::mayReceive);
-        return verifier;
     }
 
     @Test
@@ -158,7 +158,7 @@ class OrderSagaVerificationTest {
         var stock = approver("stock");
         var fraud = approver("fraud");
         var verifier = verifier(users(become(Credit.RELEASED)), new Approvals("stock,fraud", Duration.ofMinutes(5)))
-                .participant(stock)
+                .mayReceive(new ResendRequest(ORDER)).participant(stock)
                 .participant(fraud)
                 .invariant("a payment follows both grants",
                         it -> it.stateOf(PAYMENTS) == Payment.NONE || it.stateOf(PAYMENTS) == Payment.CANCELLED_BEFORE_REQUEST
