@@ -24,7 +24,6 @@ import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.inject.Singleton;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
@@ -98,16 +97,16 @@ final class EventsController {
     @Singleton
     static final class EventOwners implements Owners {
 
-        private final List<String> approvers;
+        private final boolean hasApprovers;
 
         EventOwners(Approvals approvals) {
-            approvers = approvals.approvers();
+            hasApprovers = !approvals.approvers().isEmpty();
         }
 
         @Override
         public Optional<UUID> of(JsonNode data) {
-            // An approver may copy the request, and with it the user, into its answer.
-            if (approvers.contains(data.path("approver").asText())) {
+            // An approver may copy the request, and with it the user, into its answer. The type is not known here.
+            if (hasApprovers && data.has("approver") && data.has("orderId")) {
                 return Optional.empty();
             }
             try {

@@ -64,6 +64,8 @@ class ApprovalsIT {
             OrderId order = awaitingApproval();
             String withUser = """
                     {"orderId":"%s","userId":"%s","approver":"fraud","code":"declined"}""".formatted(order, USER);
+            byte[] unlisted = withUser.replace("fraud", "on-trial").getBytes(UTF_8);
+            service.say(ApprovalEvent.REFUSED, UUID.randomUUID().toString(), order.toString(), unlisted);
             service.say(ApprovalEvent.REFUSED, UUID.randomUUID().toString(), order.toString(), withUser.getBytes(UTF_8));
 
             awaitText("/orders/" + order + "/approval", "'refusedBy':['fraud'],'refusalCode':'declined'");
