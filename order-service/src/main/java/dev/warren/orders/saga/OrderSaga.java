@@ -66,10 +66,6 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
         this(deadlines, Approvals.NONE);
     }
 
-    public OrderSaga(Supplier<Deadlines> deadlines) {
-        this(deadlines, Approvals.NONE);
-    }
-
     public OrderSaga(Deadlines deadlines, Approvals approvals) {
         this(() -> deadlines, approvals);
     }
