@@ -56,7 +56,9 @@ final class BrokenDocuments {
             if (!isOptional) {
                 dropped(object, names, name, at);
             }
-            WrongValues.of(name, value).filter(wrong -> !(isOptional && wrong.isNull())).forEach(wrong -> replaced(object, name, wrong, at, at));
+            WrongValues.of(name, value)
+                    .filter(wrong -> !(isOptional && wrong.isNull()))
+                    .forEach(wrong -> replaced(object, name, wrong, at, at));
             if (value.has("currency")) {
                 WrongValues.sums(type, at).forEach(wrong -> replaced(object, name, wrong, at, at));
                 WrongValues.currencies(value).forEach(wrong -> replaced(object, name, wrong, at, at + ".amount"));

@@ -6,7 +6,6 @@ import dev.warren.Warren;
 import dev.warren.edge.settings.LiveSettings;
 import dev.warren.events.ApprovalEvent;
 import dev.warren.events.ContractModule;
-import dev.warren.events.EventContract;
 import dev.warren.events.OrderEvent;
 import dev.warren.events.OrderId;
 import dev.warren.events.Provider;
@@ -53,8 +52,8 @@ public final class OrderService {
                             "user.credit-reserved.v1",
                             "user.credit-refused.v1",
                             "user.credit-released.v1",
- ApprovalEvent.GRANTED,
- ApprovalEvent.REFUSED,
+                            ApprovalEvent.GRANTED,
+                            ApprovalEvent.REFUSED,
                             "payment.captured.v1",
                             "payment.declined.v1",
                             "payment.refunded.v1",
@@ -82,12 +81,16 @@ public final class OrderService {
     }
 
     @Context
-    Saga<OrderInput, Order> saga(Messaging messaging, Deadlines deadlines, Approvals approvals, OrderStates states, LiveSettings live) {
+    Saga<OrderInput, Order> saga(
+            Messaging messaging, Deadlines deadlines, Approvals approvals, OrderStates states, LiveSettings live) {
         List<String> approvers = approvals.approvers();
         if (approvers.isEmpty()) {
             log.info("Orders need no approval, because orders.approvals is not set");
         } else {
-            log.info("Orders need the approval of {} within {}", String.join(", ", approvers), approvals.approvalDeadline());
+            log.info(
+                    "Orders need the approval of {} within {}",
+                    String.join(", ", approvers),
+                    approvals.approvalDeadline());
         }
         return Warren.service(approvers.isEmpty() ? withoutApprovalBindings() : PARTICIPANT, CONTRACT, messaging)
                 .requestFormats(new Formats(ContractModule.forEvents()))
@@ -103,7 +106,8 @@ public final class OrderService {
         var answers = List.of(ApprovalEvent.GRANTED, ApprovalEvent.REFUSED);
         String queue = PARTICIPANT.queue();
         var sources = answers.stream()
-                .map(type -> new Routes.Source(type, queue, null, new Routes.Selector(type, null, Map.of()), new Routes.Id.MessageId()))
+                .map(type -> new Routes.Source(
+                        type, queue, null, new Routes.Selector(type, null, Map.of()), new Routes.Id.MessageId()))
                 .toList();
         var bound = new HashSet<>(PARTICIPANT.consumes());
         bound.removeAll(answers);

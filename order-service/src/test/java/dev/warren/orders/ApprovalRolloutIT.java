@@ -41,7 +41,8 @@ class ApprovalRolloutIT {
     private final Map<String, String> login = Map.of("rabbitmq.username", brokerUser, "rabbitmq.password", "test");
 
     @AutoClose
-    private final RunningOrderService shop = new RunningOrderService(0, Map.of(), ApprovalRolloutIT::earlierDefinitions);
+    private final RunningOrderService shop =
+            new RunningOrderService(0, Map.of(), ApprovalRolloutIT::earlierDefinitions);
 
     private static String earlierDefinitions(String vhost) {
         var consumed = new HashSet<>(OrderService.PARTICIPANT.consumes());
@@ -66,8 +67,10 @@ class ApprovalRolloutIT {
         try (var service = RunningService.start(shop.properties(), login)) {
             awaitWaitingFor("payment", service.client(), placeWithCredit(service.client()));
 
-            assertThat(service.client().get("/health").json(200).get("status").asText()).isEqualTo("UP");
-            assertThat(service.client().get("/orders/approvers").json(200).get("items")).isEmpty();
+            assertThat(service.client().get("/health").json(200).get("status").asText())
+                    .isEqualTo("UP");
+            assertThat(service.client().get("/orders/approvers").json(200).get("items"))
+                    .isEmpty();
         }
     }
 
@@ -75,7 +78,8 @@ class ApprovalRolloutIT {
     void the_setting_needs_the_new_definitions_and_answers_still_count_after_its_removal() throws IOException {
         OrderId order;
         try (var context = start(List.of("stock", "fraud"))) {
-            var client = new TestClient(context.getBean(EmbeddedServer.class).start().getURI());
+            var client =
+                    new TestClient(context.getBean(EmbeddedServer.class).start().getURI());
             await().untilAsserted(() -> assertThat(client.get("/health").text()).contains("order-approval.events"));
 
             String definitions = RunningOrderService.definitions(shop.vhost().name());
@@ -109,7 +113,14 @@ class ApprovalRolloutIT {
 
     private void grant(String definitions) throws IOException {
         JsonNode rights = new ObjectMapper().readTree(definitions).at("/permissions/0");
-        shop.vhost().admin().grant(brokerUser, shop.vhost().name(), rights.get("configure").asText(), rights.get("write").asText(), rights.get("read").asText());
+        shop.vhost()
+                .admin()
+                .grant(
+                        brokerUser,
+                        shop.vhost().name(),
+                        rights.get("configure").asText(),
+                        rights.get("write").asText(),
+                        rights.get("read").asText());
     }
 
     private OrderId placeWithCredit(TestClient client) {
@@ -119,6 +130,11 @@ class ApprovalRolloutIT {
     }
 
     private static void awaitWaitingFor(String what, TestClient client, OrderId order) {
-        await().until(() -> client.get("/orders/" + order).json(200).get("waitingFor").asText(), what::equals);
+        await().until(
+                        () -> client.get("/orders/" + order)
+                                .json(200)
+                                .get("waitingFor")
+                                .asText(),
+                        what::equals);
     }
 }

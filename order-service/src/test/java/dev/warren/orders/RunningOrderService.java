@@ -50,7 +50,11 @@ public final class RunningOrderService extends TestSurroundings {
     }
 
     static String definitions(String vhost) {
-        return Definitions.of(vhost, List.of(OrderService.PARTICIPANT, Somebody.INSTEAD_OF_USER_SERVICE), ShopEvents.names(), Set.of());
+        return Definitions.of(
+                vhost,
+                List.of(OrderService.PARTICIPANT, Somebody.INSTEAD_OF_USER_SERVICE),
+                ShopEvents.names(),
+                Set.of());
     }
 
     /** Starts the service; blocks until it is ready and hears its queue. */

@@ -54,7 +54,10 @@ class ApprovalsController {
      */
     @Introspected
     @JsonInclude(JsonInclude.Include.ALWAYS)
-    record ApprovalView(List<String> awaiting, List<String> refusedBy, @Nullable String refusalCode) {}
+    record ApprovalView(
+            List<String> awaiting,
+            List<String> refusedBy,
+            @Nullable String refusalCode) {}
 
     /** Lists the services that must approve each order, sorted by name. */
     @Get("/approvers")

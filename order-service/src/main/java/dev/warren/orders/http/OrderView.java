@@ -53,7 +53,7 @@ record OrderView(
         Instant updatedAt,
         @Nullable Instant fulfilledAt,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String reference,
- @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String refusalCode) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String refusalCode) {
 
     static OrderView of(Order order) {
         var placed = order.purchase().placed();
@@ -73,14 +73,16 @@ record OrderView(
                 order.progress().placedAt(),
                 order.progress().updatedAt(),
                 order.fulfilledAt(),
- order.purchase().reference(), order.refusal() instanceof Order.Refusal refusal ? refusal.code() : null);
+                order.purchase().reference(),
+                order.refusal() instanceof Order.Refusal refusal ? refusal.code() : null);
     }
 
     private static @Nullable String waitingFor(Order order) {
         return switch (order) {
             case Order.AwaitingCredit it -> "credit";
             case Order.AwaitingApproval it -> "approval";
-            case Order.AwaitingPayment it -> it.delay() == null ? "payment" : it.delay().party();
+            case Order.AwaitingPayment it ->
+                it.delay() == null ? "payment" : it.delay().party();
             case Confirmed it -> null;
             case Cancelled it ->
                 switch (it.outstanding()) {

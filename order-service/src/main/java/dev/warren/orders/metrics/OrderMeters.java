@@ -140,8 +140,10 @@ public final class OrderMeters {
                 return List.of();
             }
             // The status PLACED covers both the credit check and the approval.
-            var since = before instanceof Order.AwaitingApproval ? age(after) : Duration.between(
-                    before.progress().updatedAt(), after.progress().updatedAt());
+            var since = before instanceof Order.AwaitingApproval
+                    ? age(after)
+                    : Duration.between(
+                            before.progress().updatedAt(), after.progress().updatedAt());
             return List.of(new Step(Optional.of(before.status()), after.status(), since, age(after)));
         }
 

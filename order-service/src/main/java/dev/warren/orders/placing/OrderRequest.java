@@ -148,7 +148,9 @@ public record OrderRequest(
         var ordered = items.stream().map(Item::toOrderItem).toList();
         if (isFree()) {
             return new Purchase(
-                    new FreeOrderConfirmed(id, userId, ordered, OrderItem.total(ordered), country), idempotencyKey, reference);
+                    new FreeOrderConfirmed(id, userId, ordered, OrderItem.total(ordered), country),
+                    idempotencyKey,
+                    reference);
         }
         var method =
                 PaymentMethod.spelled(required("paymentMethod", paymentMethod)).returningTo(returnUrl);

@@ -23,7 +23,13 @@ public final class Placing {
     private final NoArgGenerator ids;
     private final IdempotentOrders orders;
 
-    Placing(CheckoutRules rules, OpenOrders openOrders, Pricing pricing, Customers customers, NoArgGenerator ids, IdempotentOrders orders) {
+    Placing(
+            CheckoutRules rules,
+            OpenOrders openOrders,
+            Pricing pricing,
+            Customers customers,
+            NoArgGenerator ids,
+            IdempotentOrders orders) {
         this.rules = rules;
         this.openOrders = openOrders;
         this.pricing = pricing;
@@ -51,7 +57,9 @@ public final class Placing {
         var context = PropagatedContext.getOrEmpty();
         return pricing.price(request, key)
                 .thenCompose(this::requireKnownUserIfFree)
-                .thenComposeAsync(priced -> submit(priced, key), next -> context.wrap(next).run());
+                .thenComposeAsync(
+                        priced -> submit(priced, key),
+                        next -> context.wrap(next).run());
     }
 
     /** The credit step rejects unknown users, but a free order skips it. */

@@ -6,7 +6,6 @@ import dev.warren.messaging.UnavailableException;
 import dev.warren.orders.prices.Price;
 import dev.warren.orders.prices.Prices;
 import dev.warren.orders.saga.Order;
-import dev.warren.orders.saga.Purchase;
 import dev.warren.orders.storage.Orders;
 import io.micronaut.http.HttpStatus;
 import jakarta.inject.Singleton;
@@ -62,8 +61,8 @@ public final class Pricing {
 
     CompletableFuture<OrderRequest> price(OrderRequest request, @Nullable String key) {
         return hasList()
-                .thenCompose(
-                        exists -> exists ? read(() -> listed(request, key)) : CompletableFuture.completedFuture(request));
+                .thenCompose(exists ->
+                        exists ? read(() -> listed(request, key)) : CompletableFuture.completedFuture(request));
     }
 
     /** @throws ProblemException 400 if the payment provider cannot charge this total */

@@ -17,7 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param approvalDeadline how long an order waits for its approvers before it is cancelled, 1 ms to 24 h
  */
 @ConfigurationProperties("orders")
-public record Approvals(@Nullable String approvals, @Bindable(defaultValue = "5m") Duration approvalDeadline) {
+public record Approvals(
+        @Nullable String approvals,
+        @Bindable(defaultValue = "5m") Duration approvalDeadline) {
 
     public static final Approvals NONE = new Approvals(null, Duration.ofMinutes(5));
 
@@ -40,6 +42,10 @@ public record Approvals(@Nullable String approvals, @Bindable(defaultValue = "5m
     private static List<String> names(@Nullable String setting) {
         return setting == null || setting.isBlank()
                 ? List.of()
-                : Stream.of(setting.split(",", -1)).map(String::strip).distinct().sorted().toList();
+                : Stream.of(setting.split(",", -1))
+                        .map(String::strip)
+                        .distinct()
+                        .sorted()
+                        .toList();
     }
 }

@@ -142,7 +142,13 @@ public sealed interface Order {
             @Nullable Refusal refusal)
             implements Order {
 
-        public Cancelled(Purchase purchase, Progress progress, CancellationReason reason, Outstanding outstanding, boolean byStaff, @Nullable Instant fulfilledAt) {
+        public Cancelled(
+                Purchase purchase,
+                Progress progress,
+                CancellationReason reason,
+                Outstanding outstanding,
+                boolean byStaff,
+                @Nullable Instant fulfilledAt) {
             this(purchase, progress, reason, outstanding, byStaff, fulfilledAt, null);
         }
 

@@ -102,8 +102,9 @@ public sealed interface OrderInput {
             case ApprovalEvent.ApprovalGranted it -> new ApprovalGranted(it.orderId(), it.approver());
             case ApprovalEvent.ApprovalRefused it -> new ApprovalRefused(it.orderId(), it.approver(), it.code());
             default ->
-                throw new IllegalArgumentException("order-service does not consume "
-                        + event.getClass().getSimpleName() + "; it consumes only credit and payment events, and the answers of approvers");
+                throw new IllegalArgumentException(
+                        "order-service does not consume " + event.getClass().getSimpleName()
+                                + "; it consumes only credit and payment events, and the answers of approvers");
         };
     }
 }

@@ -98,7 +98,8 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                 };
             case AwaitingCredit it ->
                 switch (input) {
-                    case CreditReserved answer -> afterCreditCheck(it.purchase(), it.progress().next(now), now);
+                    case CreditReserved answer ->
+                        afterCreditCheck(it.purchase(), it.progress().next(now), now);
                     case CreditRefused answer -> cancel(it, because(answer.reason()), NOTHING, now);
                     case PaymentCaptured answer -> impossible(answer, "no payment has been requested yet");
                     case PaymentDeclined answer -> impossible(answer, "no payment has been requested yet");
@@ -106,7 +107,8 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                     case CancelOrder command -> cancelByStaff(it, RELEASE, now);
                     case CancelOwnOrder command -> cancel(it, BY_CUSTOMER, RELEASE, now);
                     case FulfillOrder command -> notConfirmed(it);
-                    case ResendRequest command -> publish(it.again(now), it.purchase().placed());
+                    case ResendRequest command ->
+                        publish(it.again(now), it.purchase().placed());
                     case CreditReleased answer -> ignore();
                     case PaymentRefunded answer -> ignore();
                     case PaymentDelayed answer -> impossible(answer, "no payment has been requested yet");
@@ -214,7 +216,8 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
 
     /** Only the last grant changes the progress, because the customer sees nothing of the others. */
     private Decision<Order, Void> grant(AwaitingApproval it, String approver, Instant now) {
-        var others = it.pending().stream().filter(name -> !name.equals(approver)).toList();
+        var others =
+                it.pending().stream().filter(name -> !name.equals(approver)).toList();
         return others.isEmpty()
                 ? proceed(it.purchase(), it.progress().next(now), now)
                 : Decision.become(new AwaitingApproval(it.purchase(), it.progress(), it.deadline(), others));
@@ -223,7 +226,8 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
     /** Consumers see a cancellation by staff, because the released events cannot gain a reason. */
     private static Decision<Order, Void> refuse(AwaitingApproval it, List<String> approvers, String code, Instant now) {
         var refusal = new Order.Refusal(approvers, code);
-        var cancelled = new Cancelled(it.purchase(), it.progress().next(now), BY_CUSTOMER, owedFor(it), true, null, refusal);
+        var cancelled =
+                new Cancelled(it.purchase(), it.progress().next(now), BY_CUSTOMER, owedFor(it), true, null, refusal);
         return publish(cancelled, cancellation(cancelled));
     }
 
@@ -278,7 +282,8 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
 
     private static Decision<Order, Void> fulfill(Confirmed it, Instant now) {
         var order = it.purchase();
-        return publish(new Confirmed(order, it.progress().next(now), now), new OrderFulfilled(order.id(), order.userId()));
+        return publish(
+                new Confirmed(order, it.progress().next(now), now), new OrderFulfilled(order.id(), order.userId()));
     }
 
     private static Decision<Order, Void> notConfirmed(Order it) {

@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param idempotencyKey under which the user may send the same order again, or null
  * @param reference the shop's own cart or order number, or null
  */
-public record Purchase(Placement placed, @Nullable String idempotencyKey, @Nullable String reference) {
+public record Purchase(
+        Placement placed,
+        @Nullable String idempotencyKey,
+        @Nullable String reference) {
 
     public Purchase(Placement placed, @Nullable String idempotencyKey) {
         this(placed, idempotencyKey, null);

@@ -60,7 +60,7 @@ final class OrderRows {
                     ofPurchase("delivery_country", "text", it -> it.placed().deliveryCountry()),
                     ofPurchase("placed", "text", OrderRows::placedEvent),
                     ofPurchase("idempotency_key", "text", Purchase::idempotencyKey),
- ofPurchase("reference", "text", Purchase::reference),
+                    ofPurchase("reference", "text", Purchase::reference),
                     fixed("placed_at", "timestamptz", it -> it.progress().placedAt()),
                     column("status", "text", it -> it.status().name()),
                     column("reason", "text", it -> it instanceof Cancelled cancelled ? cancelled.reason() : null),
@@ -122,7 +122,10 @@ final class OrderRows {
                         CancellationReason.valueOf(row.text("reason")),
                         Outstanding.valueOf(row.text("outstanding")),
                         row.flag("cancelled_by_staff"),
- row.time("fulfilled_at"), row.text("refusal_code") == null ? null : new Refusal(names(row, "refused_by"), row.text("refusal_code")));
+                        row.time("fulfilled_at"),
+                        row.text("refusal_code") == null
+                                ? null
+                                : new Refusal(names(row, "refused_by"), row.text("refusal_code")));
             case CREDIT_RESERVED ->
                 new Order.AwaitingPayment(
                         purchase,
@@ -131,7 +134,10 @@ final class OrderRows {
                         row.text("delayed_by") == null
                                 ? null
                                 : new Order.Delay(row.text("delayed_by"), row.number("delay_sequence")));
-            case PLACED -> row.text("awaiting") == null ? new Order.AwaitingCredit(purchase, progress, row.time("deadline")) : new AwaitingApproval(purchase, progress, row.time("deadline"), names(row, "awaiting"));
+            case PLACED ->
+                row.text("awaiting") == null
+                        ? new Order.AwaitingCredit(purchase, progress, row.time("deadline"))
+                        : new AwaitingApproval(purchase, progress, row.time("deadline"), names(row, "awaiting"));
         };
     }
 

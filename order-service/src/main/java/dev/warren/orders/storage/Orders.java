@@ -119,7 +119,9 @@ public final class Orders {
         var all = which.and(Condition.of(
                 "reference >= ? and (reference, id) < (?, ?)", reference, reference, below.orElse(ABOVE_ALL)));
         return OrderRows.TABLE.select(
-                database, all.sql() + " order by reference desc, id desc limit " + limit, all.values().toArray());
+                database,
+                all.sql() + " order by reference desc, id desc limit " + limit,
+                all.values().toArray());
     }
 
     /** How many are neither confirmed nor cancelled, counted up to {@code limit}. */

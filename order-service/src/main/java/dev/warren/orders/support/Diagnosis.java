@@ -90,10 +90,7 @@ public record Diagnosis(Messaging messaging, LiveInstances instances, Provider p
             return new Advice(service + ", which is not running", "start the service with ./warren up", false);
         }
         if (pausedServices().contains(service)) {
-            return new Advice(
-                    service + ", which is paused",
-                    resume(service),
-                    false);
+            return new Advice(service + ", which is paused", resume(service), false);
         }
         String behind = provider == Provider.STRIPE ? " and Stripe" : " and the payment provider";
         String resend = RESEND + wait;

@@ -70,7 +70,8 @@ public final class Finding {
         List<Order> referenced = text.matches(ApprovalEvent.REFERENCE)
                 ? orders.pageOfReference(text, filter, page.after(), page.limit() + 1)
                 : List.of();
-        var byReference = new Matches("OrderReference", Page.of(referenced, page, it -> it.id().value()));
+        var byReference = new Matches(
+                "OrderReference", Page.of(referenced, page, it -> it.id().value()));
         List<Clue> clues;
         try {
             clues = Clue.of(text);

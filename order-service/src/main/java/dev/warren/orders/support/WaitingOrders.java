@@ -104,7 +104,8 @@ public final class WaitingOrders {
                 GROUPS,
                 row -> {
                     Wait wait = row.constant(Wait.class, "wait");
-                    var advice = diagnosis.of(wait, new TreeSet<>(List.of(row.text("approvers").split(","))));
+                    var advice = diagnosis.of(
+                            wait, new TreeSet<>(List.of(row.text("approvers").split(","))));
                     return new Group(
                             wait,
                             row.number("count"),

@@ -101,7 +101,11 @@ class AccessIT {
                                     .andSupport()
                                     .operators("GET /orders?q=12.50", null)
                                     .operators("GET /orders/searches", null)
-                                    .operators("GET /orders/approvers", null).andSupport().operators("GET /orders/{id}/approval", null).andSupport().operators("GET /orders/waiting", null)
+                                    .operators("GET /orders/approvers", null)
+                                    .andSupport()
+                                    .operators("GET /orders/{id}/approval", null)
+                                    .andSupport()
+                                    .operators("GET /orders/waiting", null)
                                     .andSupport()
                                     .operators("POST /orders/waiting/resend?cause=BANK", "")
                                     .andSupport()
@@ -170,10 +174,15 @@ class AccessIT {
         String[] ada = {"Authorization", "Bearer " + TestTokens.customer(ADA)};
         String[] bob = {"Authorization", "Bearer " + TestTokens.customer(BOB)};
         String body = Bodies.withReference("cart-1");
-        String adas = service.post("/orders", body.replace(Bodies.USER, ADA), ada).id();
+        String adas =
+                service.post("/orders", body.replace(Bodies.USER, ADA), ada).id();
         service.post("/orders", body.replace(Bodies.USER, BOB), bob).json(202);
 
-        assertThat(service.client().get("/orders?reference=cart-1", ada).json(200).findValuesAsText("id")).containsExactly(adas);
+        assertThat(service.client()
+                        .get("/orders?reference=cart-1", ada)
+                        .json(200)
+                        .findValuesAsText("id"))
+                .containsExactly(adas);
     }
 
     private List<String> amounts(String path, String token) {

@@ -40,9 +40,13 @@ class ApprovalsIT {
     void staff_see_who_is_awaited_and_the_customer_sees_no_change_until_the_last_grant() {
         OrderId order = awaitingApproval();
         Answer before = get("/orders/" + order, customer);
-        assertThat(before.text()).contains("\"PLACED\"", "\"waitingFor\":\"approval\"").doesNotContain("refusalCode", "fraud");
+        assertThat(before.text())
+                .contains("\"PLACED\"", "\"waitingFor\":\"approval\"")
+                .doesNotContain("refusalCode", "fraud");
         awaitText("/orders/approvers", "[{'name':'fraud','running':false},{'name':'order-service','running':true}]");
-        awaitText("/orders/waiting", "'APPROVAL','orders':1,'waitsFor':'fraud and order-service, of which fraud is not running'");
+        awaitText(
+                "/orders/waiting",
+                "'APPROVAL','orders':1,'waitsFor':'fraud and order-service, of which fraud is not running'");
 
         service.publish(new ApprovalEvent.ApprovalGranted(order, "fraud"));
         awaitText("/orders/" + order + "/approval", "{'awaiting':['order-service'],'refusedBy':[],'refusalCode':null}");
@@ -66,12 +70,18 @@ class ApprovalsIT {
                     {"orderId":"%s","userId":"%s","approver":"fraud","code":"declined"}""".formatted(order, USER);
             byte[] unlisted = withUser.replace("fraud", "on-trial").getBytes(UTF_8);
             service.say(ApprovalEvent.REFUSED, UUID.randomUUID().toString(), order.toString(), unlisted);
-            service.say(ApprovalEvent.REFUSED, UUID.randomUUID().toString(), order.toString(), withUser.getBytes(UTF_8));
+            service.say(
+                    ApprovalEvent.REFUSED, UUID.randomUUID().toString(), order.toString(), withUser.getBytes(UTF_8));
 
             awaitText("/orders/" + order + "/approval", "'refusedBy':['fraud'],'refusalCode':'declined'");
-            assertThat(get("/orders/" + order, customer).text()).contains("\"refusalCode\":\"declined\"").doesNotContain("fraud");
-            assertThat(get("/orders/" + order + "/events", customer).text()).contains(ApprovalEvent.REFUSED).doesNotContain("fraud");
-            await().until(() -> staff.types().contains(ApprovalEvent.REFUSED) && own.types().contains("order.cancelled.v1"));
+            assertThat(get("/orders/" + order, customer).text())
+                    .contains("\"refusalCode\":\"declined\"")
+                    .doesNotContain("fraud");
+            assertThat(get("/orders/" + order + "/events", customer).text())
+                    .contains(ApprovalEvent.REFUSED)
+                    .doesNotContain("fraud");
+            await().until(() ->
+                    staff.types().contains(ApprovalEvent.REFUSED) && own.types().contains("order.cancelled.v1"));
             assertThat(own.types()).contains(ApprovalEvent.REQUESTED).doesNotContain(ApprovalEvent.REFUSED);
         }
     }
@@ -88,11 +98,13 @@ class ApprovalsIT {
 
     @Test
     void the_schema_of_every_event_is_served() {
-        assertThat(ShopEvents.names()).allMatch(type -> service.get("/schemas/" + type).status() == 200);
+        assertThat(ShopEvents.names())
+                .allMatch(type -> service.get("/schemas/" + type).status() == 200);
     }
 
     private OrderId awaitingApproval() {
-        var order = OrderId.parse(service.post("/orders", Bodies.withReference("cart-1042"), customer).id());
+        var order = OrderId.parse(service.post("/orders", Bodies.withReference("cart-1042"), customer)
+                .id());
         assertThat(expectEvent(order, "order.placed.v2")).doesNotContain("cart-1042");
         service.publish(new UserEvent.CreditReserved(order, USER, TOTAL));
         assertThat(expectEvent(order, ApprovalEvent.REQUESTED)).contains("cart-1042");

@@ -26,14 +26,20 @@ class ReferencesIT {
 
     @Test
     void an_order_has_the_field_only_if_it_has_a_reference_also_with_a_price_list() {
-        assertThat(service.post("/orders", Bodies.anOrder()).json(202).has("reference")).isFalse();
+        assertThat(service.post("/orders", Bodies.anOrder()).json(202).has("reference"))
+                .isFalse();
         service.post("/prices", """
                 {"prices": [{"sku": "JAM", "price": {"amount": "3.00", "currency": "EUR"}}]}""");
         try {
-            String body = Bodies.order("{\"sku\":\"JAM\",\"quantity\":1}").replace("],", "],\"reference\":\" <b>{a,b}\",");
+            String body =
+                    Bodies.order("{\"sku\":\"JAM\",\"quantity\":1}").replace("],", "],\"reference\":\" <b>{a,b}\",");
             String order = service.post("/orders", body).id();
 
-            assertThat(service.get("/orders/" + order).json(200).get("reference").asText()).isEqualTo(" <b>{a,b}");
+            assertThat(service.get("/orders/" + order)
+                            .json(200)
+                            .get("reference")
+                            .asText())
+                    .isEqualTo(" <b>{a,b}");
         } finally {
             service.delete("/prices?sku=JAM");
         }
@@ -77,7 +83,8 @@ class ReferencesIT {
     void a_reference_follows_the_other_matches_of_a_search_and_never_displaces_them() {
         String body = Bodies.order(Bodies.item("TEA", "1", "77.31", "EUR"));
         String first = service.post("/orders", body).id();
-        String second = service.post("/orders", body.replace("],", "],\"reference\":\"77.31\",")).id();
+        String second = service.post("/orders", body.replace("],", "],\"reference\":\"77.31\","))
+                .id();
         String byReference = place("77.31");
 
         assertThat(ids("q=77.31")).containsExactly(second, first, byReference);
@@ -95,7 +102,9 @@ class ReferencesIT {
         JsonNode page = service.get("/orders?" + query).json(200);
         var ids = new ArrayList<>(page.findValuesAsText("id"));
         while (page.hasNonNull("nextCursor")) {
-            page = service.get("/orders?" + query + "&cursor=" + page.get("nextCursor").asText()).json(200);
+            page = service.get("/orders?" + query + "&cursor="
+                            + page.get("nextCursor").asText())
+                    .json(200);
             ids.addAll(page.findValuesAsText("id"));
         }
         return ids;

@@ -101,7 +101,10 @@ class OrderMetersTest {
     }
 
     private double refused(String cause) {
-        return registry.get("warren.orders.refused").tag("cause", cause).counter().count();
+        return registry.get("warren.orders.refused")
+                .tag("cause", cause)
+                .counter()
+                .count();
     }
 
     private double orders(String status) {

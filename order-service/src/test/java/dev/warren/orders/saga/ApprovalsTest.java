@@ -48,18 +48,24 @@ class ApprovalsTest {
     @Test
     void reserved_credit_publishes_one_request_with_the_reference_and_starts_the_deadline() {
         var purchase = aPurchaseWithReference();
-        Story.of(saga).givenState(anOrderAwaitingCredit(purchase)).at(NOW)
+        Story.of(saga)
+                .givenState(anOrderAwaitingCredit(purchase))
+                .at(NOW)
                 .when(new CreditReserved(ORDER, USER, TOTAL))
-                .expectState(new AwaitingApproval(purchase, new Progress(2, START, NOW), NOW.plus(DEADLINE), List.of("fraud", "stock")))
-                .expectPublished(new PublishedEvent(new ApprovalRequested(ORDER, USER, Fixtures.ITEMS, TOTAL, "DE", "cart-1042"), 2, NOW));
+                .expectState(new AwaitingApproval(
+                        purchase, new Progress(2, START, NOW), NOW.plus(DEADLINE), List.of("fraud", "stock")))
+                .expectPublished(new PublishedEvent(
+                        new ApprovalRequested(ORDER, USER, Fixtures.ITEMS, TOTAL, "DE", "cart-1042"), 2, NOW));
     }
 
     @Test
     void a_free_order_begins_with_the_request_and_is_confirmed_by_the_last_grant() {
         var free = aFreePurchase().placed();
-        Story.of(saga).at(NOW)
+        Story.of(saga)
+                .at(NOW)
                 .when(new PlaceOrder(aFreePurchase()))
-                .expectPublished(new PublishedEvent(new ApprovalRequested(ORDER, USER, free.items(), free.total(), "JP", null), 1, NOW))
+                .expectPublished(new PublishedEvent(
+                        new ApprovalRequested(ORDER, USER, free.items(), free.total(), "JP", null), 1, NOW))
                 .when(new ApprovalGranted(ORDER, "fraud"))
                 .when(new ApprovalGranted(ORDER, "stock"))
                 .expectPublished(new PublishedEvent(free, 2, NOW));
@@ -67,34 +73,44 @@ class ApprovalsTest {
 
     @Test
     void a_partial_grant_only_removes_its_name_which_a_resend_does_not_restore() {
-        Story.of(saga).givenState(waiting).at(NOW)
+        Story.of(saga)
+                .givenState(waiting)
+                .at(NOW)
                 .when(new ApprovalGranted(ORDER, "stock"))
                 .expectState(anOrderAwaitingApproval(aPurchase(), "fraud"))
                 .when(new ResendRequest(ORDER))
-                .expectState(new AwaitingApproval(aPurchase(), new Progress(3, START, NOW), waiting.deadline(), List.of("fraud")));
+                .expectState(new AwaitingApproval(
+                        aPurchase(), new Progress(3, START, NOW), waiting.deadline(), List.of("fraud")));
     }
 
     @Test
     void a_postponed_order_still_awaits_its_approvers() {
-        assertThat(waiting.postponed(DEADLINE)).isEqualTo(new AwaitingApproval(aPurchase(), waiting.progress(), waiting.deadline().plus(DEADLINE), waiting.pending()));
+        assertThat(waiting.postponed(DEADLINE))
+                .isEqualTo(new AwaitingApproval(
+                        aPurchase(), waiting.progress(), waiting.deadline().plus(DEADLINE), waiting.pending()));
     }
 
     @Test
     void a_refusal_is_published_as_a_cancellation_by_staff_and_survives_a_resend_and_the_release() {
         var refusal = new Refusal(List.of("stock"), "out-of-stock");
-        Story.of(saga).givenState(waiting).at(NOW)
+        Story.of(saga)
+                .givenState(waiting)
+                .at(NOW)
                 .when(new ApprovalRefused(ORDER, "stock", "out-of-stock"))
                 .expectEvents(new OrderCancelled(ORDER, USER, TOTAL, BY_CUSTOMER, true))
                 .when(new ResendRequest(ORDER))
                 .when(new CreditReleased(ORDER, USER, TOTAL))
-                .expectState(new Cancelled(aPurchase(), new Progress(4, START, NOW), BY_CUSTOMER, NOTHING, true, null, refusal));
+                .expectState(new Cancelled(
+                        aPurchase(), new Progress(4, START, NOW), BY_CUSTOMER, NOTHING, true, null, refusal));
     }
 
     @Test
     void the_deadline_is_a_refusal_by_every_silent_approver() {
         var refusal = new Refusal(List.of("fraud", "stock"), "timeout");
         var progress = new Progress(3, START, waiting.deadline());
-        Story.of(saga).givenState(waiting).at(waiting.deadline())
+        Story.of(saga)
+                .givenState(waiting)
+                .at(waiting.deadline())
                 .when(new DeadlinePassed(ORDER))
                 .expectState(new Cancelled(aPurchase(), progress, BY_CUSTOMER, RELEASE, true, null, refusal));
     }
@@ -108,11 +124,13 @@ class ApprovalsTest {
     @ParameterizedTest
     @ValueSource(strings = {",", "stock,", "stock,,fraud", "stock fraud", "stock;fraud", "Stock", "../stock"})
     void a_malformed_setting_is_rejected_with_its_value(String setting) {
-        assertThatThrownBy(() -> new Approvals(setting, DEADLINE)).hasMessageContainingAll("orders.approvals", '"' + setting + '"');
+        assertThatThrownBy(() -> new Approvals(setting, DEADLINE))
+                .hasMessageContainingAll("orders.approvals", '"' + setting + '"');
     }
 
     @Test
     void the_deadline_must_be_positive() {
-        assertThatThrownBy(() -> new Approvals("stock", Duration.ZERO)).hasMessageContaining("orders.approval-deadline");
+        assertThatThrownBy(() -> new Approvals("stock", Duration.ZERO))
+                .hasMessageContaining("orders.approval-deadline");
     }
 }

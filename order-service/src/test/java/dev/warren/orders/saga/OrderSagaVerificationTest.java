@@ -121,9 +121,12 @@ class OrderSagaVerificationTest {
         return verifier;
     }
 
-    private static DeciderVerifier<Order, OrderInput, Void> verifier(FakeParticipant<Credit> users, Approvals approvals) {
+    private static DeciderVerifier<Order, OrderInput, Void> verifier(
+            FakeParticipant<Credit> users, Approvals approvals) {
         return DeciderVerifier.of(
-                        new OrderSaga(Fixtures.DEADLINES, approvals), new PlaceOrder(Fixtures.aPurchase()), Order::isSettled)
+                        new OrderSaga(Fixtures.DEADLINES, approvals),
+                        new PlaceOrder(Fixtures.aPurchase()),
+                        Order::isSettled)
                 .deadline(
                         order -> order instanceof Order.Open open ? open.deadline() : null,
                         order -> new DeadlinePassed(ORDER))
@@ -158,10 +161,13 @@ class OrderSagaVerificationTest {
         var stock = approver("stock");
         var fraud = approver("fraud");
         var verifier = verifier(users(become(Credit.RELEASED)), new Approvals("stock,fraud", Duration.ofMinutes(5)))
-                .mayReceive(new ResendRequest(ORDER)).participant(stock)
+                .mayReceive(new ResendRequest(ORDER))
+                .participant(stock)
                 .participant(fraud)
-                .invariant("a payment follows both grants",
-                        it -> it.stateOf(PAYMENTS) == Payment.NONE || it.stateOf(PAYMENTS) == Payment.CANCELLED_BEFORE_REQUEST
+                .invariant(
+                        "a payment follows both grants",
+                        it -> it.stateOf(PAYMENTS) == Payment.NONE
+                                || it.stateOf(PAYMENTS) == Payment.CANCELLED_BEFORE_REQUEST
                                 || (it.stateOf(stock) == Approval.GRANTED && it.stateOf(fraud) == Approval.GRANTED));
 
         assertThat(verifier.verify().statesAtBound()).isZero();
@@ -170,10 +176,11 @@ class OrderSagaVerificationTest {
     private static FakeParticipant<Approval> approver(String name) {
         var grant = become(Approval.GRANTED).reply(new ApprovalGranted(ORDER, name));
         var refuse = become(Approval.REFUSED).reply(new ApprovalRefused(ORDER, name, "no"));
-        return FakeParticipant.of(name, Approval.NONE).on(ApprovalRequested.class, (approval, request) -> switch (approval) {
-            case NONE -> List.of(grant, refuse);
-            case GRANTED -> List.of(grant);
-            case REFUSED -> List.of(refuse);
-        });
+        return FakeParticipant.of(name, Approval.NONE)
+                .on(ApprovalRequested.class, (approval, request) -> switch (approval) {
+                    case NONE -> List.of(grant, refuse);
+                    case GRANTED -> List.of(grant);
+                    case REFUSED -> List.of(refuse);
+                });
     }
 }

@@ -5,8 +5,6 @@ import static dev.warren.orders.Fixtures.aFreePurchase;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.events.CreditRefusal;
-import dev.warren.events.OrderEvent;
-import dev.warren.events.OrderItem;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.Decision.Contradiction;
 import dev.warren.messaging.Decision.Decided;
@@ -28,7 +26,6 @@ import dev.warren.simulation.Story;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.joda.money.Money;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

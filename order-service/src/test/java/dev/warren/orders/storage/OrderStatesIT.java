@@ -252,10 +252,12 @@ class OrderStatesIT {
             deadline                   | true  | CANCELLED       | CREDIT_TIMEOUT | RELEASE
             cancellation               | true  | CANCELLED       | BY_CUSTOMER    | RELEASE
             """)
-    void an_earlier_release_cannot_advance_an_order_that_awaits_approval(String input, boolean isFree, String status, String reason, String outstanding) throws SQLException {
+    void an_earlier_release_cannot_advance_an_order_that_awaits_approval(
+            String input, boolean isFree, String status, String reason, String outstanding) throws SQLException {
         insert(anOrderAwaitingApproval(isFree ? aFreePurchase() : aPurchase(), "stock"));
 
-        assertThatThrownBy(() -> updateAsEarlierRelease(status, reason, outstanding)).hasMessageContaining("orders_approval_check");
+        assertThatThrownBy(() -> updateAsEarlierRelease(status, reason, outstanding))
+                .hasMessageContaining("orders_approval_check");
     }
 
     @Test

@@ -47,8 +47,10 @@ class OrdersIT {
 
     /** The older half of the orders shares a reference, and the newer half belongs to one customer. */
     @ParameterizedTest
-    @CsvSource({"shared, , 2", "shared, 7, 2", "shared, 5000, 0", "cart-10001, , 1", "cart-10001, 5000, 1", "cart, , 0"})
-    void a_reference_is_found_without_reading_other_orders(String reference, Integer customer, int found) throws SQLException {
+    @CsvSource({"shared, , 2", "shared, 7, 2", "shared, 5000, 0", "cart-10001, , 1", "cart-10001, 5000, 1", "cart, , 0"
+    })
+    void a_reference_is_found_without_reading_other_orders(String reference, Integer customer, int found)
+            throws SQLException {
         DATABASE.setMaximumPoolSize(1);
         DATABASE.executeAsOwner("""
                 insert into orders (id, user_id, reference, items, total_minor, currency, payment_method, placed_at, status, sequence, updated_at)
@@ -62,7 +64,8 @@ class OrdersIT {
         long before = ordersRead();
 
         for (int asked = 0; asked < OFTEN; asked++) {
-            assertThat(new Orders(DATABASE).pageOfReference(reference, which, Optional.empty(), 2)).hasSize(found);
+            assertThat(new Orders(DATABASE).pageOfReference(reference, which, Optional.empty(), 2))
+                    .hasSize(found);
         }
 
         assertThat(ordersRead() - before).isLessThan(10 * OFTEN);
