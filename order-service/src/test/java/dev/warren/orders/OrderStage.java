@@ -1,12 +1,11 @@
 package dev.warren.orders;
 
-import java.util.HashMap;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.warren.events.ShopEvents;
 import dev.warren.events.OrderEvent.Placement;
 import dev.warren.events.OrderId;
+import dev.warren.events.ShopEvents;
 import dev.warren.local.fixtures.Flow;
 import dev.warren.local.fixtures.FlowEvent;
 import dev.warren.local.fixtures.Stage;
@@ -14,6 +13,7 @@ import dev.warren.messaging.Commands;
 import dev.warren.messaging.topology.Definitions;
 import dev.warren.orders.saga.OrderInput;
 import dev.warren.orders.saga.Purchase;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,7 +91,9 @@ final class OrderStage extends Stage {
     }
 
     private Optional<FlowEvent> approvalRequest() {
-        return own.stream().filter(event -> event.isA("order.approval-requested")).findFirst();
+        return own.stream()
+                .filter(event -> event.isA("order.approval-requested"))
+                .findFirst();
     }
 
     /** No event lists the approvers. The one whose answer ended the wait is enough to cause the same events. */
@@ -110,8 +112,10 @@ final class OrderStage extends Stage {
         int index = own.indexOf(event);
         boolean wasCancelled = own.subList(0, index).stream().anyMatch(OrderStage::isCancellation);
         if (index == 0) {
-            String reference = approvalRequest().map(it -> it.data().path("reference").textValue()).orElse(null);
-submit(new OrderInput.PlaceOrder(new Purchase(placement(event, scene), null, reference)), scene);
+            String reference = approvalRequest()
+                    .map(it -> it.data().path("reference").textValue())
+                    .orElse(null);
+            submit(new OrderInput.PlaceOrder(new Purchase(placement(event, scene), null, reference)), scene);
         } else if (event.isA("order.fulfilled")) {
             submit(new OrderInput.FulfillOrder(order), scene);
         } else if (isCancellation(event) && !wasCancelled) {
@@ -131,8 +135,8 @@ submit(new OrderInput.PlaceOrder(new Purchase(placement(event, scene), null, ref
             data.put(id, scene.actual(data.get(id).asText()));
         }
         // Only a free order begins with its approval request, which has all fields of its confirmation.
-String type = placed.isA("order.approval-requested") ? "order.free-confirmed.v1" : placed.type();
-return (Placement) ShopEvents.read(type, data.toString().getBytes(UTF_8));
+        String type = placed.isA("order.approval-requested") ? "order.free-confirmed.v1" : placed.type();
+        return (Placement) ShopEvents.read(type, data.toString().getBytes(UTF_8));
     }
 
     private static void cancel(OrderId order, FlowEvent cancellation, Scene scene) {

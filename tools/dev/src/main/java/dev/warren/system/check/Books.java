@@ -36,10 +36,22 @@ public record Books(
             @Nullable String reason,
             @Nullable String outstanding,
             long sequence,
-            @Nullable Instant deadline, @Nullable String awaiting, @Nullable String refusedBy, @Nullable String refusalCode) {
+            @Nullable Instant deadline,
+            @Nullable String awaiting,
+            @Nullable String refusedBy,
+            @Nullable String refusalCode) {
 
         /** An order that neither awaits approval nor was refused. */
-        public Order(UUID id, UUID userId, Amount total, @Nullable String key, String status, @Nullable String reason, @Nullable String outstanding, long sequence, @Nullable Instant deadline) {
+        public Order(
+                UUID id,
+                UUID userId,
+                Amount total,
+                @Nullable String key,
+                String status,
+                @Nullable String reason,
+                @Nullable String outstanding,
+                long sequence,
+                @Nullable Instant deadline) {
             this(id, userId, total, key, status, reason, outstanding, sequence, deadline, null, null, null);
         }
 

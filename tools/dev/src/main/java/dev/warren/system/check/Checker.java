@@ -52,7 +52,7 @@ public final class Checker {
             new Rule(Invariant.I2, Set.of(SYSTEM), CALLS, Clients::nobodysOrders),
             new Rule(Invariant.I3, Set.of(ORDER), NOTHING_MORE, Sagas::settled),
             new Rule(Invariant.I3, Set.of(ORDER), EVENTS, Sagas::end),
-new Rule(Invariant.I3, Set.of(ORDER), EVENTS, Approvals::stored),
+            new Rule(Invariant.I3, Set.of(ORDER), EVENTS, Approvals::stored),
             new Rule(Invariant.I4, Set.of(ORDER, USER), EVENTS, Sagas::steps),
             new Rule(Invariant.I4, Set.of(ORDER), EVENTS, Sagas::sequencesOfOrders),
             new Rule(Invariant.I4, Set.of(ORDER), EVENTS, Timelines::complete),

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.stream.Collectors;
 
 /** When waiting orders were given up: I9. */
@@ -43,13 +42,14 @@ final class Deadlines {
         var patience =
                 SagaTable.after(waiting.kind()).map(SagaTable.Stage::patience).orElse(null);
         Duration limit = patience == null ? null : patience.limit().apply(limits);
-if (patience == null || limit == null) {
+        if (patience == null || limit == null) {
             return;
         }
         String timeout = patience.reason();
         Instant due = waiting.at().plus(limit);
         Instant ended = next.map(Event::at).orElse(takenAt);
-        boolean fired = next.isPresent() && (timeout.equals(next.get().reason()) || timeout.equals(order.refusalCode()));
+        boolean fired =
+                next.isPresent() && (timeout.equals(next.get().reason()) || timeout.equals(order.refusalCode()));
         if (fired && ended.plus(limits.clocks()).plus(ROUNDING).isBefore(due)) {
             found.add(timeout + " of order", order.id(), "not before " + due, ended);
         }

@@ -1,7 +1,7 @@
 package dev.warren.system.check;
 
-import org.jspecify.annotations.Nullable;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How long things may take in the checked run.
@@ -14,7 +14,7 @@ import java.time.Duration;
 public record Limits(
         Duration creditDeadline,
         Duration paymentDeadline,
-@Nullable Duration approvalDeadline,
+        @Nullable Duration approvalDeadline,
         Duration slack,
         Duration refund,
         Duration registry,
@@ -30,7 +30,13 @@ public record Limits(
             Duration.ofSeconds(1));
 
     /** For a real system, which keeps no record of the approval deadline that each order had. */
-    public Limits(Duration creditDeadline, Duration paymentDeadline, Duration slack, Duration refund, Duration registry, Duration clocks) {
+    public Limits(
+            Duration creditDeadline,
+            Duration paymentDeadline,
+            Duration slack,
+            Duration refund,
+            Duration registry,
+            Duration clocks) {
         this(creditDeadline, paymentDeadline, null, slack, refund, registry, clocks);
     }
 
@@ -40,7 +46,14 @@ public record Limits(
 
     /** The same, with so much more time for everything that waits for what was away. */
     public Limits withOutages(Duration outages) {
-        return new Limits(creditDeadline, paymentDeadline, approvalDeadline, slack.plus(outages), refund.plus(outages), registry, clocks);
+        return new Limits(
+                creditDeadline,
+                paymentDeadline,
+                approvalDeadline,
+                slack.plus(outages),
+                refund.plus(outages),
+                registry,
+                clocks);
     }
 
     /** The same, for clocks that may be apart by so much. */

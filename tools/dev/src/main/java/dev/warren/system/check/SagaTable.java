@@ -39,9 +39,9 @@ final class SagaTable {
 
     private static final String PLACED = "order.placed";
     static final String APPROVAL_REQUESTED = "order.approval-requested";
-private static final String APPROVAL_GRANTED = "order-approval.granted";
-static final String APPROVAL_REFUSED = "order-approval.refused";
-private static final String REQUESTED = "order.payment-requested";
+    private static final String APPROVAL_GRANTED = "order-approval.granted";
+    static final String APPROVAL_REFUSED = "order-approval.refused";
+    private static final String REQUESTED = "order.payment-requested";
     private static final String CONFIRMED = "order.confirmed";
     private static final String CANCELLED = "order.cancelled";
     private static final String FULFILLED = "order.fulfilled";
@@ -69,7 +69,7 @@ private static final String REQUESTED = "order.payment-requested";
     private static final List<Stage> STAGES = List.of(
             new Stage("PLACED", PLACED, new Patience("CREDIT_TIMEOUT", Limits::creditDeadline)),
             new Stage("PLACED", APPROVAL_REQUESTED, new Patience(ApprovalEvent.TIMEOUT, Limits::approvalDeadline)),
-new Stage("CREDIT_RESERVED", REQUESTED, new Patience("PAYMENT_TIMEOUT", Limits::paymentDeadline)),
+            new Stage("CREDIT_RESERVED", REQUESTED, new Patience("PAYMENT_TIMEOUT", Limits::paymentDeadline)),
             new Stage("CONFIRMED", CONFIRMED, null),
             new Stage("CONFIRMED", FREE_CONFIRMED, null),
             new Stage("CONFIRMED", FULFILLED, null),
@@ -88,10 +88,10 @@ new Stage("CREDIT_RESERVED", REQUESTED, new Patience("PAYMENT_TIMEOUT", Limits::
             new Row(PLACED, CANCELLED, "CREDIT_TIMEOUT", null),
             new Row(PLACED, CANCELLED, "BY_CUSTOMER", null),
             new Row(PLACED, APPROVAL_REQUESTED, null, RESERVED),
-new Row(APPROVAL_REQUESTED, REQUESTED, null, APPROVAL_GRANTED),
-new Row(APPROVAL_REQUESTED, CANCELLED, "BY_CUSTOMER", APPROVAL_REFUSED),
-new Row(APPROVAL_REQUESTED, CANCELLED, "BY_CUSTOMER", null),
-new Row(REQUESTED, CONFIRMED, null, CAPTURED),
+            new Row(APPROVAL_REQUESTED, REQUESTED, null, APPROVAL_GRANTED),
+            new Row(APPROVAL_REQUESTED, CANCELLED, "BY_CUSTOMER", APPROVAL_REFUSED),
+            new Row(APPROVAL_REQUESTED, CANCELLED, "BY_CUSTOMER", null),
+            new Row(REQUESTED, CONFIRMED, null, CAPTURED),
             new Row(REQUESTED, CANCELLED, "PAYMENT_DECLINED", DECLINED),
             new Row(REQUESTED, CANCELLED, "PAYMENT_TIMEOUT", null),
             new Row(REQUESTED, CANCELLED, "BY_CUSTOMER", null),
@@ -100,10 +100,10 @@ new Row(REQUESTED, CONFIRMED, null, CAPTURED),
             new Row(FULFILLED, CANCELLED, "BY_CUSTOMER", null),
             new Row(null, FREE_CONFIRMED, null, null),
             new Row(null, APPROVAL_REQUESTED, null, null),
-new Row(APPROVAL_REQUESTED, FREE_CONFIRMED, null, APPROVAL_GRANTED),
-new Row(APPROVAL_REQUESTED, FREE_CANCELLED, "BY_CUSTOMER", APPROVAL_REFUSED),
-new Row(APPROVAL_REQUESTED, FREE_CANCELLED, "BY_CUSTOMER", null),
-new Row(FREE_CONFIRMED, FULFILLED, null, null),
+            new Row(APPROVAL_REQUESTED, FREE_CONFIRMED, null, APPROVAL_GRANTED),
+            new Row(APPROVAL_REQUESTED, FREE_CANCELLED, "BY_CUSTOMER", APPROVAL_REFUSED),
+            new Row(APPROVAL_REQUESTED, FREE_CANCELLED, "BY_CUSTOMER", null),
+            new Row(FREE_CONFIRMED, FULFILLED, null, null),
             new Row(FREE_CONFIRMED, FREE_CANCELLED, "BY_CUSTOMER", null),
             new Row(FULFILLED, FREE_CANCELLED, "BY_CUSTOMER", null));
 

@@ -40,10 +40,21 @@ public record Traffic(
             Instant at,
             @Nullable UUID order,
             @Nullable UUID cause,
-            @Nullable Amount amount, @Nullable String reason, @Nullable String approver) {
+            @Nullable Amount amount,
+            @Nullable String reason,
+            @Nullable String approver) {
 
         /** Any event except an approver's answer. */
-        public Event(UUID id, String type, UUID subject, long sequence, Instant at, @Nullable UUID order, @Nullable UUID cause, @Nullable Amount amount, @Nullable String reason) {
+        public Event(
+                UUID id,
+                String type,
+                UUID subject,
+                long sequence,
+                Instant at,
+                @Nullable UUID order,
+                @Nullable UUID cause,
+                @Nullable Amount amount,
+                @Nullable String reason) {
             this(id, type, subject, sequence, at, order, cause, amount, reason, null);
         }
 
@@ -52,7 +63,8 @@ public record Traffic(
          *
          * @param code null for a grant
          */
-        public static Event ofApprover(UUID id, String type, UUID order, Instant at, String approver, @Nullable String code) {
+        public static Event ofApprover(
+                UUID id, String type, UUID order, Instant at, String approver, @Nullable String code) {
             return new Event(id, type, order, 1, at, order, null, null, code, approver);
         }
 

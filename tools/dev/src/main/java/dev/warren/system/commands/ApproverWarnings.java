@@ -64,12 +64,15 @@ final class ApproverWarnings {
     }
 
     private static Optional<String> whyItCannotAnswer(String name, List<DescribedService> services) {
-        Optional<DescribedService> service =
-                services.stream().filter(it -> it.participant().name().equals(name)).findFirst();
+        Optional<DescribedService> service = services.stream()
+                .filter(it -> it.participant().name().equals(name))
+                .findFirst();
         if (service.isEmpty()) {
-            return Optional.of("No service has that name. Correct it, or add the service with ./warren up --with FOLDER");
+            return Optional.of(
+                    "No service has that name. Correct it, or add the service with ./warren up --with FOLDER");
         }
-        return service.filter(it -> !it.isApprover() || !it.participant().consumes().contains(ApprovalEvent.REQUESTED))
+        return service.filter(
+                        it -> !it.isApprover() || !it.participant().consumes().contains(ApprovalEvent.REQUESTED))
                 .map(it -> "%s must have %s under consumes, and %s under publishes."
                         .formatted(it.folder().resolve("service.yml"), ApprovalEvent.REQUESTED, ApprovalEvent.GRANTED));
     }

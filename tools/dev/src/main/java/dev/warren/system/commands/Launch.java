@@ -1,6 +1,5 @@
 package dev.warren.system.commands;
 
-import dev.warren.system.launcher.Running;
 import dev.warren.local.LocalException;
 import dev.warren.local.Together;
 import dev.warren.system.launcher.Debugger;
@@ -9,6 +8,7 @@ import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.Instance;
 import dev.warren.system.launcher.LaunchSettings;
 import dev.warren.system.launcher.Parts;
+import dev.warren.system.launcher.Running;
 import dev.warren.system.launcher.Scale;
 import dev.warren.system.launcher.Service;
 import dev.warren.system.launcher.StartOptions;

@@ -43,7 +43,7 @@ public final class OrdersCommand extends WritingCommand {
                             paramLabel = "TEXT",
                             arity = "1..*",
                             description = "An email address, customer name, amount, date, order reference, payment"
- + " reference or id, or the beginning or end of an order id.")
+                                    + " reference or id, or the beginning or end of an order id.")
                     List<String> words,
             @Option(
                             names = "--limit",

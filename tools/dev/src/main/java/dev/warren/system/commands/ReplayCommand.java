@@ -2,7 +2,6 @@ package dev.warren.system.commands;
 
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.events.ShopEvents;
-import dev.warren.events.EventType;
 import dev.warren.local.LocalException;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.broker.Tls;
@@ -28,7 +27,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Collectors;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

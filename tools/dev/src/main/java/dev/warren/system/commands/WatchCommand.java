@@ -1,6 +1,5 @@
 package dev.warren.system.commands;
 
-import dev.warren.system.topology.ApprovalAnswers;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -10,6 +9,7 @@ import dev.warren.local.LocalException;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.Running;
 import dev.warren.system.launcher.Service;
+import dev.warren.system.topology.ApprovalAnswers;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -111,12 +111,7 @@ public final class WatchCommand extends WritingCommand {
                                 speaker < 0 ? STRANGER : services.get(speaker).colour(),
                                 " ".repeat(lane * INDENT),
                                 plain(event.path("type").asText())));
-                return "%s  %-8s  %s%s"
-                        .formatted(
-                                time(event),
-                                shortId(order(event)),
-                                said,
-                                about(event));
+                return "%s  %-8s  %s%s".formatted(time(event), shortId(order(event)), said, about(event));
             } catch (JsonProcessingException e) {
                 throw new IllegalArgumentException("The event is not valid JSON: " + cloudEvent, e);
             }
@@ -124,7 +119,8 @@ public final class WatchCommand extends WritingCommand {
 
         /** An approver may omit the correlation id. */
         private static String order(JsonNode event) {
-            return event.at(isAnswer(event) ? "/data/orderId" : "/correlationid").asText();
+            return event.at(isAnswer(event) ? "/data/orderId" : "/correlationid")
+                    .asText();
         }
 
         private static boolean isAnswer(JsonNode event) {
@@ -144,7 +140,7 @@ public final class WatchCommand extends WritingCommand {
         }
 
         private static String about(JsonNode event) {
-JsonNode data = event.path("data");
+            JsonNode data = event.path("data");
             var about = new StringBuilder();
             for (String field : List.of("total", "amount", "creditLimit")) {
                 JsonNode money = data.path(field);

@@ -1,6 +1,5 @@
 package dev.warren.system.demo;
 
-import dev.warren.system.load.SampleOrders;
 import static dev.warren.system.demo.Demo.Story.Cancel.AFTER_PAYMENT;
 import static dev.warren.system.demo.Demo.Story.Cancel.BEFORE_PAYMENT;
 import static dev.warren.system.demo.Demo.Story.Cancel.NEVER;
@@ -15,6 +14,7 @@ import dev.warren.system.demo.Demo.Story.Customer;
 import dev.warren.system.demo.EventTap.Overheard;
 import dev.warren.system.load.Looking;
 import dev.warren.system.load.SampleItem;
+import dev.warren.system.load.SampleOrders;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;

@@ -1,10 +1,5 @@
 package dev.warren.system.demo;
 
-import dev.warren.system.topology.ApprovalAnswers;
-import dev.warren.messaging.broker.Sight;
-import dev.warren.system.replay.Told;
-import dev.warren.system.replay.AnswerEnvelope;
-import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rabbitmq.client.AMQP.BasicProperties;
@@ -14,10 +9,14 @@ import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.DefaultConsumer;
 import com.rabbitmq.client.Envelope;
 import dev.warren.messaging.Participant;
-import dev.warren.messaging.encoding.Encodings;
+import dev.warren.messaging.broker.Sight;
+import dev.warren.system.replay.AnswerEnvelope;
+import dev.warren.system.replay.Told;
+import dev.warren.system.topology.ApprovalAnswers;
 import dev.warren.system.topology.SystemTopology;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 

@@ -44,7 +44,9 @@ public record Telling(PrintWriter out, Ansi ansi) {
 
     private static String detail(JsonNode data) {
         if (data.has("approver")) {
-            return "  %s  %s".formatted(data.get("approver").asText(), data.path("code").asText()).stripTrailing();
+            return "  %s  %s"
+                    .formatted(data.get("approver").asText(), data.path("code").asText())
+                    .stripTrailing();
         }
         if (data.hasNonNull("reason")) {
             return "  " + data.get("reason").asText();

@@ -1,19 +1,19 @@
 package dev.warren.system.documents;
 
-import dev.warren.events.ShopEvents;
-import dev.warren.events.ApprovalEvent;
-import dev.warren.system.topology.ApprovalAnswers;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.warren.events.ApprovalEvent;
 import dev.warren.events.Catalogue;
 import dev.warren.events.EventType;
 import dev.warren.events.RequestType;
+import dev.warren.events.ShopEvents;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.registry.RegistryEvent;
 import dev.warren.messaging.topology.AsyncApi;
 import dev.warren.messaging.topology.AsyncApi.Documentation;
 import dev.warren.messaging.topology.AsyncApi.Exchange;
 import dev.warren.messaging.topology.Definitions;
+import dev.warren.system.topology.ApprovalAnswers;
 import dev.warren.system.topology.SystemTopology;
 import java.util.TreeSet;
 

@@ -16,7 +16,10 @@ public final class SampleOrders {
                     code,
                     ("the sample order for the article %s was not approved: %s. %s names the approver. Make it grant"
                                     + " such orders, for example by adding stock, and try again.")
-                            .formatted(order.at("/items/0/sku").asText(), order.get("refusalCode").asText(), shop.pageOf(id)));
+                            .formatted(
+                                    order.at("/items/0/sku").asText(),
+                                    order.get("refusalCode").asText(),
+                                    shop.pageOf(id)));
         }
         return order;
     }

@@ -1,17 +1,17 @@
 package dev.warren.system.replay;
 
-import java.util.Optional;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.events.InvalidEventException;
 import dev.warren.events.ShopEvents;
-import dev.warren.messaging.events.UnreadableMessageException;
 import dev.warren.messaging.events.EventMessages;
+import dev.warren.messaging.events.UnreadableMessageException;
 import dev.warren.system.topology.ApprovalAnswers;
 import io.cloudevents.CloudEvent;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Gives an approver's answer the envelope that the shop's own events have. order-service also accepts an answer in
@@ -35,7 +35,8 @@ public final class AnswerEnvelope {
         try {
             CloudEvent event = EventMessages.event(message.properties(), message.body());
             return ApprovalAnswers.TYPES.contains(event.getType())
-                    ? Optional.of(new Told(properties(message.properties(), event, estimatedTime), data(event))) : Optional.empty();
+                    ? Optional.of(new Told(properties(message.properties(), event, estimatedTime), data(event)))
+                    : Optional.empty();
         } catch (UnreadableMessageException | InvalidEventException noValidAnswer) {
             return Optional.empty();
         }
@@ -44,7 +45,8 @@ public final class AnswerEnvelope {
     private static BasicProperties properties(BasicProperties sent, CloudEvent answer, Instant estimatedTime) {
         String order = ShopEvents.subject(ShopEvents.read(answer.getType(), data(EventMessages.inJson(answer))))
                 .toString();
-        Instant time = answer.getTime() == null ? estimatedTime : answer.getTime().toInstant();
+        Instant time =
+                answer.getTime() == null ? estimatedTime : answer.getTime().toInstant();
 
         var headers = new HashMap<>(Objects.requireNonNullElse(sent.getHeaders(), Map.of()));
         headers.keySet().removeIf(name -> name.startsWith("cloudEvents_"));

@@ -3,8 +3,8 @@ package dev.warren.system.replay;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.events.ShopEvents;
 import dev.warren.events.InvalidEventException;
+import dev.warren.events.ShopEvents;
 import dev.warren.local.LocalException;
 import dev.warren.local.files.EventFile;
 import java.io.IOException;
@@ -46,8 +46,8 @@ public final class FileSource implements Source {
         try {
             var message = new Told(properties(event), body(event));
             ShopEvents.find(message.type())
-                    .ifPresent(
-                            type -> ShopEvents.read(type.name(), message.inJson().body()));
+                    .ifPresent(type ->
+                            ShopEvents.read(type.name(), message.inJson().body()));
             return message;
         } catch (InvalidEventException e) {
             throw file.unreadable(

@@ -60,7 +60,7 @@ public final class JournalSource implements Source {
             public void accept(Entry entry) {
                 if (!end.isDone()) {
                     Told sent = told(entry);
-Told message = AnswerEnvelope.complete(sent, latest).orElse(sent);
+                    Told message = AnswerEnvelope.complete(sent, latest).orElse(sent);
                     latest = message.at().orElse(latest);
                     consumer.accept(message);
                 }

@@ -108,8 +108,7 @@ public record Listeners(RabbitAdmin admin, ConnectionFactory broker) {
         if (!offered.contains(type)) {
             throw new LocalException(
                     "UNKNOWN_EVENT",
-                    "unknown event type %s. Available types: %s"
-                            .formatted(type, String.join(", ", offered)));
+                    "unknown event type %s. Available types: %s".formatted(type, String.join(", ", offered)));
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.warren.system.topology;
 
-import dev.warren.events.ShopEvents;
 import dev.warren.events.EventType;
+import dev.warren.events.ShopEvents;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.topology.Definitions;
 import java.nio.file.Files;

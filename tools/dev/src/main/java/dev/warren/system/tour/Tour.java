@@ -1,12 +1,12 @@
 package dev.warren.system.tour;
 
-import dev.warren.system.load.SampleOrders;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.local.LocalException;
 import dev.warren.system.load.Edge;
 import dev.warren.system.load.Looking;
 import dev.warren.system.load.SampleItem;
+import dev.warren.system.load.SampleOrders;
 import dev.warren.system.tour.TourLetters.Redriven;
 import java.io.IOException;
 import java.math.BigDecimal;

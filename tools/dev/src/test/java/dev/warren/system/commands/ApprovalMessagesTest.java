@@ -37,7 +37,8 @@ class ApprovalMessagesTest {
     @Test
     void up_has_no_warning_if_the_setting_matches_the_services() throws IOException {
         assertThat(ApproverWarnings.of(List.of(), SystemTopology.SERVICES)).isEmpty();
-        assertThat(ApproverWarnings.of(List.of("stock"), List.of(approver("stock")))).isEmpty();
+        assertThat(ApproverWarnings.of(List.of("stock"), List.of(approver("stock"))))
+                .isEmpty();
     }
 
     @Test
@@ -50,7 +51,8 @@ class ApprovalMessagesTest {
 
     @Test
     void up_says_why_a_listed_approver_cannot_answer() throws IOException {
-        var services = List.of(service("fraud", ApprovalEvent.REQUESTED, ""), service("tax", "", ApprovalEvent.GRANTED));
+        var services =
+                List.of(service("fraud", ApprovalEvent.REQUESTED, ""), service("tax", "", ApprovalEvent.GRANTED));
 
         assertThat(ApproverWarnings.of(List.of("stok", "fraud", "tax"), services))
                 .satisfiesExactly(
@@ -61,9 +63,11 @@ class ApprovalMessagesTest {
 
     @Test
     void up_reads_the_environment_only_if_order_service_does_not_name_its_approvers() throws IOException {
-        Function<Edge, List<String>> listed = it -> ApproverWarnings.listed(it, Map.of("ORDERS_APPROVALS", "fraud, tax"));
+        Function<Edge, List<String>> listed =
+                it -> ApproverWarnings.listed(it, Map.of("ORDERS_APPROVALS", "fraud, tax"));
 
-        assertThat(withResponse(200, "{\"items\":[{\"name\":\"stock\"}]}", listed)).containsExactly("stock");
+        assertThat(withResponse(200, "{\"items\":[{\"name\":\"stock\"}]}", listed))
+                .containsExactly("stock");
         assertThat(withResponse(404, "{}", listed)).containsExactly("fraud", "tax");
         assertThat(withResponse(200, "not JSON", listed)).containsExactly("fraud", "tax");
     }
@@ -78,12 +82,14 @@ class ApprovalMessagesTest {
 
     @Test
     void orders_does_not_show_a_refusal_as_a_cancellation_by_the_customer() throws IOException {
-        assertThat(OrdersCommand.reason(new ObjectMapper().readTree(REFUSED_ORDER))).isEqualTo(", not approved: out-of-stock");
+        assertThat(OrdersCommand.reason(new ObjectMapper().readTree(REFUSED_ORDER)))
+                .isEqualTo(", not approved: out-of-stock");
     }
 
     @Test
     void a_refused_sample_order_is_reported_with_its_article_and_code() {
-        assertThatThrownBy(() -> withResponse(200, REFUSED_ORDER, it -> SampleOrders.readUnlessRefused("DEMO_STUCK", it, "7")))
+        assertThatThrownBy(() ->
+                        withResponse(200, REFUSED_ORDER, it -> SampleOrders.readUnlessRefused("DEMO_STUCK", it, "7")))
                 .hasMessageContainingAll("DEMO_STUCK", "book was not approved: out-of-stock", "/#/orders/7");
     }
 
@@ -94,7 +100,8 @@ class ApprovalMessagesTest {
     private DescribedService service(String name, String consumes, String publishes) throws IOException {
         Files.writeString(
                 folder.resolve("service.yml"),
-                "{name: %s, noun: %1$s, consumes: [%s], publishes: [%s], run: ./it}".formatted(name, consumes, publishes));
+                "{name: %s, noun: %1$s, consumes: [%s], publishes: [%s], run: ./it}"
+                        .formatted(name, consumes, publishes));
         return DescribedService.in(folder);
     }
 
@@ -108,7 +115,8 @@ class ApprovalMessagesTest {
         });
         server.start();
         try {
-            return client.apply(new Edge(URI.create("http://127.0.0.1:" + server.getAddress().getPort())));
+            return client.apply(new Edge(
+                    URI.create("http://127.0.0.1:" + server.getAddress().getPort())));
         } finally {
             server.stop(0);
         }

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.uuid.Generators;
 import com.rabbitmq.client.ConnectionFactory;
-import dev.warren.events.ShopEvents;
 import dev.warren.events.EventContract;
 import dev.warren.events.OrderEvent;
 import dev.warren.events.OrderId;
+import dev.warren.events.ShopEvents;
 import dev.warren.events.UserId;
 import dev.warren.local.Await;
 import dev.warren.local.TestSurroundings;
@@ -40,8 +40,8 @@ class EncodedJournalIT {
         var event = new OrderEvent.OrderConfirmed(order, new UserId(order.value()), Money.parse("EUR 1.00"));
         var orders = new Participant("order-service", "order", Set.of());
         var watched = new CopyOnWriteArrayList<JsonNode>();
-        try (var world = new TestSurroundings(
-                vhost -> Definitions.of(vhost, SystemTopology.PARTICIPANTS, Set.copyOf(ShopEvents.names()), Set.of()))) {
+        try (var world = new TestSurroundings(vhost ->
+                Definitions.of(vhost, SystemTopology.PARTICIPANTS, Set.copyOf(ShopEvents.names()), Set.of()))) {
             var broker = new ConnectionFactory();
             broker.setUri(world.vhost().amqpUri());
             try (var tap = new EventTap(broker, it -> watched.add(it.data()))) {

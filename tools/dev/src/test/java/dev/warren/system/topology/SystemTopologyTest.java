@@ -3,8 +3,8 @@ package dev.warren.system.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.warren.events.ShopEvents;
 import dev.warren.events.EventType;
+import dev.warren.events.ShopEvents;
 import dev.warren.messaging.Participant;
 import java.io.IOException;
 import java.util.HashSet;

@@ -1,6 +1,5 @@
 package dev.warren.system.chaos;
 
-import dev.warren.system.topology.ApprovalAnswers;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.GetResponse;
@@ -14,6 +13,7 @@ import dev.warren.system.replay.Selection;
 import dev.warren.system.replay.Target;
 import dev.warren.system.replay.Told;
 import dev.warren.system.rig.Broker;
+import dev.warren.system.topology.ApprovalAnswers;
 import dev.warren.system.topology.SystemTopology;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -110,8 +110,8 @@ record MessageFaults(Broker broker, Consumer<Traffic.Poison> poisoned, Random ra
         Participant hearer = participant(service);
         List<Participant.Binding> kept = hearer.bindings().stream()
                 .filter(binding -> !SystemTopology.personal().contains(binding.routingKey()))
-// Without approvers, order-service does not need these bindings.
-.filter(binding -> !ApprovalAnswers.TYPES.contains(binding.routingKey()))
+                // Without approvers, order-service does not need these bindings.
+                .filter(binding -> !ApprovalAnswers.TYPES.contains(binding.routingKey()))
                 .toList();
         Participant.Binding binding = kept.get(random.nextInt(kept.size()));
         Instant from = Instant.now();

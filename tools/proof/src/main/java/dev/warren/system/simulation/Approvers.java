@@ -76,7 +76,8 @@ final class Approvers {
                 ? new ApprovalRefused(order, approver, "refused-by-" + approver)
                 : new ApprovalGranted(order, approver);
         do {
-            long delay = oneIn(6) ? random.nextLong(2 * setting.approvalDeadline().toMillis()) : 0;
+            long delay =
+                    oneIn(6) ? random.nextLong(2 * setting.approvalDeadline().toMillis()) : 0;
             unsent.add(new Answer(approver, event, request.id(), now.plusMillis(delay)));
         } while (oneIn(4));
     }
@@ -105,7 +106,11 @@ final class Approvers {
             for (String approver : NEED_APPROVAL.contains(step.kind()) ? setting.approvers() : List.<String>of()) {
                 if (events.stream().noneMatch(it -> isEarlierGrant(it, approver, step))) {
                     violations.add(new Violation(
-                            Invariant.I4, step.kind() + " of order", step.subject().toString(), "after a grant by " + approver, "without it"));
+                            Invariant.I4,
+                            step.kind() + " of order",
+                            step.subject().toString(),
+                            "after a grant by " + approver,
+                            "without it"));
                 }
             }
         }

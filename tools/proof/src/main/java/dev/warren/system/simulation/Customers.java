@@ -1,9 +1,9 @@
 package dev.warren.system.simulation;
 
-import dev.warren.events.OrderEvent.Placement;
-import dev.warren.events.OrderEvent.FreeOrderConfirmed;
 import dev.warren.edge.problem.ProblemException;
+import dev.warren.events.OrderEvent.FreeOrderConfirmed;
 import dev.warren.events.OrderEvent.OrderPlaced;
+import dev.warren.events.OrderEvent.Placement;
 import dev.warren.events.OrderId;
 import dev.warren.events.OrderItem;
 import dev.warren.events.PaymentMethod;
@@ -80,7 +80,8 @@ final class Customers {
         for (int i = 0; i < world.setting.orders(); i++) {
             var user = world.chance.below(12) == 11 ? stranger : users.get(world.chance.below(users.size()));
             boolean isFree = !user.equals(stranger) && withApproversOneIn(4);
-var items = List.of(new OrderItem("sku-" + i, 1 + world.chance.below(3), isFree ? Money.zero(EURO) : price()));
+            var items =
+                    List.of(new OrderItem("sku-" + i, 1 + world.chance.below(3), isFree ? Money.zero(EURO) : price()));
             shoppers.add(new Shopper("shopper-" + i, user, world.chance.below(4) > 0, items));
         }
     }
@@ -150,7 +151,7 @@ var items = List.of(new OrderItem("sku-" + i, 1 + world.chance.below(3), isFree 
         private int cancels;
         private int looks;
         private int repeats;
-private int resends = withApproversOneIn(2) ? 2 : 0;
+        private int resends = withApproversOneIn(2) ? 2 : 0;
         private @Nullable OrderId placed;
         private boolean asking;
         private boolean givenUp;
@@ -194,7 +195,11 @@ private int resends = withApproversOneIn(2) ? 2 : 0;
                 order(edge);
             } else {
                 resends--;
-                ask(edge, new Call.Resend(placed.value()), edge.commands().submit(new OrderInput.ResendRequest(placed)), Function.identity());
+                ask(
+                        edge,
+                        new Call.Resend(placed.value()),
+                        edge.commands().submit(new OrderInput.ResendRequest(placed)),
+                        Function.identity());
             }
         }
 
@@ -207,11 +212,7 @@ private int resends = withApproversOneIn(2) ? 2 : 0;
                     edge,
                     new Call.Place(user.value(), key, amount),
                     new IdempotentOrders(edge.commands())
-                            .place(
-                                    new OrderId(world.newId()),
-                                    id -> new Purchase(
-                                            placement(id, total),
-                                            key)),
+                            .place(new OrderId(world.newId()), id -> new Purchase(placement(id, total), key)),
                     Placed::order);
         }
 

@@ -1,7 +1,5 @@
 package dev.warren.system.simulation;
 
-import java.util.Optional;
-import java.util.SplittableRandom;
 import dev.warren.orders.saga.Deadlines;
 import dev.warren.payments.provider.ProviderTerms;
 import dev.warren.simulation.internal.Chance;
@@ -12,6 +10,8 @@ import dev.warren.system.check.Violation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
 
 /**
  * What became of a world.
@@ -28,7 +28,8 @@ record Life(long seed, int orders, List<Long> ways, List<Violation> violations) 
     /** Lives the world of a seed; the same seed gives the same life. A quarter of the worlds have approvers. */
     static Life of(long seed, Parts parts, Coverage coverage) {
         var random = new SplittableRandom(seed).split();
-        return of(seed, parts, coverage, random.nextInt(4) == 0 ? Optional.of(new Approvers(random)) : Optional.empty());
+        return of(
+                seed, parts, coverage, random.nextInt(4) == 0 ? Optional.of(new Approvers(random)) : Optional.empty());
     }
 
     static Life of(long seed, Parts parts, Coverage coverage, Optional<Approvers> approvers) {
@@ -40,8 +41,9 @@ record Life(long seed, int orders, List<Long> ways, List<Violation> violations) 
                     new Violation(Invariant.QUIET, "run with seed", Long.toString(seed), "idle", world.unrest()));
         }
         var evidence = new Witness(world).evidence();
-violations.addAll(Checker.check(evidence));
-approvers.ifPresent(it -> violations.addAll(it.missingGrants(evidence.traffic().events())));
+        violations.addAll(Checker.check(evidence));
+        approvers.ifPresent(
+                it -> violations.addAll(it.missingGrants(evidence.traffic().events())));
         return new Life(seed, world.setting.orders(), world.ways(), violations);
     }
 

@@ -1,6 +1,5 @@
 package dev.warren.system.simulation;
 
-import dev.warren.orders.saga.Approvals;
 import dev.warren.events.Channel;
 import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
@@ -10,6 +9,7 @@ import dev.warren.notifications.domain.NotificationDecider;
 import dev.warren.notifications.domain.NotificationInput;
 import dev.warren.notifications.domain.Recipient;
 import dev.warren.notifications.domain.SendMail;
+import dev.warren.orders.saga.Approvals;
 import dev.warren.orders.saga.Deadlines;
 import dev.warren.orders.saga.Order;
 import dev.warren.orders.saga.OrderInput;

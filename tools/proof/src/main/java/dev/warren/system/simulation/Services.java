@@ -1,7 +1,5 @@
 package dev.warren.system.simulation;
 
-import dev.warren.system.topology.ApprovalAnswers;
-import java.util.stream.Collectors;
 import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
 import dev.warren.messaging.Decider;
@@ -19,6 +17,7 @@ import dev.warren.simulation.internal.Chance;
 import dev.warren.simulation.internal.Fault;
 import dev.warren.simulation.internal.Process;
 import dev.warren.simulation.internal.Process.Kind;
+import dev.warren.system.topology.ApprovalAnswers;
 import dev.warren.users.UserService;
 import dev.warren.users.domain.Account;
 import dev.warren.users.domain.UserInput;
@@ -28,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The processes of a world. */
@@ -37,7 +37,9 @@ final class Services {
     private static final Participant ORDERS_WITHOUT_APPROVERS = new Participant(
             OrderService.PARTICIPANT.name(),
             OrderService.PARTICIPANT.noun(),
-            OrderService.PARTICIPANT.consumes().stream().filter(type -> !ApprovalAnswers.TYPES.contains(type)).collect(Collectors.toSet()));
+            OrderService.PARTICIPANT.consumes().stream()
+                    .filter(type -> !ApprovalAnswers.TYPES.contains(type))
+                    .collect(Collectors.toSet()));
 
     private final Shop world;
 
@@ -56,7 +58,9 @@ final class Services {
                 Optional.<Effects<UserInput, Void>>empty());
         orders = start(
                 world.approvers.isPresent() ? OrderService.PARTICIPANT : ORDERS_WITHOUT_APPROVERS,
-coverage.ofSaga(world.approvers.map(it -> parts.ordersWithApprovers(setting.deadlines(), it.setting)).orElseGet(() -> parts.orders(setting.deadlines()))),
+                coverage.ofSaga(world.approvers
+                        .map(it -> parts.ordersWithApprovers(setting.deadlines(), it.setting))
+                        .orElseGet(() -> parts.orders(setting.deadlines()))),
                 tables.orders,
                 Optional.<Effects<OrderInput, Void>>empty());
         start(

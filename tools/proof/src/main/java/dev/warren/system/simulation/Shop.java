@@ -1,10 +1,10 @@
 package dev.warren.system.simulation;
 
-import dev.warren.events.ShopEvents;
-import dev.warren.orders.OrderService;
 import dev.warren.events.OrderId;
+import dev.warren.events.ShopEvents;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Privacy;
+import dev.warren.orders.OrderService;
 import dev.warren.orders.saga.Order;
 import dev.warren.simulation.internal.Chance;
 import dev.warren.simulation.internal.World;
@@ -45,7 +45,7 @@ final class Shop extends World {
                 type -> ShopEvents.find(type).filter(it -> !it.personal()).isPresent());
         this.setting = setting;
         this.parts = parts;
-this.approvers = approvers;
+        this.approvers = approvers;
         this.tables = new Tables(this);
         this.provider = parts.acquirer(chance, clock);
         this.mail = new SimulatedMail(chance, tables.recipients, parts::messageId);
@@ -59,7 +59,7 @@ this.approvers = approvers;
             steps.add(provider::catchUp);
         }
         customers.offer(steps, services);
-approvers.ifPresent(it -> it.offer(this, steps));
+        approvers.ifPresent(it -> it.offer(this, steps));
     }
 
     @Override
@@ -69,7 +69,9 @@ approvers.ifPresent(it -> it.offer(this, steps));
 
     @Override
     protected boolean isSettled() {
-        return !provider.isLate() && approvers.map(Approvers::areDone).orElse(true) && tables.orders.rows.values().stream().allMatch(Order::isSettled);
+        return !provider.isLate()
+                && approvers.map(Approvers::areDone).orElse(true)
+                && tables.orders.rows.values().stream().allMatch(Order::isSettled);
     }
 
     @Override
@@ -106,7 +108,15 @@ approvers.ifPresent(it -> it.offer(this, steps));
 
         Contract<Object> contract() {
             Contract<Object> real = OrderService.CONTRACT;
-return new Contract<>(real.types(), real.type(), real.schema(), this::read, this::write, real.subject(), real.correlation(), Privacy.NONE);
+            return new Contract<>(
+                    real.types(),
+                    real.type(),
+                    real.schema(),
+                    this::read,
+                    this::write,
+                    real.subject(),
+                    real.correlation(),
+                    Privacy.NONE);
         }
 
         private byte[] write(String type, Object event) {

@@ -1,11 +1,10 @@
 package dev.warren.system.simulation;
 
-import java.time.Instant;
-import dev.warren.events.ShopEvents;
 import dev.warren.events.ApprovalEvent;
 import dev.warren.events.NotificationEvent;
 import dev.warren.events.OrderEvent;
 import dev.warren.events.PaymentEvent;
+import dev.warren.events.ShopEvents;
 import dev.warren.events.UserEvent;
 import dev.warren.messaging.events.Message;
 import dev.warren.notifications.domain.Contact;
@@ -23,6 +22,7 @@ import dev.warren.system.check.Traffic;
 import dev.warren.users.domain.Reservation;
 import dev.warren.users.domain.User;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -53,7 +53,7 @@ final class Witness {
         var limits = new Limits(
                 deadlines.creditDeadline(),
                 deadlines.paymentDeadline(),
-world.approvers.map(it -> it.setting.approvalDeadline()).orElse(null),
+                world.approvers.map(it -> it.setting.approvalDeadline()).orElse(null),
                 slack,
                 lifetime,
                 Duration.ofMinutes(1),
@@ -90,7 +90,7 @@ world.approvers.map(it -> it.setting.approvalDeadline()).orElse(null),
 
     private static Books.Order order(Order order) {
         Order.Refusal refusal = order.refusal();
-return new Books.Order(
+        return new Books.Order(
                 order.id().value(),
                 order.purchase().userId().value(),
                 amount(order.purchase().total()),
@@ -100,9 +100,9 @@ return new Books.Order(
                 order instanceof Order.Cancelled it ? it.outstanding().name() : null,
                 order.progress().sequence(),
                 order instanceof Order.Open it ? it.deadline() : null,
-order instanceof Order.AwaitingApproval it ? String.join(",", it.pending()) : null,
-refusal == null ? null : String.join(",", refusal.approvers()),
-refusal == null ? null : refusal.code());
+                order instanceof Order.AwaitingApproval it ? String.join(",", it.pending()) : null,
+                refusal == null ? null : String.join(",", refusal.approvers()),
+                refusal == null ? null : refusal.code());
     }
 
     private static Books.Account account(User user) {
@@ -213,9 +213,11 @@ refusal == null ? null : refusal.code());
         Object cause = headers.get("cloudEvents:causationid");
         return new Traffic.Event(
                 message.id(),
-                type, subject,
+                type,
+                subject,
                 Long.parseLong(String.valueOf(headers.get("cloudEvents:sequence"))),
-                time, ShopEvents.order(event).map(order -> order.value()).orElse(null),
+                time,
+                ShopEvents.order(event).map(order -> order.value()).orElse(null),
                 cause == null ? null : UUID.fromString(cause.toString()),
                 Optional.ofNullable(money(event)).map(Witness::amount).orElse(null),
                 reason(event));
@@ -225,7 +227,7 @@ refusal == null ? null : refusal.code());
         return switch (event) {
             case OrderEvent.OrderPlaced it -> it.total();
             case ApprovalEvent.ApprovalRequested it -> it.total();
-case OrderEvent.PaymentRequested it -> it.amount();
+            case OrderEvent.PaymentRequested it -> it.amount();
             case OrderEvent.OrderConfirmed it -> it.total();
             case OrderEvent.OrderCancelled it -> it.total();
             case PaymentEvent it -> it.amount();
@@ -240,7 +242,7 @@ case OrderEvent.PaymentRequested it -> it.amount();
         return switch (event) {
             case OrderEvent.OrderCancelled it -> it.reason().name();
             case OrderEvent.FreeOrderCancelled it -> it.reason().name();
-case PaymentEvent.PaymentDeclined it -> it.reason().name();
+            case PaymentEvent.PaymentDeclined it -> it.reason().name();
             case UserEvent.CreditRefused it -> it.reason().name();
             case NotificationEvent.NotificationFailed it -> it.reason().name();
             default -> null;

@@ -55,8 +55,9 @@ class ListenersIT {
         vhost.admin().put("exchanges/" + vhost.name() + "/order.events", Map.of("type", "topic"));
         String password = listeners.add(name, Set.of("order.placed.v2"), false).orElseThrow();
         login = "amqp://%s:%s@%s:%s/%s".formatted(queue, password, vhost.host(), vhost.port(), vhost.name());
-        assertThat(listeners.add(name, Set.of("order.approval-requested.v1"), false)).isEmpty();
-assertThat(listeners.add(name, Set.of(TYPE), false)).isEmpty();
+        assertThat(listeners.add(name, Set.of("order.approval-requested.v1"), false))
+                .isEmpty();
+        assertThat(listeners.add(name, Set.of(TYPE), false)).isEmpty();
         assertThat(listeners.list()).singleElement().asString().endsWith("bound to " + TYPE);
     }
 
@@ -82,10 +83,10 @@ assertThat(listeners.add(name, Set.of(TYPE), false)).isEmpty();
                 var channel = connection.createChannel()) {
             publish(channel, language + "-good", 0, "{\"userId\":\"ada\"}");
             publish(channel, language + "-answer", 0, "{\"orderId\":\"42\"}");
-publish(channel, language + "-bad", 9, "{");
+            publish(channel, language + "-bad", 9, "{");
             var patiently = await().atMost(Duration.ofMinutes(1));
             patiently.untilAsserted(() -> assertThat(log).content().contains(language + "-good " + TYPE + " ada"));
-patiently.untilAsserted(() -> assertThat(log).content().contains(language + "-answer " + TYPE + " 42"));
+            patiently.untilAsserted(() -> assertThat(log).content().contains(language + "-answer " + TYPE + " 42"));
             patiently.until(() -> channel.messageCount(queue + ".dead") > 0);
             channel.queuePurge(queue + ".retry");
 

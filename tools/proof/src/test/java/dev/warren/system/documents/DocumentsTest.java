@@ -1,8 +1,8 @@
 package dev.warren.system.documents;
 
-import dev.warren.events.ShopEvents;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.events.ShopEvents;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

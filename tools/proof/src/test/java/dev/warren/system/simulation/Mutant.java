@@ -1,7 +1,5 @@
 package dev.warren.system.simulation;
 
-import dev.warren.orders.saga.Approvals;
-import java.util.function.BiFunction;
 import dev.warren.events.CreditRefusal;
 import dev.warren.events.OrderId;
 import dev.warren.events.PaymentRefusal;
@@ -22,6 +20,7 @@ import dev.warren.messaging.outbox.Outbox.Backlog;
 import dev.warren.notifications.domain.NotificationInput;
 import dev.warren.notifications.domain.Recipient;
 import dev.warren.notifications.domain.SendMail;
+import dev.warren.orders.saga.Approvals;
 import dev.warren.orders.saga.Deadlines;
 import dev.warren.orders.saga.Order;
 import dev.warren.orders.saga.OrderInput;
@@ -54,6 +53,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.joda.money.Money;
 
@@ -183,7 +183,10 @@ enum Mutant {
     GIVES_APPROVERS_TOO_LITTLE_TIME(new Parts() {
         @Override
         Decider<OrderId, Order, OrderInput, Void> ordersWithApprovers(Deadlines deadlines, Approvals approvals) {
-            return new OrderSaga(deadlines, new Approvals(approvals.approvals(), approvals.approvalDeadline().dividedBy(2)));
+            return new OrderSaga(
+                    deadlines,
+                    new Approvals(
+                            approvals.approvals(), approvals.approvalDeadline().dividedBy(2)));
         }
     }),
 
@@ -327,7 +330,8 @@ enum Mutant {
             Decider<OrderId, Order, OrderInput, Void> ordersWithApprovers(Deadlines deadlines, Approvals approvals) {
                 return changed(super.ordersWithApprovers(deadlines, approvals), (decider, state, input, now) -> {
                     Order mistaken = state instanceof Order.AwaitingApproval it
-                            ? new Order.AwaitingApproval(it.purchase(), it.progress(), it.deadline(), pending.apply(it, input))
+                            ? new Order.AwaitingApproval(
+                                    it.purchase(), it.progress(), it.deadline(), pending.apply(it, input))
                             : state;
                     return decider.decide(mistaken, input, now);
                 });

@@ -1,6 +1,5 @@
 package dev.warren.system.simulation;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.local.TestSeed;
@@ -9,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -36,7 +36,15 @@ class SimulationTest {
         assertThat(outcome.interleavings()).isGreaterThanOrEqualTo(INTERLEAVINGS);
         assertThat(outcome.coverage().getFirst())
                 .as("the decisions that are not covered")
-                .doesNotContain("AwaitingApproval × Approval", "AwaitingApproval × DeadlinePassed", "AwaitingApproval × ResendRequest", "AwaitingApproval × CancelOrder", "AwaitingApproval × CreditReserved", "AwaitingPayment × Approval", "Confirmed × Approval", "Cancelled × Approval");
+                .doesNotContain(
+                        "AwaitingApproval × Approval",
+                        "AwaitingApproval × DeadlinePassed",
+                        "AwaitingApproval × ResendRequest",
+                        "AwaitingApproval × CancelOrder",
+                        "AwaitingApproval × CreditReserved",
+                        "AwaitingPayment × Approval",
+                        "Confirmed × Approval",
+                        "Cancelled × Approval");
     }
 
     @Test
@@ -60,8 +68,12 @@ class SimulationTest {
     void what_went_wrong_once_does_not_go_wrong_again() throws IOException {
         for (long seed : seedsThatFailedOnce()) {
             assertThat(Life.of(seed, new Parts(), new Coverage()).violations())
-                    .as("./warren simulate --orders 1 --seed %s", seed).isEmpty();
-            assertThat(Life.of(seed, new Parts(), new Coverage(), Optional.empty()).violations()).as("seed %s without approvers", seed).isEmpty();
+                    .as("./warren simulate --orders 1 --seed %s", seed)
+                    .isEmpty();
+            assertThat(Life.of(seed, new Parts(), new Coverage(), Optional.empty())
+                            .violations())
+                    .as("seed %s without approvers", seed)
+                    .isEmpty();
         }
     }
 

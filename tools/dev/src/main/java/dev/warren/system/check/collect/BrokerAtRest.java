@@ -1,18 +1,18 @@
 package dev.warren.system.check.collect;
 
-import dev.warren.system.topology.ApprovalAnswers;
-import dev.warren.events.ApprovalEvent;
-import java.util.HashSet;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.warren.events.ApprovalEvent;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.topology.Definitions;
 import dev.warren.system.check.Evidence.Broker;
 import dev.warren.system.check.Evidence.Broker.Binding;
 import dev.warren.system.check.Evidence.Broker.Queue;
+import dev.warren.system.topology.ApprovalAnswers;
 import dev.warren.system.topology.SystemTopology;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -36,7 +36,8 @@ final class BrokerAtRest {
         var expected = new HashSet<>(catalogue(system.vhost()));
         if (!hasApprovalExchange(system)) {
             // A shop without approvers may keep the definitions of an earlier release.
-            expected.removeIf(it -> it.exchange().equals(ApprovalAnswers.EXCHANGE) || it.routingKey().equals(ApprovalEvent.REQUESTED));
+            expected.removeIf(it -> it.exchange().equals(ApprovalAnswers.EXCHANGE)
+                    || it.routingKey().equals(ApprovalEvent.REQUESTED));
         }
         return new Broker(queues(system), bindings, expected);
     }

@@ -39,7 +39,8 @@ record HandlerInboxes(Participant service, Snapshot database) {
         completed.removeAll(unhandled(null, needs.consumes(), events));
         // The dedicated queue of an unnamed handler has the name of its event type.
         needs.handlers()
-                .forEach((name, types) -> completed.removeAll(unhandled(types.contains(name) ? null : name, types, events)));
+                .forEach((name, types) ->
+                        completed.removeAll(unhandled(types.contains(name) ? null : name, types, events)));
         return completed;
     }
 

@@ -1,17 +1,17 @@
 package dev.warren.system.check.collect;
 
-import dev.warren.system.topology.ApprovalAnswers;
-import dev.warren.events.ApprovalEvent;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.events.ShopEvents;
+import dev.warren.events.ApprovalEvent;
 import dev.warren.events.EventType;
+import dev.warren.events.ShopEvents;
 import dev.warren.local.LocalException;
 import dev.warren.system.check.Amount;
 import dev.warren.system.check.Traffic.Event;
 import dev.warren.system.replay.JournalSource;
 import dev.warren.system.replay.Told;
+import dev.warren.system.topology.ApprovalAnswers;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
@@ -88,8 +88,15 @@ final class Journal {
             UUID subject = UUID.fromString(told.attribute("subject").orElse(""));
             Instant time = Instant.parse(told.attribute("time").orElse(""));
             if (ApprovalAnswers.TYPES.contains(type)) {
-                String code = type.equals(ApprovalEvent.REFUSED) ? data.path("code").asText() : null;
-                return Optional.of(Event.ofApprover(UUID.fromString(id), type, subject, time, data.path("approver").asText(), code));
+                String code =
+                        type.equals(ApprovalEvent.REFUSED) ? data.path("code").asText() : null;
+                return Optional.of(Event.ofApprover(
+                        UUID.fromString(id),
+                        type,
+                        subject,
+                        time,
+                        data.path("approver").asText(),
+                        code));
             }
             String order = properties.getCorrelationId();
             String cause = told.attribute("causationid").orElse("");

@@ -1,6 +1,5 @@
 package dev.warren.system.check.collect;
 
-import java.util.Collections;
 import dev.warren.local.LocalException;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.messaging.Participant;
@@ -23,6 +22,7 @@ import dev.warren.system.check.Traffic.Parked;
 import dev.warren.system.text.Progress;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -121,7 +121,9 @@ final class LiveArchive implements Archive {
         hears = system.participants().stream().collect(Collectors.toMap(Participant::name, Participant::consumes));
         hears.keySet().forEach(this::database);
         hasApprovalColumns = database("order-service")
-                .count("select count(*) from pg_attribute where attrelid = to_regclass('orders') and attname = 'awaiting'") > 0;
+                        .count(
+                                "select count(*) from pg_attribute where attrelid = to_regclass('orders') and attname = 'awaiting'")
+                > 0;
     }
 
     /** Reads nulls in place of the columns that the database of an earlier release lacks. */

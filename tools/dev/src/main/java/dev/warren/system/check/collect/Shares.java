@@ -216,7 +216,7 @@ public final class Shares implements AutoCloseable {
                 handled.values().forEach(ids -> ids.retainAll(kept));
             }
             handled.forEach((service, ids) -> ids.addAll(archive.completedByHandlers(service, named)));
-check(rest.books(), traffic(named, handled, parked(named, handled)), Scope.MESSAGE);
+            check(rest.books(), traffic(named, handled, parked(named, handled)), Scope.MESSAGE);
         } while (events.next() != null);
     }
 

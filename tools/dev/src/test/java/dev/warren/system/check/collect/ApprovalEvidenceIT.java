@@ -75,7 +75,9 @@ class ApprovalEvidenceIT {
             publishBinary(ApprovalEvent.GRANTED, "{\"orderId\":\"%s\",\"approver\":\"stock\"}");
             publish(
                     ApprovalEvent.REFUSED,
-                    new BasicProperties.Builder().contentType("application/cloudevents+json").build(),
+                    new BasicProperties.Builder()
+                            .contentType("application/cloudevents+json")
+                            .build(),
                     """
                     {"specversion":"1.0","id":"%s","source":"/fraud","type":"order-approval.refused.v1","sequence":"1",
                      "data":{"orderId":"%s","approver":"fraud","code":"too-risky"}}""".formatted(UUID.randomUUID(), order));
@@ -88,7 +90,9 @@ class ApprovalEvidenceIT {
                 .containsExactly(tuple(order, "stock", null), tuple(order, "fraud", "too-risky"));
         Path recording = Files.write(
                 folder.resolve("order.jsonl"),
-                Recording.of(order, broker, Await.LIMIT).stream().map(String::valueOf).toList());
+                Recording.of(order, broker, Await.LIMIT).stream()
+                        .map(String::valueOf)
+                        .toList());
         var replayed = new ArrayList<String>();
         new FileSource(recording).each(it -> replayed.add(it.type()));
         assertThat(replayed).containsExactly(ApprovalEvent.GRANTED, ApprovalEvent.REFUSED);
@@ -107,7 +111,8 @@ class ApprovalEvidenceIT {
         try (var warren = stock.start()) {
             handled = request(publishBinary(ApprovalEvent.REQUESTED, "{\"orderId\":\"%s\"}"), Instant.now());
             warren.awaitIdle(Await.LIMIT);
-            assertThat(Await.until(Await.LIMIT, () -> system.count("stock", "select count(*) from warren_subscriptions") == 2))
+            assertThat(Await.until(
+                            Await.LIMIT, () -> system.count("stock", "select count(*) from warren_subscriptions") == 2))
                     .isTrue();
         }
         var events = List.of(earlier, handled, request(UUID.randomUUID(), Instant.now()));
@@ -118,7 +123,8 @@ class ApprovalEvidenceIT {
         }
         assertThat(system.foreignQueues()).noneMatch(it -> it.startsWith("stock."));
 
-        run("delete from inbox where message_id = '%s'".formatted(new Recipient(stock.participant(), "audit").inboxId(handled.id())));
+        run("delete from inbox where message_id = '%s'"
+                .formatted(new Recipient(stock.participant(), "audit").inboxId(handled.id())));
         try (var archive = new LiveArchive(system, Limits.DEFAULT)) {
             assertThat(archive.completedByHandlers("stock", events)).containsOnly(earlier.id());
         }
@@ -147,7 +153,8 @@ class ApprovalEvidenceIT {
     void the_bindings_of_approvals_are_expected_only_on_a_broker_that_has_their_exchange() throws Exception {
         importDefinitions(Definitions.of(vhost.name(), List.of(), Catalogue.names(), Set.of()));
         new EventTap(broker, it -> {}).close();
-        assertThat(BrokerAtRest.of(system()).catalogue()).noneMatch(it -> it.routingKey().contains("approval"));
+        assertThat(BrokerAtRest.of(system()).catalogue())
+                .noneMatch(it -> it.routingKey().contains("approval"));
 
         vhost.admin().put("exchanges/%s/%s".formatted(vhost.name(), ApprovalAnswers.EXCHANGE), Map.of("type", "topic"));
 
@@ -157,7 +164,16 @@ class ApprovalEvidenceIT {
     }
 
     private LiveSystem system(Participant... services) {
-        return new LiveSystem(List.of(services), service -> database.getConnection(), vhost.admin(), vhost.name(), broker, List::of, List::of, Map.of(), Map.of());
+        return new LiveSystem(
+                List.of(services),
+                service -> database.getConnection(),
+                vhost.admin(),
+                vhost.name(),
+                broker,
+                List::of,
+                List::of,
+                Map.of(),
+                Map.of());
     }
 
     private Traffic.Event request(UUID id, Instant at) {
@@ -180,7 +196,13 @@ class ApprovalEvidenceIT {
                 "cloudEvents_source", "/test",
                 "cloudEvents_type", type,
                 "cloudEvents_sequence", "1790000000000000");
-        publish(type, new BasicProperties.Builder().contentType("application/json").headers(headers).build(), bodyFormat.formatted(order));
+        publish(
+                type,
+                new BasicProperties.Builder()
+                        .contentType("application/json")
+                        .headers(headers)
+                        .build(),
+                bodyFormat.formatted(order));
         return id;
     }
 
