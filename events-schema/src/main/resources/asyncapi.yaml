@@ -430,6 +430,51 @@ channels:
           autoDelete: false
           vhost: warren
         bindingVersion: 0.3.0
+  order.approval-requested.v1:
+    address: order.approval-requested.v1
+    messages:
+      order.approval-requested.v1:
+        $ref: "#/components/messages/order.approval-requested.v1"
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: order.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: warren
+        bindingVersion: 0.3.0
+  order-approval.granted.v1:
+    address: order-approval.granted.v1
+    messages:
+      order-approval.granted.v1:
+        $ref: "#/components/messages/order-approval.granted.v1"
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: order-approval.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: warren
+        bindingVersion: 0.3.0
+  order-approval.refused.v1:
+    address: order-approval.refused.v1
+    messages:
+      order-approval.refused.v1:
+        $ref: "#/components/messages/order-approval.refused.v1"
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: order-approval.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: warren
+        bindingVersion: 0.3.0
   registry.heartbeat.v1:
     address: registry.heartbeat.v1
     messages:
@@ -641,6 +686,35 @@ operations:
         deliveryMode: 2
         mandatory: true
         timestamp: true
+        bindingVersion: 0.3.0
+  order-service.says.order.approval-requested.v1:
+    action: send
+    channel:
+      $ref: "#/channels/order.approval-requested.v1"
+    summary: order-service publishes this event.
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        timestamp: true
+        bindingVersion: 0.3.0
+  order-service.hears.order-approval.granted.v1:
+    action: receive
+    channel:
+      $ref: "#/channels/order-approval.granted.v1"
+    summary: order-service consumes this event from the queue order-service.events.
+    bindings:
+      amqp:
+        ack: true
+        bindingVersion: 0.3.0
+  order-service.hears.order-approval.refused.v1:
+    action: receive
+    channel:
+      $ref: "#/channels/order-approval.refused.v1"
+    summary: order-service consumes this event from the queue order-service.events.
+    bindings:
+      amqp:
+        ack: true
         bindingVersion: 0.3.0
   order-service.hears.payment.action-required.v1:
     action: receive
@@ -1262,6 +1336,37 @@ operations:
     bindings:
       amqp:
         ack: true
+        bindingVersion: 0.3.0
+  approver.hears.order.approval-requested.v1:
+    action: receive
+    channel:
+      $ref: "#/channels/order.approval-requested.v1"
+    summary: Each service in the setting orders.approvals consumes this event from its own queue.
+    bindings:
+      amqp:
+        ack: true
+        bindingVersion: 0.3.0
+  approver.says.order-approval.granted.v1:
+    action: send
+    channel:
+      $ref: "#/channels/order-approval.granted.v1"
+    summary: An approver publishes this event.
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        timestamp: true
+        bindingVersion: 0.3.0
+  approver.says.order-approval.refused.v1:
+    action: send
+    channel:
+      $ref: "#/channels/order-approval.refused.v1"
+    summary: An approver publishes this event.
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        timestamp: true
         bindingVersion: 0.3.0
   user-service.answers.user.lookup.v1:
     action: receive
@@ -1890,6 +1995,76 @@ components:
             channel: email
             template: order-cancelled
             reason: NO_ADDRESS
+    order.approval-requested.v1:
+      name: order.approval-requested.v1
+      title: Approval requested
+      summary: "The order waits until every approver has granted it. The request can be repeated, and can arrive after the cancellation."
+      contentType: application/json
+      traits:
+        - $ref: "#/components/messageTraits/event"
+      payload:
+        $ref: "#/components/schemas/order.approval-requested.v1"
+      bindings:
+        amqp:
+          messageType: order.approval-requested.v1
+          bindingVersion: 0.3.0
+      examples:
+        - payload:
+            orderId: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+            userId: 019b2f4e-6a10-7c3d-9f21-0b5e8d4c7a62
+            items:
+              - sku: TEA-DARJEELING-250G
+                quantity: 3
+                unitPrice:
+                  amount: "12.50"
+                  currency: EUR
+                taxRate: "0.07"
+              - sku: TEAPOT-CAST-IRON
+                quantity: 1
+                unitPrice:
+                  amount: "26.90"
+                  currency: EUR
+                taxRate: "0.19"
+            total:
+              amount: "64.40"
+              currency: EUR
+            deliveryCountry: DE
+            reference: cart-1042
+    order-approval.granted.v1:
+      name: order-approval.granted.v1
+      title: Approval granted
+      summary: An approver approved the order. The order continues when every approver has done so.
+      contentType: application/json
+      traits:
+        - $ref: "#/components/messageTraits/event"
+      payload:
+        $ref: "#/components/schemas/order-approval.granted.v1"
+      bindings:
+        amqp:
+          messageType: order-approval.granted.v1
+          bindingVersion: 0.3.0
+      examples:
+        - payload:
+            orderId: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+            approver: stock
+    order-approval.refused.v1:
+      name: order-approval.refused.v1
+      title: Approval refused
+      summary: "An approver refused the order, which is then cancelled without a payment."
+      contentType: application/json
+      traits:
+        - $ref: "#/components/messageTraits/event"
+      payload:
+        $ref: "#/components/schemas/order-approval.refused.v1"
+      bindings:
+        amqp:
+          messageType: order-approval.refused.v1
+          bindingVersion: 0.3.0
+      examples:
+        - payload:
+            orderId: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+            approver: stock
+            code: out-of-stock
     registry.heartbeat.v1:
       name: registry.heartbeat.v1
       title: Heartbeat
@@ -2094,7 +2269,7 @@ components:
           description: "The $id of the JSON Schema, which order-service serves at /schemas/{type}."
         cloudEvents:sequence:
           type: string
-          description: The position of the event among those of its subject. It starts at 1 and has no gaps.
+          description: "The position of the event among those of its subject. It starts at 1 and has no gaps, except in an approver's answers."
           pattern: "^[1-9][0-9]*$"
         cloudEvents:correlationid:
           type: string
@@ -3289,6 +3464,110 @@ components:
             - UNKNOWN_USER
             - ERASED_USER
             - REFUSED_BY_MAIL_SERVER
+    order.approval-requested.v1:
+      title: Approval requested
+      description: "The order waits until every approver has granted it. The request can be repeated, and can arrive after the cancellation."
+      type: object
+      required:
+        - orderId
+        - userId
+        - items
+        - total
+        - deliveryCountry
+      properties:
+        orderId:
+          description: "The ID of the order, as a lowercase UUID."
+          allOf:
+            - $ref: "#/components/schemas/orderId"
+        userId:
+          description: "The ID of the user who placed the order, as a lowercase UUID."
+          allOf:
+            - $ref: "#/components/schemas/userId"
+        items:
+          type: array
+          description: The ordered items. All of them have the same currency.
+          minItems: 1
+          maxItems: 100
+          items:
+            title: Order item
+            type: object
+            description: One line of the order.
+            required:
+              - sku
+              - quantity
+              - unitPrice
+              - taxRate
+            properties:
+              sku:
+                type: string
+                description: The shop's identifier of the product (stock keeping unit).
+                minLength: 1
+                maxLength: 64
+                pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
+              quantity:
+                type: integer
+                description: The number of units.
+                minimum: 1
+                maximum: 10000
+              unitPrice:
+                description: "The price of one unit, in the currency of the order."
+                allOf:
+                  - $ref: "#/components/schemas/money"
+              taxRate:
+                type: string
+                description: "The tax rate, as a decimal such as 0.19. It is for information only, and is 0 if there is no tax or the rate is unknown."
+                pattern: "^0(\\.[0-9]{1,4})?$"
+        total:
+          description: "The total of the order, which is the sum of its items and may be zero."
+          allOf:
+            - $ref: "#/components/schemas/money"
+        deliveryCountry:
+          type: string
+          description: "The delivery country, as an ISO 3166-1 alpha-2 code such as DE, or ZZ if it is unknown."
+          pattern: "^[A-Z]{2}$"
+        reference:
+          type: string
+          description: "The text that the customer sent with the order, such as a cart number. Check that whatever it names belongs to the user."
+          pattern: "^[ -~]{1,64}$"
+    order-approval.granted.v1:
+      title: Approval granted
+      description: An approver approved the order. The order continues when every approver has done so.
+      type: object
+      required:
+        - orderId
+        - approver
+      properties:
+        orderId:
+          description: "The ID of the order, as a lowercase UUID."
+          allOf:
+            - $ref: "#/components/schemas/orderId"
+        approver:
+          type: string
+          description: "The name of the service that answers, as it is listed in orders.approvals."
+          pattern: "^[a-z][a-z0-9-]{0,39}$"
+    order-approval.refused.v1:
+      title: Approval refused
+      description: "An approver refused the order, which is then cancelled without a payment."
+      type: object
+      required:
+        - orderId
+        - approver
+        - code
+      properties:
+        orderId:
+          description: "The ID of the order, as a lowercase UUID."
+          allOf:
+            - $ref: "#/components/schemas/orderId"
+        approver:
+          type: string
+          description: "The name of the service that answers, as it is listed in orders.approvals."
+          pattern: "^[a-z][a-z0-9-]{0,39}$"
+        code:
+          type: string
+          description: "Why the order is refused, such as out-of-stock. The customer can read it. The code timeout is reserved."
+          pattern: "^[a-z][a-z0-9-]{0,39}$"
+          not:
+            const: timeout
     registry.heartbeat.v1:
       title: Heartbeat
       description: An instance of a service is running. Published when the instance starts and then once per interval.

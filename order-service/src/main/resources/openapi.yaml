@@ -1056,7 +1056,7 @@ paths:
         - Documents
   /orders:
     get:
-      summary: "Lists the orders that the caller may see, optionally filtered by user, status, days or fulfillment."
+      summary: "Lists the orders that the caller may see, optionally filtered by user, status, days, fulfillment or reference."
       operationId: orders
       parameters:
         - $ref: "#/components/parameters/userId"
@@ -1066,7 +1066,7 @@ paths:
             $ref: "#/components/schemas/OrderStatus"
         - name: q
           in: query
-          description: "a search text, for the support and operator roles only: an email address, a name, an amount, a date, a payment reference, the id of an order, user, payment or notification, or the start or end of an order id. Every search is recorded in the audit log"
+          description: "a search text, for the support and operator roles only: an email address, a name, an amount, a date, a payment reference, the id of an order, user, payment or notification, the start or end of an order id, or an order's reference. Every search is recorded in the audit log"
           schema:
             type: string
         - name: zone
@@ -1096,6 +1096,12 @@ paths:
           description: "only orders that have a `fulfilledAt`, or only those without. The orders that are still to be shipped are `status=CONFIRMED&fulfilled=false`"
           schema:
             type: boolean
+        - name: reference
+          in: query
+          description: only orders with exactly this reference
+          schema:
+            pattern: "^(?:[ -~]{1,64})$"
+            type: string
         - $ref: "#/components/parameters/limit"
         - $ref: "#/components/parameters/cursor"
       responses:
@@ -1197,6 +1203,44 @@ paths:
       security:
         - bearer:
             - customer
+        - bearer:
+            - operator
+      tags:
+        - Orders
+  /orders/approvers:
+    get:
+      summary: "Lists the services that must approve each order, sorted by name."
+      operationId: approvers
+      responses:
+        "200":
+          description: The request succeeded.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Page_ApprovalsController.Approver_"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "406":
+          $ref: "#/components/responses/NotAcceptable"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "431":
+          $ref: "#/components/responses/HeadersTooLarge"
+        "500":
+          $ref: "#/components/responses/Internal"
+        "502":
+          $ref: "#/components/responses/BadGateway"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+        "504":
+          $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - warren-support
         - bearer:
             - operator
       tags:
@@ -1370,6 +1414,48 @@ paths:
       security:
         - bearer:
             - customer
+        - bearer:
+            - warren-support
+        - bearer:
+            - operator
+      tags:
+        - Orders
+  /orders/{id}/approval:
+    get:
+      summary: "Returns the approvers that an order is waiting for, or that refused it."
+      operationId: orderApproval
+      parameters:
+        - $ref: "#/components/parameters/id"
+      responses:
+        "200":
+          description: The request succeeded.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ApprovalsController.ApprovalView"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "406":
+          $ref: "#/components/responses/NotAcceptable"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "431":
+          $ref: "#/components/responses/HeadersTooLarge"
+        "500":
+          $ref: "#/components/responses/Internal"
+        "502":
+          $ref: "#/components/responses/BadGateway"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+        "504":
+          $ref: "#/components/responses/GatewayTimeout"
+      security:
         - bearer:
             - warren-support
         - bearer:
@@ -3219,6 +3305,49 @@ components:
           schema:
             $ref: "#/components/schemas/Problem"
   schemas:
+    ApprovalsController.ApprovalView:
+      required:
+        - awaiting
+        - refusedBy
+        - refusalCode
+      type: object
+      properties:
+        awaiting:
+          type: array
+          description: the approvers that the order is waiting for
+          items:
+            type: string
+        refusedBy:
+          type: array
+          description: "the approver that refused the order, or those that had not answered at its deadline"
+          items:
+            type: string
+        refusalCode:
+          type:
+            - string
+            - "null"
+          description: "the approver's code, or `timeout`; null unless the order was refused"
+      description: The state of an order's approval.
+      examples:
+        - awaiting: []
+          refusedBy:
+            - stock
+          refusalCode: out-of-stock
+    ApprovalsController.Approver:
+      required:
+        - name
+        - running
+      type: object
+      properties:
+        name:
+          type: string
+        running:
+          type: boolean
+          description: whether the registry has an instance of it
+      description: A service that must approve each order.
+      examples:
+        - name: stock
+          running: true
     Audit.Action:
       type: string
       enum:
@@ -3936,6 +4065,10 @@ components:
         returnUrl:
           type: string
           description: "the page to which the customer returns after authenticating the payment. It must be allowed by `orders.return-urls`, and it must not contain personal data; the shop's default if omitted"
+        reference:
+          pattern: "^(?:[ -~]{1,64})$"
+          type: string
+          description: "your own cart or order number. It need not be unique, and it must not contain personal data"
       description: The body of `POST /orders`.
       additionalProperties: false
       examples:
@@ -4031,7 +4164,7 @@ components:
             - type: "null"
         cancelledByStaff:
           type: boolean
-          description: whether support or an operator cancelled the order; the reason is then `BY_CUSTOMER`
+          description: "whether support, an operator or a refusal cancelled the order; the reason is then `BY_CUSTOMER`"
         settled:
           type: boolean
           description: whether the order is confirmed or cancelled and no credit release or refund is pending
@@ -4039,7 +4172,7 @@ components:
           type:
             - string
             - "null"
-          description: "what the order is waiting for: `credit`, `payment`, `customer`, `bank`, `credit release`, `refund` (or confirmation that nothing was charged) or `credit release and refund`; null once the order is settled"
+          description: "what the order is waiting for: `credit`, `approval`, `payment`, `customer`, `bank`, `credit release`, `refund` (or confirmation that nothing was charged) or `credit release and refund`; null once the order is settled"
         deadline:
           type:
             - string
@@ -4058,6 +4191,12 @@ components:
             - "null"
           description: "when the shop marked the order as fulfilled, also if it was cancelled later; otherwise null"
           format: date-time
+        reference:
+          type: string
+          description: the reference that the order was placed with; omitted if there is none
+        refusalCode:
+          type: string
+          description: "why an approver refused the order, such as `out-of-stock`, or `timeout` if it was not approved in time; otherwise omitted"
       description: An order.
       examples:
         - id: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
@@ -4089,6 +4228,25 @@ components:
           placedAt: "2026-01-31T12:00:00.123Z"
           updatedAt: "2026-01-31T12:00:00.123Z"
           fulfilledAt: null
+    Page_ApprovalsController.Approver_:
+      required:
+        - items
+        - nextCursor
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/ApprovalsController.Approver"
+        nextCursor:
+          type:
+            - string
+            - "null"
+      examples:
+        - items:
+            - name: stock
+              running: true
+          nextCursor: null
     Page_DeadLetterView.Summary_:
       required:
         - items
@@ -4918,7 +5076,7 @@ components:
           type: string
         kind:
           type: string
-          description: "the type of search text: Id, PartOfId, Day, Amount, Reference or Person"
+          description: "the type of search text: Id, PartOfId, Day, Amount, Reference (of a payment), Person or OrderReference"
         shown:
           type: array
           description: the ids of the orders that the search returned
@@ -5368,6 +5526,7 @@ components:
         - BANK
         - RELEASE
         - REFUND
+        - APPROVAL
     WaitingOrders.Group:
       required:
         - cause
