@@ -75,7 +75,8 @@ class ReferencesIT {
         try (var users = service.somebodyAnswersSearches(search -> new Search.Hits(List.of()))) {
             assertThat(ids(query)).containsExactly(newer, older);
             assertThat(ids(query + "&limit=1")).containsExactly(newer, older);
-            assertThat(ids(query + "&status=CONFIRMED")).isEmpty();
+            service.cancel(older).json(202);
+            assertThat(ids(query + "&status=CANCELLED")).containsExactly(older);
         }
     }
 

@@ -47,17 +47,17 @@ class OrdersIT {
 
     /** The older half of the orders shares a reference, and the newer half belongs to one customer. */
     @ParameterizedTest
-    @CsvSource({"shared, , 2", "shared, 7, 2", "shared, 5000, 0", "cart-10001, , 1", "cart-10001, 5000, 1", "cart, , 0"
+    @CsvSource({"shared, , 2", "shared, 7, 2", "shared, 1000, 0", "cart-2001, , 1", "cart-2001, 1000, 1", "cart, , 0"
     })
     void a_reference_is_found_without_reading_other_orders(String reference, Integer customer, int found)
             throws SQLException {
         DATABASE.setMaximumPoolSize(1);
         DATABASE.executeAsOwner("""
                 insert into orders (id, user_id, reference, items, total_minor, currency, payment_method, placed_at, status, sequence, updated_at)
-                select lpad(to_hex(n), 32, '0')::uuid, lpad(to_hex(case when n > 10000 then 5000 else n % 5000 end), 32, '0')::uuid,
-                    case when n > 10000 then 'cart-' || n else 'shared' end,
+                select lpad(to_hex(n), 32, '0')::uuid, lpad(to_hex(case when n > 2000 then 1000 else n % 1000 end), 32, '0')::uuid,
+                    case when n > 2000 then 'cart-' || n else 'shared' end,
                     '[{"sku":"TEA","quantity":1,"unitPrice":{"amount":"1.00","currency":"EUR"}}]', 100, 'EUR', 'pm_card_visa', now(), 'CONFIRMED', 3, now()
-                from generate_series(1, 20000) n;
+                from generate_series(1, 4000) n;
                 analyze orders""");
         var owner = Optional.ofNullable(customer).map(it -> new UUID(0, it));
         var which = new Orders.Which(owner, Optional.empty(), Optional.empty()).condition();
