@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 /** Compares the approvers that order-service waits for with the services of the system. */
 final class ApproverWarnings {
 
-    private static final String VARIABLE = "ORDERS_APPROVALS";
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private ApproverWarnings() {}
@@ -34,7 +33,7 @@ final class ApproverWarnings {
     }
 
     private static List<String> listedIn(Map<String, String> environment) {
-        return Stream.of(environment.getOrDefault(VARIABLE, "").split(","))
+        return Stream.of(environment.getOrDefault("ORDERS_APPROVALS", "").split(","))
                 .map(String::strip)
                 .filter(name -> !name.isEmpty())
                 .toList();
@@ -50,15 +49,16 @@ final class ApproverWarnings {
         var all = new TreeSet<>(listed);
         all.addAll(unlisted);
         for (String name : unlisted) {
-            warnings.add(("Warning: %s is an approver, but %s does not list it, so orders are paid without its"
-                            + " approval. Run %2$s=%s ./warren up")
-                    .formatted(name, VARIABLE, String.join(",", all)));
+            warnings.add(
+                    ("Warning: %s is an approver, but ORDERS_APPROVALS does not list it, so orders are paid without its"
+                                    + " approval. Run ORDERS_APPROVALS=%s ./warren up")
+                            .formatted(name, String.join(",", all)));
         }
         for (String name : listed) {
             whyItCannotAnswer(name, services)
                     .ifPresent(reason -> warnings.add(
-                            "Warning: %s lists %s, and every order is cancelled at its approval deadline unless %2$s answers. %s"
-                                    .formatted(VARIABLE, name, reason)));
+                            "Warning: ORDERS_APPROVALS lists %s, so every order is cancelled unless it answers. %s"
+                                    .formatted(name, reason)));
         }
         return warnings;
     }

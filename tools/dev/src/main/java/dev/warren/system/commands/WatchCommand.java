@@ -156,6 +156,9 @@ public final class WatchCommand extends WritingCommand {
                     about.append("  ").append(data.get(field).asText());
                 }
             }
+            if (data.path("byStaff").asBoolean()) {
+                about.append("  (by staff, or not approved)");
+            }
             return plain(about.toString());
         }
 

@@ -81,6 +81,13 @@ class ApprovalMessagesTest {
     }
 
     @Test
+    void watch_marks_a_cancellation_that_the_customer_did_not_request() {
+        assertThat(new WatchCommand.Lanes(Service.ALL, Ansi.OFF, ZoneOffset.UTC).line("""
+                        {"type":"order.cancelled.v1","data":{"reason":"BY_CUSTOMER","byStaff":true}}"""))
+                .endsWith("BY_CUSTOMER  (by staff, or not approved)");
+    }
+
+    @Test
     void orders_does_not_show_a_refusal_as_a_cancellation_by_the_customer() throws IOException {
         assertThat(OrdersCommand.reason(new ObjectMapper().readTree(REFUSED_ORDER)))
                 .isEqualTo(", not approved: out-of-stock");

@@ -109,6 +109,7 @@ class ApprovalEvidenceIT {
         Traffic.Event earlier = request(UUID.randomUUID(), Instant.now().minusSeconds(60));
         Traffic.Event handled;
         try (var warren = stock.start()) {
+            warren.awaitIdle(Await.LIMIT);
             handled = request(publishBinary(ApprovalEvent.REQUESTED, "{\"orderId\":\"%s\"}"), Instant.now());
             warren.awaitIdle(Await.LIMIT);
             assertThat(Await.until(
