@@ -79,7 +79,7 @@ export function ordersView({session, parameters}) {
   };
 }
 
-const searchForm = (text) => finder("Email, name, amount, date, ID or reference", text, (q) => (location.hash = link("orders", {q: q || null})));
+const searchForm = (text) => finder("Email, name, amount, date or ID", text, (q) => (location.hash = link("orders", {q: q || null})));
 
 const stageChoice = (stage, {hasApprovals}) =>
   h("select", {"aria-label": "Step", onchange: ({target}) => (location.hash = link("orders", {stage: target.value}))},
@@ -95,7 +95,7 @@ export const orderTable = (orders, customers) => h("div", {class: "orders"}, tab
   {title: "Order", cell: (it) => [
     h("a", {href: link(`orders/${it.id}`)}, mono(shortId(it.id))),
     detail(it.items.map(({sku, quantity}) => `${quantity} × ${sku}`).join(", ")),
-    it.reference && detail(`Reference: ${it.reference}`),
+    it.reference && h("small", {class: "reference"}, `Reference: ${it.reference}`),
   ]},
   customers && {title: "Customer", cell: (it) => customer(customers.get(it.userId), it.userId)},
   {title: "Status", cell: (it) => [stageBadge(it), it.reason ? detail(sentence(cancelledBecause(it))) : it.approvers && detail(`Needs ${orderInWords(it).waits}`)]},
