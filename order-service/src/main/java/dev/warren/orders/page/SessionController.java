@@ -49,7 +49,13 @@ class SessionController {
     Session session(HttpRequest<?> request, Caller caller) {
         var token = request.getUserPrincipal(Authentication.class);
         String role = token.map(SessionController::role).orElse("operator");
-        return new Session(caller.name(), role, token.isPresent(), isSimulated, hasApprovals, role.equals("operator") ? links : null);
+        return new Session(
+                caller.name(),
+                role,
+                token.isPresent(),
+                isSimulated,
+                hasApprovals,
+                role.equals("operator") ? links : null);
     }
 
     private static String role(Authentication token) {

@@ -47,8 +47,7 @@ class OrdersIT {
 
     /** The older half of the orders shares a reference, and the newer half belongs to one customer. */
     @ParameterizedTest
-    @CsvSource({"shared, , 2", "shared, 7, 2", "shared, 1000, 0", "cart-2001, , 1", "cart-2001, 1000, 1", "cart, , 0"
-    })
+    @CsvSource({"shared, , 2", "shared, 7, 2", "shared, 1000, 0", "cart-2001, , 1", "cart-2001, 1000, 1", "cart, , 0"})
     void a_reference_is_found_without_reading_other_orders(String reference, Integer customer, int found)
             throws SQLException {
         DATABASE.setMaximumPoolSize(1);
