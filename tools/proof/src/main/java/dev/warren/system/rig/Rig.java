@@ -18,7 +18,6 @@ import java.io.File;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -52,7 +51,7 @@ public final class Rig implements AutoCloseable {
     private final AtomicInteger numbers = new AtomicInteger();
     private final Map<String, Integer> kills = new ConcurrentHashMap<>();
     private final Map<String, List<ServiceProcess>> instances = new LinkedHashMap<>();
-    private final List<ServiceProcess> guests = new ArrayList<>();
+    private final List<ServiceProcess> guests = new CopyOnWriteArrayList<>();
     private final Thread atExit = new Thread(this::end, "rig-at-exit");
     private boolean ended;
 
@@ -220,6 +219,17 @@ public final class Rig implements AutoCloseable {
     public ServiceProcess add(String service, Path project) {
         var added = instance(service, service + "-" + numbers.incrementAndGet(), project);
         named(service).add(added);
+        return added;
+    }
+
+    /** Returns another instance of an added service that has a {@code run} command, for the caller to launch. */
+    public ServiceProcess addGuest(String name) {
+        var described = site.guests().stream()
+                .filter(it -> it.participant().name().equals(name))
+                .findFirst()
+                .orElseThrow();
+        var added = instance(Program.of(described, programs()), name + "-" + numbers.incrementAndGet(), false);
+        guests.add(added);
         return added;
     }
 

@@ -45,10 +45,11 @@ class SupportAtScaleIT {
             from generate_series(0, %s / 5) n""";
     /** One a second from the beginning of 2026; every other one costs the same. */
     private static final String STORED = """
-            insert into orders (id, user_id, items, total_minor, currency, payment_method, placed_at, status, sequence, deadline, updated_at)
+            insert into orders (id, user_id, items, total_minor, currency, payment_method, placed_at, status, sequence, deadline, updated_at, reference)
             select (lpad(to_hex((1767225600 + n::bigint) * 1000), 12, '0') || '7' || right(md5(n::text), 19))::uuid, md5('user' || n %% (%1$s / 5))::uuid,
                    '[{"sku":"TEA","quantity":1,"unitPrice":{"amount":"' || euros || '.00","currency":"EUR"}}]', euros * 100, 'EUR', 'pm_card_visa', at,
-                   case when n %% 200 = 0 then 'PLACED' else 'CONFIRMED' end, 1, case when n %% 200 = 0 then now() + interval '1 day' end, at
+                   case when n %% 200 = 0 then 'PLACED' else 'CONFIRMED' end, 1, case when n %% 200 = 0 then now() + interval '1 day' end, at,
+                   case when n %% 1000 < 500 then 'cart-' || n else 'shared' end
             from generate_series(1, %1$s) n, lateral (select 1 + n %% 2 * (n %% 9973) as euros, to_timestamp(1767225600 + n) as at) it""";
 
     /** The newest tenth is not shipped yet, and the first 60 orders came back. */
@@ -79,6 +80,8 @@ class SupportAtScaleIT {
                     "/users?email=adaN@example.com",
                     "/orders/%s/events".formatted(order),
                     "/orders?from=2026-01-01&to=2026-01-01",
+                    "/orders?reference=cart-N",
+                    "/orders?reference=shared",
                     "/orders?fulfilled=true",
                     "/orders?fulfilled=false",
                     "/orders?fulfilled=false&status=CONFIRMED",
@@ -89,6 +92,7 @@ class SupportAtScaleIT {
             for (String path : List.of(
                     "?q=adaN@example.com",
                     "?q=nameNx",
+                    "?q=cart-N",
                     "?q=6f75849b",
                     "?q=1.00",
                     "?q=N.00",
