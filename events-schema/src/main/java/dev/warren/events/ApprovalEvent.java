@@ -1,9 +1,7 @@
 package dev.warren.events;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-
 import java.util.List;
-import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The request to approve an order before it is paid, and the answers of the approvers. They do not extend
  * {@link Event}, because applications switch over that sealed type. An approver declares its own records.
  */
-@API(status = INTERNAL)
+@ApiStatus.Internal
 public interface ApprovalEvent {
 
     String REQUESTED = "order.approval-requested.v1";
