@@ -46,7 +46,7 @@ public final class BrokerData {
             return Optional.of("a RabbitMQ that was installed on this machine. Install that version again");
         }
         return Files.exists(local.resolve("secrets/broker-admin"))
-                ? Optional.of("an external broker. Start it on port 5672 or name it in WARREN_AMQP_URI")
+                ? Optional.of("an external broker. Start and select it as before")
                 : Optional.empty();
     }
 

@@ -63,7 +63,7 @@ class BrokerDataTest {
     @CsvSource({
         "secrets/container/definitions.json, Start Docker",
         "broker/was-last,                    Install that version again",
-        "secrets/broker-admin,               WARREN_AMQP_URI"
+        "secrets/broker-admin,               an external broker"
     })
     void the_data_of_another_broker_is_refused_and_that_broker_is_named(String file, String remedy) {
         cached("4.2");
