@@ -1,15 +1,19 @@
 package dev.warren.events;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.List;
-import org.jetbrains.annotations.ApiStatus;
+import org.apiguardian.api.API;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The request to approve an order before it is paid, and the answers of the approvers. They do not extend
  * {@link Event}, because applications switch over that sealed type. An approver declares its own records.
+ *
+ * @since 0.1.0
  */
-@ApiStatus.Internal
+@API(status = STABLE)
 public interface ApprovalEvent {
 
     String REQUESTED = "order.approval-requested.v1";

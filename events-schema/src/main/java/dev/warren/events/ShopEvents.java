@@ -1,19 +1,23 @@
 package dev.warren.events;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.jetbrains.annotations.ApiStatus;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * All event types of the shop: each {@link Event} and each {@link ApprovalEvent}. The methods behave like those of
  * {@link Catalogue} and {@link Event} with the same names. Thread-safe.
+ *
+ * @since 0.1.0
  */
-@ApiStatus.Internal
+@API(status = STABLE)
 public final class ShopEvents {
 
     private static final EventTypes<Object> EVENTS = new EventTypes<>(codecs());
