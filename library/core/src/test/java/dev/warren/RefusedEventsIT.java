@@ -57,7 +57,8 @@ class RefusedEventsIT {
             channel.basicPublish("", "ledger", null, new byte[0]);
         }
         channel.waitForConfirmsOrDie(Await.LIMIT.toMillis());
-        Warren first = start();
+        // On a busy machine, a short claim can expire before the first attempt, which is then limited like a repeat.
+        Warren first = start(Duration.ofSeconds(20));
 
         shop.publish(IntStream.range(0, EVENTS)
                 .mapToObj(it -> new Invoice("no. " + it))
@@ -104,8 +105,12 @@ class RefusedEventsIT {
     }
 
     private Warren start() throws InterruptedException {
+        return start(Duration.ofSeconds(1));
+    }
+
+    private Warren start(Duration claimAge) throws InterruptedException {
         return shop.start(shop.service()
-                .set("messaging.outbox.claim-age", Duration.ofSeconds(1))
+                .set("messaging.outbox.claim-age", claimAge)
                 .publishes(Invoice.class, to -> to.exchange("billing").routingKey("invoice"))
                 .on(Job.class, (job, transaction) -> Workshop.store(transaction, job.name())));
     }
