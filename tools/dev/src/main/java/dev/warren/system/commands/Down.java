@@ -12,6 +12,7 @@ import dev.warren.system.launcher.Instance;
 import dev.warren.system.launcher.LaunchSettings;
 import dev.warren.system.launcher.OneAtATime;
 import dev.warren.system.launcher.Parts;
+import dev.warren.system.launcher.PreviousStart;
 import dev.warren.system.launcher.Service;
 import dev.warren.system.launcher.State;
 import dev.warren.system.launcher.StateFile;
@@ -33,7 +34,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Stops what {@code up} has started and nothing else: first the services, then the servers that they use. */
-@Command(name = "down", description = "Stop everything that ./warren up started. Other processes are not affected.")
+@Command(
+        name = "down",
+        description =
+                "Stop everything that ./warren up started, and print the command that starts it as it was. Other processes are not affected.")
 public final class Down implements Callable<Integer> {
 
     @Option(
@@ -58,7 +62,13 @@ public final class Down implements Callable<Integer> {
         try {
             State state = file.read();
             stopAll(state);
-            LaunchSettings.delete(home);
+            try {
+                if (!forget) {
+                    PreviousStart.record(home, state);
+                }
+            } finally {
+                LaunchSettings.delete(home);
+            }
             state.all().stream().filter(parts.services()::isOutside).forEach(it -> reportIfStillRunning(it, state));
             Folders.delete(home.ide());
             if (forget) {
@@ -66,6 +76,8 @@ public final class Down implements Callable<Integer> {
                 deleteData(home);
                 keptQueues.ifPresent(it -> System.out.println(it + " To empty them, run ./warren up --fresh"));
             }
+            PreviousStart.read(home)
+                    .ifPresent(it -> System.out.println("To start it as it was:\n" + it.instructions()));
             return 0;
         } finally {
             turn.close();
@@ -111,6 +123,7 @@ public final class Down implements Callable<Integer> {
                         home.secrets(),
                         home.logs(),
                         home.settings(false),
+                        PreviousStart.file(home),
                         new StripePart(home).folder())
                 .forEach(Folders::delete);
 

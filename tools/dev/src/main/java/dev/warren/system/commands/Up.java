@@ -7,8 +7,10 @@ import dev.warren.local.PrivateFile;
 import dev.warren.system.launcher.ChosenPorts;
 import dev.warren.system.launcher.Guests;
 import dev.warren.system.launcher.Home;
+import dev.warren.system.launcher.LaunchSettings;
 import dev.warren.system.launcher.OneAtATime;
 import dev.warren.system.launcher.Parts;
+import dev.warren.system.launcher.PreviousStart;
 import dev.warren.system.launcher.Scale;
 import dev.warren.system.launcher.Service;
 import dev.warren.system.launcher.ServiceBuild;
@@ -21,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -118,6 +121,11 @@ public final class Up implements Callable<Integer> {
                 empty(before);
                 before = State.NOTHING;
             }
+            if (!parts.anythingRuns(before)) {
+                // The system may have stopped without down, as in a reboot.
+                PreviousStart.record(home, before);
+            }
+            Optional<PreviousStart> previous = PreviousStart.read(home);
             if (stripe && !parts.stripe().isWanted()) {
                 if (parts.anythingRuns(before)) {
                     throw new LocalException(
@@ -153,7 +161,15 @@ public final class Up implements Callable<Integer> {
             new Certification(home, steps).prepare(before.tls(), parts.anythingRuns(before));
             before.trustHere(home);
             Scale wanted = Scale.of(next).with(scale);
-            return new Launch(home, before, next, steps).up(wanted, fresh);
+            int exitCode = new Launch(home, before, next, steps).up(wanted, fresh);
+            if (exitCode == 0) {
+                Set<String> variables = LaunchSettings.read(home)
+                        .orElseThrow()
+                        .overriddenBy(System.getenv())
+                        .keySet();
+                previous.flatMap(it -> it.warning(next, variables)).ifPresent(System.out::println);
+            }
+            return exitCode;
         } finally {
             turn.close();
         }

@@ -150,6 +150,7 @@ class UpAndDownIT {
         assertThat(warren(Map.of(), "down")).satisfies(UpAndDownIT::succeeded).satisfies(says("Warren is down."));
         assertThat(PORTS).allMatch(Ports::isFree);
         assertThat(warren(Map.of(), "status").exitCode()).isEqualTo(3);
+        warnsAboutWhatTheNextStartLacks();
         assertThat(warren(Map.of(), "down", "--forget")).satisfies(says("NOT_CONFIRMED"));
         assertThat(project.resolve(".warren/postgres")).exists();
         assertThat(warren(Map.of(), "down", "--forget", "--yes"))
@@ -158,6 +159,16 @@ class UpAndDownIT {
                 .satisfies(run -> assertThat(run.output()).doesNotContain("external", "up --fresh"));
         assertThat(warren(Map.of(), "restart")).satisfies(says("NOT_RUNNING"));
         assertThat(project.resolve(".warren/postgres")).doesNotExist();
+    }
+
+    private void warnsAboutWhatTheNextStartLacks() throws Exception {
+        assertThat(warren(Map.of(), "down"))
+                .satisfies(says("./warren up --with " + own + " --scale payment-service=2"))
+                .satisfies(says("USERS_CREDIT_LIMITS"));
+        assertThat(warren(Map.of("NOTIFICATIONS_SMTP_PORT", "25"), "up"))
+                .satisfies(UpAndDownIT::succeeded)
+                .satisfies(says("  - the added service stock\n  - the setting USERS_CREDIT_LIMITS\nUnless"));
+        assertThat(warren(Map.of(), "down")).satisfies(UpAndDownIT::succeeded);
     }
 
     /** Whatever that is written in, beside those that run. */

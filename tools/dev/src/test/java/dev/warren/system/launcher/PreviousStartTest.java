@@ -1,0 +1,82 @@
+package dev.warren.system.launcher;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.warren.local.RunningProcess;
+import dev.warren.system.topology.DescribedService;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PreviousStartTest {
+
+    private static final State PLAIN = State.NOTHING.with(
+            new State.Broker(State.BrokerKind.FOUND, "127.0.0.1", 5672, "warren", "", "", null, List.of()));
+    private static final LaunchSettings SETTINGS = new LaunchSettings(Map.of("PAYMENTS_STRIPE_KEY", "rk_live_1"));
+
+    @TempDir
+    Path project;
+
+    @Test
+    void the_command_has_every_option_and_no_value_of_a_setting() throws IOException {
+        var home = new Home(project);
+        SETTINGS.write(home);
+
+        PreviousStart.record(home, customized());
+
+        assertThat(PreviousStart.read(home).orElseThrow().instructions())
+                .isEqualTo("  ./warren up --secure --tls --port 9080 --smtp-port 1025 --mailbox-port 8025"
+                        + " --with \"%s\" --scale stock=2\n  with your values of PAYMENTS_STRIPE_KEY"
+                                .formatted(project.resolve("my stock")));
+        assertThat(PreviousStart.file(home)).content().doesNotContain("rk_live_1");
+    }
+
+    @Test
+    void the_warning_names_only_what_is_missing() throws IOException {
+        State before = customized();
+        var previous = PreviousStart.of(before, SETTINGS);
+
+        assertThat(previous.warning(PLAIN, Set.of()).orElseThrow())
+                .contains("- --secure", "- --tls", "- the added service stock", "- the setting PAYMENTS_STRIPE_KEY");
+        assertThat(previous.warning(before, Set.of()).orElseThrow()).containsOnlyOnce("  - ");
+        assertThat(previous.warning(before, Set.of("PAYMENTS_STRIPE_KEY"))).isEmpty();
+        assertThat(PreviousStart.of(PLAIN, LaunchSettings.NONE).warning(before, Set.of()))
+                .isEmpty();
+    }
+
+    @Test
+    void only_a_finished_start_replaces_the_record() throws IOException {
+        var home = new Home(project);
+        PreviousStart.record(home, customized());
+
+        PreviousStart.record(home, PLAIN);
+        assertThat(PreviousStart.read(home).orElseThrow().secured()).isTrue();
+
+        LaunchSettings.NONE.write(home);
+        PreviousStart.record(home, PLAIN);
+        assertThat(PreviousStart.read(home).orElseThrow().instructions()).isEqualTo("  ./warren up");
+    }
+
+    private State customized() throws IOException {
+        Path folder = Files.createDirectories(project.resolve("my stock"));
+        Files.writeString(
+                folder.resolve("service.yml"), "name: stock\nnoun: item\nconsumes: order.placed.v2\nrun: ./stock\n");
+        var stock = new Service(DescribedService.in(folder), Service.ALL.size());
+        var run = new State.ServiceRun(
+                1, RunningProcess.of(ProcessHandle.current().pid()).orElseThrow(), 0);
+        return new State(
+                PLAIN.broker(),
+                null,
+                null,
+                Map.of("stock-2", run),
+                List.of(stock),
+                true,
+                true,
+                ChosenPorts.DEFAULT.with(9080, null, null));
+    }
+}
