@@ -14,7 +14,7 @@ import dev.warren.notifications.domain.NotificationInput;
 import dev.warren.notifications.domain.NotificationInput.SendAgain;
 import dev.warren.notifications.domain.Recipient;
 import dev.warren.notifications.domain.Topic;
-import dev.warren.notifications.mail.MailText;
+import dev.warren.notifications.mail.MailTemplates;
 import dev.warren.notifications.storage.NotificationSummary;
 import dev.warren.notifications.storage.Notifications;
 import dev.warren.notifications.storage.Notifications.Which;
@@ -44,8 +44,11 @@ final class NotificationController {
 
     private final Notifications notifications;
     private final Commands<NotificationInput, Recipient> commands;
+    private final MailTemplates templates;
 
-    NotificationController(Notifications notifications, Commands<NotificationInput, Recipient> commands) {
+    NotificationController(
+            Notifications notifications, Commands<NotificationInput, Recipient> commands, MailTemplates templates) {
+        this.templates = templates;
         this.commands = commands;
         this.notifications = notifications;
     }
@@ -69,7 +72,7 @@ final class NotificationController {
     @Get("/{id}/text")
     MailView mailText(String id, Caller caller) throws SQLException {
         Notice notice = own(id, caller);
-        var text = MailText.of(notice, notifications.name(notice.userId()).orElse("…"));
+        var text = templates.render(notice, notifications.name(notice.userId()).orElse("…"));
         return new MailView(text.subject(), text.plain());
     }
 

@@ -36,9 +36,9 @@ final class MailMessage extends MimeMessage {
         return session;
     }
 
-    static MailMessage of(SendMail mail, InternetAddress from, InternetAddress to, Session session, Instant now)
+    static MailMessage of(
+            SendMail mail, MailText text, InternetAddress from, InternetAddress to, Session session, Instant now)
             throws MessagingException {
-        var text = MailText.of(mail);
         var message = new MailMessage(session, mail.messageId());
         message.setFrom(from);
         message.setRecipient(Message.RecipientType.TO, to);

@@ -36,6 +36,7 @@ public final class SmtpMailer implements NotificationChannel {
 
     private static final Duration LAST_ANSWERS = Duration.ofSeconds(1);
 
+    private final MailTemplates templates;
     private final InternetAddress from;
     private final SmtpSessions sessions;
     private final SmtpConnections connections;
@@ -52,7 +53,8 @@ public final class SmtpMailer implements NotificationChannel {
 
     private volatile boolean isQueueStopped;
 
-    SmtpMailer(NotificationSettings settings, SendingRights rights, Clock clock) {
+    SmtpMailer(NotificationSettings settings, MailTemplates templates, SendingRights rights, Clock clock) {
+        this.templates = templates;
         timer.setRemoveOnCancelPolicy(true);
         this.from = MailAddresses.sender(settings.from());
         this.sessions = SmtpSessions.of(settings.smtp(), timer);
@@ -124,7 +126,8 @@ public final class SmtpMailer implements NotificationChannel {
 
     private MailResult write(SendMail mail) throws MessagingException, UnusableAddressException {
         var to = MailAddresses.recipient(mail.name(), mail.email());
-        var message = MailMessage.of(mail, from, to, sessions.to(to), clock.instant());
+        var message = MailMessage.of(
+                mail, templates.render(mail.notice(), mail.name()), from, to, sessions.to(to), clock.instant());
         try {
             connections.send(message);
         } catch (MessagingException e) {

@@ -7,7 +7,7 @@ import dev.warren.notifications.domain.NotificationChannel;
 import dev.warren.notifications.domain.NotificationInput;
 import dev.warren.notifications.domain.SendMail;
 import dev.warren.notifications.domain.SendingRights;
-import dev.warren.notifications.mail.MailText;
+import dev.warren.notifications.mail.MailTemplates;
 import dev.warren.notifications.mail.Renewals;
 import io.micronaut.context.annotation.Primary;
 import io.micronaut.context.annotation.Requires;
@@ -29,9 +29,11 @@ final class WebhookChannel implements NotificationChannel {
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("webhook-timer").daemon().factory());
     private final WebhookEndpoint receiver;
+    private final MailTemplates templates;
     private final Renewals renewals;
 
-    WebhookChannel(WebhookSettings settings, SendingRights rights, Clock clock) {
+    WebhookChannel(WebhookSettings settings, MailTemplates templates, SendingRights rights, Clock clock) {
+        this.templates = templates;
         this.receiver = settings.endpoint(clock);
         this.renewals = new Renewals(rights, clock, timer);
     }
@@ -55,9 +57,9 @@ final class WebhookChannel implements NotificationChannel {
         }
     }
 
-    private static String body(SendMail mail) {
+    private String body(SendMail mail) {
         var notice = mail.notice();
-        var words = MailText.of(notice, mail.name());
+        var words = templates.render(notice, mail.name());
         var body = JSON.createObjectNode()
                 .put("type", "notification." + notice.topic().toString().replace('-', '_'))
                 .put("timestamp", mail.since().toString());

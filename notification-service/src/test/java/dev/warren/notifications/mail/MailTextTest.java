@@ -15,9 +15,7 @@ import dev.warren.notifications.Fixtures;
 import dev.warren.notifications.domain.Notice;
 import dev.warren.notifications.domain.NotificationDecider;
 import dev.warren.notifications.domain.NotificationInput;
-import dev.warren.notifications.domain.SendMail;
 import dev.warren.notifications.domain.Topic;
-import dev.warren.notifications.mail.MailText.TextTemplate;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,7 +37,7 @@ class MailTextTest {
                 Channel.EMAIL,
                 Fixtures.TOTAL,
                 reason);
-        var text = MailText.of(new SendMail(notice, "Ada", "ada@example.org", Fixtures.START));
+        var text = MailTemplates.bundled().render(notice, "Ada");
         assertThat(text.plain())
                 .containsPattern("is cancelled\\. [A-Z][^.{]+\\.\n")
                 .doesNotContain(reason.name());
@@ -77,7 +75,7 @@ class MailTextTest {
                 Fixtures.TOTAL.multipliedBy(0),
                 null);
 
-        assertThat(MailText.of(notice, "Ada").plain())
+        assertThat(MailTemplates.bundled().render(notice, "Ada").plain())
                 .contains("nothing to pay")
                 .doesNotContain("payment");
     }
@@ -126,7 +124,7 @@ class MailTextTest {
         var notice = input instanceof NotificationInput.OrderConfirmed it
                 ? Notice.of(it, Channel.EMAIL)
                 : Notice.of((NotificationInput.OrderCancelled) input, Channel.EMAIL);
-        return MailText.of(notice, "Ada");
+        return MailTemplates.bundled().render(notice, "Ada");
     }
 
     @Test

@@ -44,7 +44,7 @@ final class TestMailer {
     }
 
     static SmtpMailer sendingTo(SmtpSettings smtp, SendingRights rights, Clock clock) {
-        return new SmtpMailer(settings(FROM, smtp), rights, clock);
+        return new SmtpMailer(settings(FROM, smtp), MailTemplates.bundled(), rights, clock);
     }
 
     static SmtpSettings patient(int port) {
@@ -57,7 +57,7 @@ final class TestMailer {
     }
 
     static SmtpMailer sending(String from, int port) {
-        return new SmtpMailer(settings(from, impatient(port)), ALONE, CLOCK);
+        return new SmtpMailer(settings(from, impatient(port)), MailTemplates.bundled(), ALONE, CLOCK);
     }
 
     private static NotificationSettings settings(String from, SmtpSettings smtp) {

@@ -10,6 +10,7 @@ import dev.warren.notifications.ChannelContract;
 import dev.warren.notifications.Surroundings;
 import dev.warren.notifications.domain.NotificationChannel;
 import dev.warren.notifications.domain.SendingRights;
+import dev.warren.notifications.mail.MailTemplates;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -41,7 +42,10 @@ class WebhookChannelIT extends ChannelContract {
     protected NotificationChannel channel(Duration timeout, SendingRights rights) {
         InstantSource clock = () -> now;
         channel = new WebhookChannel(
-                new WebhookSettings(receiver.url(), secret, timeout, false), rights, clock.withZone(ZoneOffset.UTC));
+                new WebhookSettings(receiver.url(), secret, timeout, false),
+                MailTemplates.bundled(),
+                rights,
+                clock.withZone(ZoneOffset.UTC));
         return channel;
     }
 

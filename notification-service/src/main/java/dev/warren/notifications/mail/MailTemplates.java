@@ -1,0 +1,148 @@
+package dev.warren.notifications.mail;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.warren.events.CancellationReason;
+import dev.warren.messaging.settings.SettingsRule;
+import dev.warren.notifications.domain.Notice;
+import dev.warren.notifications.domain.Topic;
+import io.micronaut.context.annotation.ConfigurationProperties;
+import jakarta.inject.Inject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Renders emails from the bundled templates, and from those that the shop replaces. Reads them once. Thread-safe. */
+@SettingsRule
+public final class MailTemplates {
+
+    static final String LAYOUT = "layout.html";
+
+    /** The placeholders that each file may use. */
+    private static final Map<String, Set<String>> PLACEHOLDERS = placeholders();
+
+    /**
+     * The wording of emails, under {@code notifications}.
+     *
+     * @param templates a folder whose files replace the bundled email templates with the same names; it is read at
+     *     startup
+     */
+    @ConfigurationProperties("notifications")
+    record Wording(@Nullable Path templates) {}
+
+    private final Map<String, TextTemplate> templates = new HashMap<>();
+
+    @Inject
+    MailTemplates(Wording wording) {
+        this(wording.templates() == null ? Map.of() : new TemplateFolder(wording.templates(), PLACEHOLDERS).read());
+    }
+
+    private MailTemplates(Map<String, String> replaced) {
+        PLACEHOLDERS.forEach((file, known) -> templates.put(
+                file, TextTemplate.of(Objects.requireNonNullElseGet(replaced.get(file), () -> resource(file)), known)));
+    }
+
+    public static MailTemplates bundled() {
+        return new MailTemplates(Map.of());
+    }
+
+    private static Map<String, Set<String>> placeholders() {
+        var ofEmail = Set.of("name", "order", "total", "payment", "reason", "refund", "items");
+        var files = new TreeMap<String, Set<String>>();
+        for (Topic.Kind kind : Topic.Kind.values()) {
+            files.put(kind + ".subject.txt", ofEmail);
+            files.put(kind + ".txt", ofEmail);
+            files.put(kind + ".html", ofEmail);
+        }
+        files.put(
+                LAYOUT, Set.of("subject", "content", "name", "order", "total", "payment", "reason", "refund", "items"));
+        files.put("item.txt", Set.of("quantity", "sku", "price"));
+        files.put("item.html", Set.of("quantity", "sku", "price"));
+        for (Phrase phrase : Phrase.values()) {
+            files.put(phrase.file(), Set.of("name", "order", "total"));
+        }
+        return files;
+    }
+
+    private static String resource(String file) {
+        try (InputStream resource = MailTemplates.class.getResourceAsStream("/mail/" + file)) {
+            return new String(resource.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException("mail/" + file + " cannot be read from the class path", e);
+        }
+    }
+
+    /** @param name the customer's name */
+    public MailText render(Notice notice, String name) {
+        var values = new HashMap<>(Map.of(
+                "name",
+                name,
+                "order",
+                notice.orderId().toString(),
+                "total",
+                notice.total().toString()));
+        CancellationReason reason = notice.reason();
+        values.put("payment", phrase(Phrase.payment(notice), values));
+        values.put("reason", reason == null ? "" : phrase(Phrase.reason(reason, notice.byStaff()), values));
+        values.put(
+                "refund",
+                reason == null
+                        ? ""
+                        : phrase(Phrase.refund(reason, notice.total().isZero()), values));
+        values.put("items", items(notice, "item.txt", sku -> sku));
+        Topic.Kind kind = notice.topic().kind();
+        // A phrase can have several lines.
+        String subject = fill(kind + ".subject.txt", values).strip().replaceAll("\\R+", " ");
+
+        var html = new HashMap<>(values);
+        html.put("subject", subject);
+        html.replaceAll((placeholder, value) -> escape(value));
+        html.put("items", items(notice, "item.html", MailTemplates::escape));
+        html.put("content", fill(kind + ".html", html).strip());
+        return new MailText(subject, lines(kind + ".txt", values), lines(LAYOUT, html));
+    }
+
+    private String phrase(Phrase phrase, Map<String, String> values) {
+        return fill(phrase.file(), values).strip();
+    }
+
+    private String items(Notice notice, String file, UnaryOperator<String> text) {
+        return notice.items().stream()
+                .map(it -> lines(
+                        file,
+                        Map.of(
+                                "quantity",
+                                String.valueOf(it.quantity()),
+                                "sku",
+                                text.apply(it.sku()),
+                                "price",
+                                it.price().toString())))
+                .collect(joining());
+    }
+
+    /** Ends with one line break, whether the editor added none or several. */
+    private String lines(String file, Map<String, String> values) {
+        return fill(file, values).stripTrailing() + "\n";
+    }
+
+    private String fill(String file, Map<String, String> values) {
+        return Objects.requireNonNull(templates.get(file)).fill(values);
+    }
+
+    private static String escape(String text) {
+        return text.replace("&", "&amp;")
+                .replace("<", "&lt;")
+                .replace(">", "&gt;")
+                .replace("\"", "&quot;")
+                .replace("'", "&#39;");
+    }
+}

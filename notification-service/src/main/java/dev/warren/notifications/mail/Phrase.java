@@ -1,0 +1,50 @@
+package dev.warren.notifications.mail;
+
+import dev.warren.events.CancellationReason;
+import dev.warren.notifications.domain.Notice;
+import java.util.Locale;
+
+/** A part of an email that depends on the order. Each has a template. */
+enum Phrase {
+    PAID,
+    FREE,
+    UNKNOWN_USER,
+    INSUFFICIENT_CREDIT,
+    CURRENCY_MISMATCH,
+    CREDIT_TIMEOUT,
+    PAYMENT_TIMEOUT,
+    PAYMENT_DECLINED,
+    BY_CUSTOMER,
+    BY_STAFF,
+    REFUND,
+    NOT_CHARGED;
+
+    String file() {
+        return "phrase-" + name().toLowerCase(Locale.ROOT).replace('_', '-') + ".txt";
+    }
+
+    static Phrase payment(Notice notice) {
+        return notice.total().isZero() ? FREE : PAID;
+    }
+
+    static Phrase reason(CancellationReason reason, boolean byStaff) {
+        return switch (reason) {
+            case UNKNOWN_USER -> UNKNOWN_USER;
+            case INSUFFICIENT_CREDIT -> INSUFFICIENT_CREDIT;
+            case CURRENCY_MISMATCH -> CURRENCY_MISMATCH;
+            case CREDIT_TIMEOUT -> CREDIT_TIMEOUT;
+            case PAYMENT_TIMEOUT -> PAYMENT_TIMEOUT;
+            case PAYMENT_DECLINED -> PAYMENT_DECLINED;
+            case BY_CUSTOMER -> byStaff ? BY_STAFF : BY_CUSTOMER;
+        };
+    }
+
+    /** The cancellation event does not state whether a payment was captured, or was refunded before. */
+    static Phrase refund(CancellationReason reason, boolean isFree) {
+        return switch (reason) {
+            case UNKNOWN_USER, INSUFFICIENT_CREDIT, CURRENCY_MISMATCH, PAYMENT_DECLINED -> NOT_CHARGED;
+            // After a restore of its database, order-service can wait for the credit of a paid order.
+            case CREDIT_TIMEOUT, PAYMENT_TIMEOUT, BY_CUSTOMER -> isFree ? NOT_CHARGED : REFUND;
+        };
+    }
+}
