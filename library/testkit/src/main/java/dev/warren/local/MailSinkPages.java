@@ -9,6 +9,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,6 +17,7 @@ import java.util.regex.Pattern;
 record MailSinkPages(Mailbox mailbox) implements HttpHandler {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern LIMIT = Pattern.compile("(?:^|&)limit=(\\d{1,6})(?:&|$)");
+    private static final Pattern HTML_PART = Pattern.compile("/view/(\\d{1,18})\\.html");
     private static final int DEFAULT_LIMIT = 50;
     private static final int PAGE_LIMIT = 1_000;
     private static final DateTimeFormatter TIME =
@@ -37,17 +39,23 @@ record MailSinkPages(Mailbox mailbox) implements HttpHandler {
             summary, li p { padding: 10px 18px; }
             summary { cursor: pointer; outline-offset: -2px; }
             pre { margin: 0; padding: 14px 18px; background: light-dark(#f3f6f6, #111717); font: inherit; white-space: pre-wrap; }
+            iframe { display: block; width: 100%; height: 440px; border: 0; border-top: 1px solid var(--line); background: #fff; color-scheme: light; }
             """;
 
     @Override
     public void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             String path = exchange.getRequestURI().getPath();
+            Matcher htmlPart = HTML_PART.matcher(path);
             if (!exchange.getRequestMethod().equals("GET")) {
                 answer(exchange, 405, "text/plain", "Only GET is supported\n");
             } else if (path.equals("/api/v1/messages")) {
                 json(exchange, limit(exchange));
+            } else if (htmlPart.matches()) {
+                htmlPart(exchange, Long.parseLong(htmlPart.group(1)));
             } else if (path.equals("/")) {
+                // A link in an email would otherwise load another site into its frame.
+                exchange.getResponseHeaders().set("Content-Security-Policy", "frame-src 'self'");
                 answer(exchange, 200, "text/html", page(Math.min(limit(exchange), PAGE_LIMIT)));
             } else {
                 answer(
@@ -57,6 +65,28 @@ record MailSinkPages(Mailbox mailbox) implements HttpHandler {
                         "Not found. The available paths are / and /api/v1/messages?limit=" + DEFAULT_LIMIT + "\n");
             }
         }
+    }
+
+    /** The policy also applies if the part is opened outside its frame. */
+    private void htmlPart(HttpExchange exchange, long id) throws IOException {
+        Optional<String> html = mailbox.html(id);
+        if (html.isEmpty()) {
+            answer(exchange, 404, "text/plain", "That email has no HTML part, or it is no longer kept\n");
+            return;
+        }
+        exchange.getResponseHeaders()
+                .set(
+                        "Content-Security-Policy",
+                        "sandbox; default-src 'none'; style-src 'unsafe-inline'; img-src data:");
+        exchange.getResponseHeaders().set("X-DNS-Prefetch-Control", "off");
+        answer(exchange, 200, "text/html", html.get());
+    }
+
+    private String frame(ReceivedMail mail) {
+        return mailbox.html(mail.id()).isEmpty()
+                ? ""
+                : "<iframe sandbox loading=\"lazy\" title=\"HTML part of email %1$s\" src=\"/view/%1$s.html\"></iframe>"
+                        .formatted(mail.id());
     }
 
     private static int limit(HttpExchange exchange) {
@@ -91,13 +121,14 @@ record MailSinkPages(Mailbox mailbox) implements HttpHandler {
         StringBuilder rows = new StringBuilder();
         for (ReceivedMail mail : mailbox.newest(limit)) {
             rows.append(
-                    "<li><details><summary><strong>%s</strong><small>To %s · <time datetime=\"%s\">%s</time></small></summary><pre>%s</pre></details>\n"
+                    "<li><details><summary><strong>%s</strong><small>To %s · <time datetime=\"%s\">%s</time></small></summary><pre>%s</pre>%s</details>\n"
                             .formatted(
                                     escaped(mail.subject()),
                                     escaped(String.join(", ", mail.to())),
                                     mail.created(),
                                     TIME.format(mail.created()),
-                                    escaped(mail.text())));
+                                    escaped(mail.text()),
+                                    frame(mail)));
         }
         return """
                 <!doctype html>

@@ -43,25 +43,29 @@ public record ReceivedMail(
                 text(message));
     }
 
+    private static String text(MimeMessage message) throws MessagingException {
+        String text = firstPart(message, "text/plain");
+        return text.substring(0, Math.min(TEXT_LIMIT, text.length()));
+    }
+
     private static String address(Address address) {
         return address instanceof InternetAddress internet ? internet.getAddress() : address.toString();
     }
 
-    private static String text(Part part) throws MessagingException {
+    /** Returns the text of the first part with that media type, or an empty string. */
+    static String firstPart(Part part, String type) throws MessagingException {
         try {
             Object content = part.getContent();
             if (content instanceof Multipart parts) {
                 for (int i = 0; i < parts.getCount(); i++) {
                     BodyPart inner = parts.getBodyPart(i);
-                    String text = text(inner);
+                    String text = firstPart(inner, type);
                     if (!text.isEmpty()) {
                         return text;
                     }
                 }
             }
-            return part.isMimeType("text/plain") && content instanceof String text
-                    ? text.substring(0, Math.min(TEXT_LIMIT, text.length()))
-                    : "";
+            return part.isMimeType(type) && content instanceof String text ? text : "";
         } catch (IOException e) {
             return "(the text cannot be read: " + e.getMessage() + ")";
         }

@@ -55,6 +55,22 @@ class MailSinkIT {
     }
 
     @Test
+    void the_html_part_is_in_a_frame_that_runs_and_loads_nothing() throws Exception {
+        send("Hello", "<script>alert(1)</script>", "html");
+
+        var part = HttpClient.newHttpClient()
+                .send(HttpRequest.newBuilder(sink.uri().resolve("/view/1.html")).build(), BodyHandlers.ofString());
+
+        assertThat(get("/"))
+                .contains("<iframe sandbox ", "src=\"/view/1.html\"")
+                .doesNotContain("<script>");
+        assertThat(part.body()).startsWith("<script>alert(1)</script>");
+        assertThat(part.headers().firstValue("Content-Security-Policy").orElseThrow())
+                .startsWith("sandbox; default-src 'none';");
+        assertThat(get("/view/2.html")).contains("no HTML part");
+    }
+
+    @Test
     void a_taken_port_is_named() {
         assertThatThrownBy(() -> MailSink.start(sink.smtpPort(), Ports.anyFree()))
                 .isInstanceOf(LocalException.class)
@@ -63,6 +79,10 @@ class MailSinkIT {
     }
 
     private void send(String subject, String text) throws MessagingException {
+        send(subject, text, "plain");
+    }
+
+    private void send(String subject, String text, String subtype) throws MessagingException {
         Properties settings = new Properties();
         settings.put("mail.smtp.host", "127.0.0.1");
         settings.put("mail.smtp.port", Integer.toString(sink.smtpPort()));
@@ -75,7 +95,7 @@ class MailSinkIT {
         mail.setFrom(new InternetAddress("shop@example.org"));
         mail.setRecipient(Message.RecipientType.TO, new InternetAddress("ada@example.org"));
         mail.setSubject(subject, "UTF-8");
-        mail.setText(text, "UTF-8");
+        mail.setText(text, "UTF-8", subtype);
         Transport.send(mail);
     }
 

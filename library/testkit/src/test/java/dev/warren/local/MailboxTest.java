@@ -34,6 +34,19 @@ class MailboxTest {
         assertThat(mailbox.newest(1).getFirst().to()).containsExactlyInAnyOrder("ada@example.org", "grace@example.org");
     }
 
+    @Test
+    void only_the_newest_html_parts_are_kept() throws MessagingException {
+        for (int i = 0; i < 2; i++) {
+            MovingMessage mail = aMail("large");
+            mail.getMessage().setText("x".repeat(Mailbox.HTML_LIMIT), "UTF-8", "html");
+            mail.getMessage().saveChanges();
+            mailbox.receive(mail);
+        }
+
+        assertThat(mailbox.html(1).map(String::length)).isEmpty();
+        assertThat(mailbox.html(2).map(String::length)).contains(Mailbox.HTML_LIMIT);
+    }
+
     private static MovingMessage aMail(String subject) throws MessagingException {
         MovingMessage moving = new MovingMessage();
         moving.addRecipient(new MailAddress("ada@example.org"));
