@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -59,8 +58,8 @@ public final class Feed implements GracefulShutdownCapable {
     private final Map<String, Integer> readersOf = new HashMap<>();
     private final CompletableFuture<Void> empty = new CompletableFuture<>();
 
-    /** Each excerpt needs a connection to the broker. */
-    private final Semaphore excerpts = new Semaphore(4);
+    /** With the ten seconds of a read, the wait stays below the live page's timeout. */
+    private final ExcerptPermits excerpts = new ExcerptPermits(Duration.ofSeconds(4));
 
     private int readers;
     private boolean stopping;
@@ -139,19 +138,13 @@ public final class Feed implements GracefulShutdownCapable {
 
     /**
      * Returns the selected events that were published within seconds of any of the times. Unlike the other methods,
-     * it blocks, for at most ten seconds.
+     * it blocks: up to four seconds for its turn, and ten for the reading.
      *
      * @throws UnavailableException if the journal cannot be read, or too many excerpts are being read
      */
     public Excerpt around(Collection<Instant> times, Selection selection) throws InterruptedException {
-        if (!excerpts.tryAcquire(1, TimeUnit.SECONDS)) {
-            throw new UnavailableException("the journal has too many readers", RETRY_AFTER, null);
-        }
-        try {
-            return new JournalExcerpt(messaging, events, selection).read(times);
-        } finally {
-            excerpts.release();
-        }
+        return excerpts.run(
+                selection.owner().isPresent(), () -> new JournalExcerpt(messaging, events, selection).read(times));
     }
 
     private synchronized FeedReader enter(Caller caller, Selection selection, @Nullable Mark wanted, int recent) {

@@ -214,7 +214,13 @@ final class Allowances {
                 return response;
             }
             MutableHttpResponse<?> refused = allowances.count(request);
-            return refused == null ? response : refused;
+            if (refused == null) {
+                return response;
+            }
+            // RFC 9110, 11.6.1: the challenge tells the caller that a token would change the response.
+            return response.code() == HttpStatus.UNAUTHORIZED.getCode()
+                    ? refused.header(HttpHeaders.WWW_AUTHENTICATE, "Bearer")
+                    : refused;
         }
 
         /** Around the security filter, within what puts a bare status into words. */

@@ -87,9 +87,18 @@ final class Neighbours {
                 client.retrieve(HttpRequest.GET(uri).header(HttpHeaders.AUTHORIZATION, authorization), Trace.class)));
         return security.isEmpty()
                 ? withToken
-                : anonymously.onErrorResume(
-                        thrown -> hasStatus(thrown, HttpStatus.UNAUTHORIZED) || hasStatus(thrown, HttpStatus.FORBIDDEN),
-                        thrown -> withToken);
+                : anonymously.onErrorResume(Neighbours::asksForToken, thrown -> withToken);
+    }
+
+    /** Under a rate limit, a 429 with a challenge takes the place of the 401. */
+    private static boolean asksForToken(Throwable thrown) {
+        return hasStatus(thrown, HttpStatus.UNAUTHORIZED)
+                || hasStatus(thrown, HttpStatus.FORBIDDEN)
+                || (hasStatus(thrown, HttpStatus.TOO_MANY_REQUESTS)
+                        && ((HttpClientResponseException) thrown)
+                                .getResponse()
+                                .getHeaders()
+                                .contains(HttpHeaders.WWW_AUTHENTICATE));
     }
 
     private Mono<Trace> askConsole(Instance instance, URI console, String trace) {

@@ -1,6 +1,7 @@
 package dev.warren.edge.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.warren.edge.testing.Announced;
 import dev.warren.edge.testing.Owner;
@@ -114,6 +115,18 @@ class RateLimitTest {
                 .isBetween(10, 60);
         assertThat(refusalsBefore429(401, () -> refusedFrom("192.0.2.13", "/safe/open", "Bearer nonsense")))
                 .isBetween(10, 60);
+    }
+
+    @Test
+    void a_429_has_a_challenge_only_in_the_place_of_a_401() {
+        announced.all().add(Announced.instance("carrier", "127.0.0.1", 1));
+
+        Answer withoutToken = await().pollInterval(Duration.ofMillis(1))
+                .until(() -> refusedFrom("192.0.2.31", "/safe/mine", ""), it -> it.status() == 429);
+
+        assertThat(withoutToken.header("WWW-Authenticate")).isEqualTo("Bearer");
+        assertThat(firstRefused(() -> passedOnFrom("192.0.2.32")).header("WWW-Authenticate"))
+                .isNull();
     }
 
     @Test

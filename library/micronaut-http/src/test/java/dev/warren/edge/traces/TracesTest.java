@@ -119,6 +119,27 @@ class TracesTest {
     }
 
     @Test
+    void under_a_rate_limit_the_token_follows_only_a_challenge(
+            Addresses addresses,
+            @Client("gateway") HttpClient client,
+            TraceSettings settings,
+            LiveInstances instances) {
+        var security = new SecuritySettings("0123456789abcdefghijklmnopqrstuvwxyz", null, null, "warren", "warren");
+        silent.does((exchange, asked) -> {
+            exchange.getResponseHeaders().add("WWW-Authenticate", "Bearer");
+            Owner.say(exchange, asked.header("Authorization") == null ? 429 : 404, new byte[1]);
+        });
+        withoutTraces.does((exchange, asked) -> Owner.say(exchange, 429, new byte[1]));
+
+        Trace trace = new Neighbours(instances, addresses, client, settings, Optional.of(security))
+                .complete(new Trace(TRACE, List.of(), List.of()), null, "Bearer a-token")
+                .join();
+
+        assertThat(trace.missing()).map(Trace.Missing::service).containsExactlyInAnyOrder("packer", "carrier");
+        assertThat(withoutTraces.asked()).map(it -> it.header("Authorization")).containsOnlyNulls();
+    }
+
+    @Test
     void who_knows_too_much_to_tell_it_here_is_named() {
         JsonNode trace = caller.get("/traces/" + LONG).json();
 
