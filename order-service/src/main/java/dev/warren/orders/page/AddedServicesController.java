@@ -83,7 +83,9 @@ class AddedServicesController {
                         HttpStatus.SERVICE_UNAVAILABLE,
                         Codes.UNAVAILABLE,
                         failure instanceof HttpClientResponseException refusal
-                                ? "its console answered with status " + refusal.code()
+                                ? refusal.code() == 404
+                                        ? "its console is turned off"
+                                        : "its console answered with status " + refusal.code()
                                 : "its console did not answer"));
     }
 

@@ -39,6 +39,9 @@ record UrlTable(Home home, State state) {
         }
         if (state.secured()) {
             rows.put("tokens", "./warren token --operator, --support NAME, --listener NAME or --user ID");
+            rows.put(
+                    "added services",
+                    "behind a proxy on this host, close their consoles with WARREN_CONSOLE_ENABLED=false");
         }
         return rows.entrySet().stream()
                 .map(row -> "  %-22s %s".formatted(row.getKey(), row.getValue()))
