@@ -8,11 +8,14 @@ export const token = () => sessionStorage.getItem(TOKEN) ?? "";
 /** Drops what cannot be part of a header, such as the line breaks of a pasted token. */
 export const setToken = (text) => sessionStorage.setItem(TOKEN, text.trim().replace(/^Bearer\s+/i, "").replace(/[^!-~]/g, ""));
 
-/** A failed call. The status is 0 if there was no response, `retryAfter` is in seconds, and `body` is the response's JSON. */
+/**
+ * A failed call. The status is 0 if there was no response, `retryAfter` is in seconds, and `body` is the response's JSON.
+ * `hasChallenge` is whether the response asks for credentials.
+ */
 export class Problem extends Error {
-  constructor(message, {status = 0, retryAfter = null, body = {}} = {}) {
+  constructor(message, {status = 0, retryAfter = null, hasChallenge = false, body = {}} = {}) {
     super(message);
-    Object.assign(this, {name: "Problem", status, retryAfter, body});
+    Object.assign(this, {name: "Problem", status, retryAfter, hasChallenge, body});
   }
 }
 
@@ -36,7 +39,7 @@ export async function request(method, path, {body, headers, signal, isAnonymous}
   const problem = await response.json().catch(() => ({}));
   const message = problem.detail || problem.title || `The request failed with HTTP status ${status}.`;
   throw new Problem(message.replace(/^[a-z]+ /, (word) => word[0].toUpperCase() + word.slice(1)),
-    {status, retryAfter: Number(response.headers.get("Retry-After")) || null, body: problem});
+    {status, retryAfter: Number(response.headers.get("Retry-After")) || null, hasChallenge: response.headers.has("WWW-Authenticate"), body: problem});
 }
 
 async function call(method, path, options) {

@@ -71,7 +71,7 @@ function start(session) {
   function showFrame() {
     const count = counts(status.latest());
     showNavigation(VIEWS.filter((it) => it.label && it.allows(session)).map((it) => ({...it, count: count[it.path]})), current.under ?? current.path);
-    patch(document.getElementById("alerts"), alerts(status.latest()));
+    patch(document.getElementById("alerts"), alerts(status.latest(), session));
   }
 
   startRouting(() => {

@@ -26,11 +26,11 @@ const PAUSE_WARNING = "While user-service or payment-service is paused, new orde
 export const servicesView = ({session, status}) => ({
   title: "Services",
   async load() {
-    const [{services, provider, problem}, approvers] = await Promise.all([status.read(), readApprovers()]);
+    const [{services, provider, isSimulated, problem}, approvers] = await Promise.all([status.read(), readApprovers()]);
     if (problem) throw problem;
-    return {provider, approvers, services: await Promise.all(services.map(withMetrics))};
+    return {provider, isSimulated, approvers, services: await Promise.all(services.map(withMetrics))};
   },
-  render: ({services, provider, approvers}) => [
+  render: ({services, provider, isSimulated, approvers}) => [
     heading("Services", {
       about: "The instances in the service registry, with the health that each one reports.",
       status: services.some(needsAttention) ? badge("Degraded", "bad") : badge("Healthy", "good"),
@@ -39,7 +39,7 @@ export const servicesView = ({session, status}) => ({
     h("div", {class: "services"}, services.map(serviceCard)),
     h("div", {class: "columns"},
       card("Queues", queueTable(services.flatMap(queues))),
-      h("div", {class: "stack"}, providerCard(provider), approversCard(approvers))),
+      h("div", {class: "stack"}, providerCard(provider, isSimulated), approversCard(approvers))),
   ],
 });
 

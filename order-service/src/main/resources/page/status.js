@@ -20,7 +20,7 @@ const withoutHealth = new Set();
 const verifiesTokens = new Map();
 
 /**
- * A status is {waiting, paused, services, provider, problem}. A service is {name, foreign, instances, parked, isPaused}, with
+ * A status is {waiting, paused, services, provider, isSimulated, problem}. A service is {name, foreign, instances, parked, isPaused}, with
  * `missing` if it has vanished without deregistering. A foreign service lacks the shop's routes for metrics and dead letters,
  * and can have the URL of its `console`. Its `parked` is undefined if its heartbeats do not report it. Each instance has a `health` in words.
  */
@@ -52,10 +52,12 @@ export function watchStatus({isStaff, isOperator}, onChange) {
   }
 
   async function readAll() {
-    const [waiting, paused, services, provider] = await Promise.all([
-      tryGet("/orders/waiting"), tryGet("/page/api/paused"), isOperator && readServices(), isOperator && tryGet("/simulated-provider"),
+    const [waiting, paused, payments, services, provider] = await Promise.all([
+      tryGet("/orders/waiting"), tryGet("/page/api/paused"), tryGet("/page/api/provider"),
+      isOperator && readServices(), isOperator && tryGet("/simulated-provider"),
     ]);
-    latest = {...latest, ...services, waiting: waiting.data?.items ?? latest.waiting, paused: paused.data ?? latest.paused, provider};
+    latest = {...latest, ...services, waiting: waiting.data?.items ?? latest.waiting, paused: paused.data ?? latest.paused, provider,
+      isSimulated: payments.data?.simulated ?? latest.isSimulated};
     onChange();
     return latest;
   }
@@ -81,7 +83,8 @@ export function watchStatus({isStaff, isOperator}, onChange) {
 async function needsToken({id}) {
   if (token() && !verifiesTokens.has(id)) {
     const {problem} = await tryGet(`/services/${id}/dead-letters?limit=1`, {isAnonymous: true});
-    if (!problem || [401, 403, 404].includes(problem.status)) verifiesTokens.set(id, problem?.status === 401);
+    const asksForToken = problem?.status === 401 || (problem?.status === 429 && problem.hasChallenge);
+    if (!problem || asksForToken || [403, 404].includes(problem.status)) verifiesTokens.set(id, asksForToken);
   }
   return verifiesTokens.get(id) ?? false;
 }
@@ -123,8 +126,8 @@ export const counts = ({waiting, services}) => ({
   "dead-letters": sum(services.filter((it) => !it.foreign).map((it) => it.parked)),
 });
 
-export function alerts(status) {
-  const {waiting, services, provider} = status;
+export function alerts(status, {secured}) {
+  const {waiting, services, provider, isSimulated} = status;
   const count = counts(status);
   const alert = (tone, path, text) => h("a", {class: tone, href: link(path)}, icon("alert"), text);
   const down = services.filter((it) => it.instances.length === 0 && !isMissing(it));
@@ -141,5 +144,6 @@ export function alerts(status) {
     ...services.filter((it) => it.foreign && it.parked > 0).map((it) => alert("bad", "services", `${plural(it.parked, "dead letter")} parked in ${it.name}`)),
     provider?.data?.outage && alert("warn", "services", "Simulated provider outage"),
     waiting.length > 0 && alert("warn", "waiting", waiting.length === 1 ? waitingTitle(waiting[0]) : `${plural(count.waiting, "order")} waiting`),
+    secured && isSimulated && h("span", {class: "warn"}, icon("alert"), "Payments are simulated"),
   ];
 }

@@ -18,6 +18,7 @@ import dev.warren.payments.domain.PaymentDecider;
 import dev.warren.payments.domain.PaymentInput;
 import dev.warren.payments.provider.PaymentProvider;
 import dev.warren.payments.provider.ProviderTerms;
+import dev.warren.payments.provider.simulated.SimulatedPayments;
 import dev.warren.payments.storage.PaymentStates;
 import dev.warren.payments.storage.PaymentSummary;
 import dev.warren.payments.storage.Payments;
@@ -56,7 +57,9 @@ public final class PaymentService {
             PaymentProvider provider,
             ProviderTerms terms,
             Payments payments,
+            SimulatedPayments simulated,
             Clock clock) {
+        simulated.checkAtStartup();
         return Warren.service(PARTICIPANT, EventContract.IMPERSONAL, messaging)
                 .requestFormats(new Formats(ContractModule.forEvents()))
                 .answers(List.of(new Answer<>(

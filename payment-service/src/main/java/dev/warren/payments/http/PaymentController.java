@@ -62,12 +62,15 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** What became of payments. */
 @Controller("/payments")
 @Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR})
 @ExecuteOn(TaskExecutors.BLOCKING)
 class PaymentController {
+    private static final Logger log = LoggerFactory.getLogger(PaymentController.class);
     private static final Set<PaymentStatus> REFUNDABLE = Set.of(
             PaymentStatus.CAPTURED,
             PaymentStatus.REFUND_PENDING,
@@ -139,6 +142,15 @@ class PaymentController {
         return commands.submit(command);
     }
 
+    /** Logs the author once the command is accepted. */
+    private CompletionStage<Payment> submitForStaff(
+            Caller caller, String action, PaymentSummary payment, PaymentInput.Wish command) {
+        return submitAfterReading(payment, command).thenApply(changed -> {
+            log.info("Staff action by {}: {} for order {}", caller.name(), action, command.orderId());
+            return changed;
+        });
+    }
+
     private PaymentSummary payment(String id, Caller caller) throws SQLException {
         return payments.find(Ids.parse("id", id), caller.only())
                 .orElseThrow(() -> ProblemException.notFound("payment", id));
@@ -160,7 +172,7 @@ class PaymentController {
     @ApiResponse(responseCode = "409", description = "The payment is not UNRESOLVED or REFUND_FAILED.")
     CompletionStage<HttpResponse<PaymentSummary>> retryPayment(String id, Caller caller) throws SQLException {
         var payment = payment(id, caller);
-        return submitAfterReading(payment, new RetryAsked(new OrderId(payment.orderId())))
+        return submitForStaff(caller, "a retry of the payment", payment, new RetryAsked(new OrderId(payment.orderId())))
                 .thenApply(asked -> HttpResponse.accepted(URI.create("/payments/" + id)));
     }
 
@@ -175,7 +187,8 @@ class PaymentController {
     @ApiResponse(responseCode = "409", description = "The payment owes the customer no failed or cancelled refund.")
     CompletionStage<HttpResponse<PaymentSummary>> recordRepayment(String id, Caller caller) throws SQLException {
         var payment = payment(id, caller);
-        return accepted(submitAfterReading(payment, new RepaymentRecorded(new OrderId(payment.orderId()))));
+        return accepted(
+                submitForStaff(caller, "a repayment", payment, new RepaymentRecorded(new OrderId(payment.orderId()))));
     }
 
     /** @param paymentMethod the provider's token for the payment method */
@@ -224,8 +237,9 @@ class PaymentController {
         String key = IdempotencyKeys.of(http);
         UUID once = key == null ? UUID.randomUUID() : UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8));
         var payment = payment(id, caller);
-        return accepted(
-                submitAfterReading(payment, new RefundAsked(new OrderId(payment.orderId()), once, body.amount())));
+        String refund = "a refund of " + (body.amount() == null ? "the remaining amount" : body.amount());
+        return accepted(submitForStaff(
+                caller, refund, payment, new RefundAsked(new OrderId(payment.orderId()), once, body.amount())));
     }
 
     private static CompletionStage<HttpResponse<PaymentSummary>> accepted(CompletionStage<Payment> result) {

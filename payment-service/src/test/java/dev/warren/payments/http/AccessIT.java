@@ -76,6 +76,8 @@ class AccessIT {
                         .operators("POST /payments/{id}/repaid", "")
                         .socket("GET /page/api/reversals?orders=" + adasOrder)
                         .andSupport()
+                        .operators("GET /page/api/provider", null)
+                        .andSupport()
                         .operators("GET /simulated-provider", null)
                         .operators("PUT /simulated-provider", "{}")
                         .violations(service.routes()))
@@ -136,6 +138,7 @@ class AccessIT {
                     .json(200)
                     .toString();
 
+            assertThat(read.apply("/page/api/provider", TestTokens.support())).isEqualTo("{\"simulated\":false}");
             assertThat(read.apply(path, TestTokens.customer(owner.toString()))).contains("_secret_");
             assertThat(read.apply(path, TestTokens.operator())).contains("_secret_");
             assertThat(read.apply(path, TestTokens.support()))

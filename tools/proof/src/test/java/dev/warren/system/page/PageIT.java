@@ -486,6 +486,7 @@ class PageIT {
         assertThat(support.page().locator("main button:not(.timeline *)"))
                 .hasText(new String[] {"Cancel order", "Read", "Send again", "Add note"});
         support.sees("Sent");
+        support.sees("alerts", "Payments are simulated");
         support.button("Read").click();
         assertThat(support.dialog()).containsText("we have received your payment");
         assertThat(support.dialog()).containsText("1 x book: EUR 12.50");

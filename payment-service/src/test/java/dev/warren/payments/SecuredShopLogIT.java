@@ -1,0 +1,63 @@
+package dev.warren.payments;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import dev.warren.events.OrderId;
+import dev.warren.local.RunningService;
+import dev.warren.local.TestTokens;
+import dev.warren.payments.storage.Payments;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.slf4j.LoggerFactory;
+
+@Isolated("it listens to a logger of the whole JVM")
+@Tag("slow")
+class SecuredShopLogIT {
+
+    private static final Logger LOGGER = (Logger) LoggerFactory.getLogger("dev.warren.payments");
+
+    @Test
+    void the_log_warns_once_about_simulated_payments_and_names_the_author_of_an_accepted_refund() throws Exception {
+        var log = new ListAppender<ILoggingEvent>();
+        log.list = new CopyOnWriteArrayList<>();
+        log.start();
+        LOGGER.addAppender(log);
+        LOGGER.setLevel(Level.INFO);
+        try (var surroundings = new Surroundings()) {
+            RunningService service = surroundings.startService(RunningService.SECURED);
+            OrderId order = Surroundings.newOrder();
+            surroundings.requestPayment(order, "pm_card_visa");
+            await().until(() -> surroundings.heardOf(order).count() == 1);
+            String path = "/payments/%s/refunds"
+                    .formatted(service.bean(Payments.class)
+                            .ofOrder(order.value(), Optional.empty())
+                            .orElseThrow()
+                            .id());
+            String refund = "{\"amount\":{\"amount\":\"%s\",\"currency\":\"EUR\"}}";
+            String[] operator = {"Authorization", "Bearer " + TestTokens.operator("night shift")};
+
+            service.client().post(path, refund.formatted("999.00"), operator).problem(409, "CONFLICT");
+            var accepted = service.client().post(path, refund.formatted("1.50"), operator);
+
+            assertThat(accepted.json(202).toString()).doesNotContain("night shift");
+            assertThat(log.list)
+                    .map(ILoggingEvent::getFormattedMessage)
+                    .filteredOn(it -> it.matches("(Staff action|Payments are simulated).*"))
+                    .satisfiesExactly(
+                            it -> assertThat(it).startsWith("Payments are simulated"),
+                            it -> assertThat(it)
+                                    .isEqualTo("Staff action by night shift: a refund of EUR 1.50 for order " + order));
+        } finally {
+            LOGGER.setLevel(null);
+            LOGGER.detachAppender(log);
+        }
+    }
+}
