@@ -1465,7 +1465,7 @@ paths:
   /orders/{id}/cancel:
     post:
       summary: Cancels an order.
-      description: "Cancels an order. Repeating the request has no further effect. Once the order is fulfilled or the cancellation window has ended, only support and operators can cancel it."
+      description: "Cancels an order. A body is ignored, and repeating the request has no further effect. Once the order is fulfilled or the cancellation window has ended, only support and operators can cancel it."
       operationId: cancelOrder
       parameters:
         - $ref: "#/components/parameters/id"
@@ -1562,7 +1562,7 @@ paths:
   /orders/{id}/fulfill:
     post:
       summary: "Marks a confirmed order as fulfilled, which ends the customer's right to cancel it."
-      description: "Marks a confirmed order as fulfilled, which ends the customer's right to cancel it. Repeating the request has no further effect."
+      description: "Marks a confirmed order as fulfilled, which ends the customer's right to cancel it. A body is ignored, and repeating the request has no further effect."
       operationId: fulfillOrder
       parameters:
         - $ref: "#/components/parameters/id"
@@ -4108,6 +4108,9 @@ components:
           $ref: "#/components/schemas/Money"
         taxRate:
           $ref: "#/components/schemas/TaxRate"
+        overridePrice:
+          type: boolean
+          description: "whether `unitPrice` applies instead of the price list. It needs an operator's token, and is an unknown field unless `orders.price-overrides` is true"
       additionalProperties: false
     OrderStatus:
       type: string

@@ -41,6 +41,7 @@ import io.micronaut.http.annotation.Post;
 import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
 import io.micronaut.security.annotation.Secured;
+import io.micronaut.security.authentication.Authentication;
 import io.swagger.v3.oas.annotations.headers.Header;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.inject.Singleton;
@@ -50,11 +51,15 @@ import java.sql.SQLException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Places, changes and reads single orders. A command returns once it is stored. */
 @Controller("/orders")
 @Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR})
 class OrderController {
+
+    private static final Logger log = LoggerFactory.getLogger(OrderController.class);
 
     private final Placing placing;
     private final Commands<OrderInput, Order> commands;
@@ -96,7 +101,11 @@ class OrderController {
     CompletionStage<HttpResponse<OrderView>> placeOrder(
             HttpRequest<?> http, Caller caller, @Body @Valid OrderRequest request) {
         caller.requireSelf("userId", request.userId().value());
-        return placing.place(request, () -> IdempotencyKeys.of(http)).thenApply(OrderController::accepted);
+        String operator = http.getUserPrincipal(Authentication.class)
+                .filter(token -> token.getRoles().contains(Roles.OPERATOR))
+                .map(token -> caller.name())
+                .orElse(null);
+        return placing.place(request, operator, () -> IdempotencyKeys.of(http)).thenApply(OrderController::accepted);
     }
 
     /** Adds the current price to the usual fields of a problem. */
@@ -130,7 +139,7 @@ class OrderController {
     }
 
     /**
-     * Cancels an order. Repeating the request has no further effect. Once the order is fulfilled or the cancellation
+     * Cancels an order. A body is ignored, and repeating the request has no further effect. Once the order is fulfilled or the cancellation
      * window has ended, only support and operators can cancel it.
      */
     @Post("/{id}/cancel")
@@ -148,20 +157,30 @@ class OrderController {
             own(order, caller);
             return accepted(id, new CancelOwnOrder(order, rules.cancellationWindow()));
         }
-        return accepted(id, new CancelOrder(order));
+        return accepted(id, new CancelOrder(order)).thenApply(response -> {
+            // The request is also accepted if the customer, an approver or a deadline cancelled the order first.
+            if (response.body().cancelledByStaff() && response.body().refusalCode() == null) {
+                log.info("Staff action by {}: a cancellation for order {}", caller.name(), order);
+            }
+            return response;
+        });
     }
 
     /**
-     * Marks a confirmed order as fulfilled, which ends the customer's right to cancel it. Repeating the request has no
-     * further effect.
+     * Marks a confirmed order as fulfilled, which ends the customer's right to cancel it. A body is ignored, and
+     * repeating the request has no further effect.
      */
     @Post("/{id}/fulfill")
     @Consumes(MediaType.ALL)
     @Secured(Roles.OPERATOR)
     @ApiResponse(responseCode = "202", description = "The order is marked as fulfilled.", useReturnTypeSchema = true)
     @ApiResponse(responseCode = "409", description = "The order is not confirmed.")
-    CompletionStage<HttpResponse<OrderView>> fulfillOrder(String id) {
-        return accepted(id, new FulfillOrder(new OrderId(Ids.parse("id", id))));
+    CompletionStage<HttpResponse<OrderView>> fulfillOrder(String id, Caller caller) {
+        var order = new OrderId(Ids.parse("id", id));
+        return accepted(id, new FulfillOrder(order)).thenApply(response -> {
+            log.info("Staff action by {}: a fulfillment for order {}", caller.name(), order);
+            return response;
+        });
     }
 
     /** Resends the request that the order is waiting on, with a new event id. */

@@ -68,6 +68,8 @@ public record OrderRequest(
      * @param unitPrice the price of one unit, which may be zero. If there is a price list, this is the price that the
      *     customer expects, and it may be omitted
      * @param taxRate the share of the price that is tax, for information only; 0 if omitted
+     * @param overridePrice whether {@code unitPrice} applies instead of the price list. It needs an operator's token,
+     *     and is an unknown field unless {@code orders.price-overrides} is true
      */
     @Introspected
     public record Item(
@@ -76,7 +78,12 @@ public record OrderRequest(
 
             @NotNull(message = PRESENT) @Min(1) @Max(10_000) Integer quantity,
             @Nullable Money unitPrice,
-            @Nullable TaxRate taxRate) {
+            @Nullable TaxRate taxRate,
+            @Nullable Boolean overridePrice) {
+
+        boolean overridesList() {
+            return Boolean.TRUE.equals(overridePrice);
+        }
 
         OrderItem toOrderItem() {
             return new OrderItem(
@@ -98,7 +105,8 @@ public record OrderRequest(
                         items.get(i).sku(),
                         items.get(i).quantity(),
                         price.apply(i),
-                        items.get(i).taxRate()))
+                        items.get(i).taxRate(),
+                        items.get(i).overridePrice()))
                 .toList();
         return new OrderRequest(userId, priced, paymentMethod, deliveryCountry, returnUrl, reference);
     }
@@ -109,7 +117,8 @@ public record OrderRequest(
                 .allMatch(it -> it.unitPrice() != null && it.unitPrice().isZero());
     }
 
-    private Money price(int item) {
+    /** @throws ProblemException 400 if the item has no price */
+    Money price(int item) {
         return required("items[%s].unitPrice".formatted(item), items.get(item).unitPrice());
     }
 

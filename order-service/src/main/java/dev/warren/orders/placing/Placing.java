@@ -19,6 +19,7 @@ public final class Placing {
     private final CheckoutRules rules;
     private final OpenOrders openOrders;
     private final Pricing pricing;
+    private final PriceOverrides overrides;
     private final Customers customers;
     private final NoArgGenerator ids;
     private final IdempotentOrders orders;
@@ -27,12 +28,14 @@ public final class Placing {
             CheckoutRules rules,
             OpenOrders openOrders,
             Pricing pricing,
+            PriceOverrides overrides,
             Customers customers,
             NoArgGenerator ids,
             IdempotentOrders orders) {
         this.rules = rules;
         this.openOrders = openOrders;
         this.pricing = pricing;
+        this.overrides = overrides;
         this.customers = customers;
         this.ids = ids;
         this.orders = orders;
@@ -43,11 +46,14 @@ public final class Placing {
      * determines the response, so the sequence of the checks is part of the API.
      *
      * @param request a request whose fields satisfy their annotations
+     * @param operator the name in the caller's token if that is an operator's, otherwise null
      * @param idempotencyKey returns the request's key or null, and throws if the key is malformed
      * @return completes once the order is committed
      * @throws ProblemException if the request is invalid; the checks that need prices fail the future instead
      */
-    public CompletableFuture<Placed> place(OrderRequest request, Supplier<@Nullable String> idempotencyKey) {
+    public CompletableFuture<Placed> place(
+            OrderRequest request, @Nullable String operator, Supplier<@Nullable String> idempotencyKey) {
+        overrides.requireAllowed(request, operator);
         ProblemException.requireNoCardNumber("paymentMethod", request.paymentMethod());
         rules.requireAllowed(request.returnUrl());
         openOrders.requireRoom();
@@ -59,7 +65,11 @@ public final class Placing {
                 .thenCompose(this::requireKnownUserIfFree)
                 .thenComposeAsync(
                         priced -> submit(priced, key),
-                        next -> context.wrap(next).run());
+                        next -> context.wrap(next).run())
+                .thenApply(placed -> {
+                    PriceOverrides.logAuthor(request, operator, placed.order().id());
+                    return placed;
+                });
     }
 
     /** The credit step rejects unknown users, but a free order skips it. */

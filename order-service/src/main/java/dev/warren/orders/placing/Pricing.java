@@ -120,8 +120,9 @@ public final class Pricing {
                 .filter(it ->
                         currency.isEmpty() || currency.get().equals(it.price().getCurrencyUnit()))
                 .collect(Collectors.groupingBy(Price::sku));
-        return request.priced(
-                i -> only(today.getOrDefault(items.get(i).sku(), List.of()), items.get(i), "items[%s]".formatted(i)));
+        return request.priced(i -> items.get(i).overridesList()
+                ? request.price(i)
+                : only(today.getOrDefault(items.get(i).sku(), List.of()), items.get(i), "items[%s]".formatted(i)));
     }
 
     private static Money only(List<Price> today, OrderRequest.Item item, String at) {

@@ -185,6 +185,18 @@ class AccessIT {
                 .containsExactly(adas);
     }
 
+    @Test
+    void without_its_setting_a_price_override_is_an_unknown_field_for_every_caller() {
+        for (String token : List.of(TestTokens.operator(), TestTokens.customer(Bodies.USER))) {
+            for (boolean value : List.of(true, false)) {
+                String body = Bodies.order(StaffActionsIT.overridden(Bodies.items(1), value));
+
+                service.post("/orders", body, "Authorization", "Bearer " + token)
+                        .problem(400, "UNKNOWN_FIELD");
+            }
+        }
+    }
+
     private List<String> amounts(String path, String token) {
         return service.client()
                 .get(path, "Authorization", "Bearer " + token)

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -51,9 +52,15 @@ public final class TokenCommand extends WritingCommand {
         private String registrant;
 
         @Option(names = "--operator", description = "Create a token for an operator, who has all permissions.")
-        @SuppressWarnings("unused") // only picocli looks at it: whoever is no user is an operator
         private boolean operator;
     }
+
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description =
+                    "With --operator, the name that identifies the operator in notes and logs (default: operator).")
+    private @Nullable String operatorName;
 
     @Option(
             names = "--for",
@@ -84,6 +91,11 @@ public final class TokenCommand extends WritingCommand {
 
     @Override
     public Integer call() {
+        if (operatorName != null && !who.operator) {
+            throw new LocalException(
+                    "BAD_OPTION",
+                    "--name needs --operator. The other roles take a name or an ID as their option's value");
+        }
         TokenSigner signer = secret == null ? ofThisSystem() : secret.signer();
         out().println(signedBy(signer));
         return 0;
@@ -102,7 +114,7 @@ public final class TokenCommand extends WritingCommand {
         if (who.support != null) {
             return signer.support(name("--support", who.support), time());
         }
-        return signer.operator("operator", time());
+        return signer.operator(operatorName == null ? "operator" : name("--name", operatorName), time());
     }
 
     private static String name(String option, String name) {

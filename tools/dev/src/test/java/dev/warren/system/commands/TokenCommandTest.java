@@ -29,6 +29,20 @@ class TokenCommandTest {
         assertThat(claims.getStringListClaim("roles")).containsExactly("warren-support");
     }
 
+    @ParameterizedTest
+    @CsvSource({"--operator, operator", "--operator|--name|night shift, night shift"})
+    void an_operator_token_has_the_given_name_or_a_default(String arguments, String subject) throws Exception {
+        var claims = SignedJWT.parse(run(arguments.split("\\|"))).getJWTClaimsSet();
+
+        assertThat(claims.getSubject()).isEqualTo(subject);
+        assertThat(claims.getStringListClaim("roles")).containsExactly("operator");
+    }
+
+    @Test
+    void only_an_operator_takes_the_option_name() throws IOException {
+        assertThat(run("--support", "--name", "night shift")).contains("BAD_OPTION", "--name needs --operator");
+    }
+
     @Test
     void a_blank_name_is_refused() throws IOException {
         assertThat(run("--support", " ")).contains("BAD_OPTION", "--support");
