@@ -45,12 +45,12 @@ class Routes {
 
     @Get("/articles")
     public List<Article> articles(@QueryValue Optional<String> after) throws SQLException {
-        return articles.list(after.orElse(""));
+        return articles.list(checked(after.orElse("")));
     }
 
     @Get("/articles/{sku}")
     public Optional<Article> article(String sku) throws SQLException {
-        return articles.find(sku);
+        return articles.find(checked(sku));
     }
 
     @Put("/articles/{sku}")
@@ -59,7 +59,16 @@ class Routes {
         if (count.onHand() == null || count.onHand() < 0) {
             throw new HttpStatusException(HttpStatus.BAD_REQUEST, "onHand must be 0 or more but was " + count.onHand());
         }
-        return articles.set(sku, count.onHand());
+        return articles.set(checked(sku), count.onHand());
+    }
+
+    /** No order can have such a SKU, and PostgreSQL cannot store every control character. */
+    private static String checked(String sku) {
+        if (sku.codePointCount(0, sku.length()) > 64 || sku.chars().anyMatch(Character::isISOControl)) {
+            throw new HttpStatusException(
+                    HttpStatus.BAD_REQUEST, "A SKU must have at most 64 characters, and no control character");
+        }
+        return sku;
     }
 
     @Get("/reservations")

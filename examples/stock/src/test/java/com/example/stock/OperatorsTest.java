@@ -37,6 +37,7 @@ class OperatorsTest {
             assertEquals(401, service.http().get("/reservations?state=HELD").status());
             assertEquals(404, service.http().get("/articles/pot").status());
 
+            assertEquals(400, service.http().get("/articles/pot%00").status());
             assertEquals(200, set(service, TestTokens.operator()));
             assertEquals("1 of 1 available", service.units("pot"));
         }
