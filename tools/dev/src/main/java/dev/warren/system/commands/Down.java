@@ -62,10 +62,9 @@ public final class Down implements Callable<Integer> {
         try {
             State state = file.read();
             stopAll(state);
+            List<String> lacked;
             try {
-                if (!forget) {
-                    PreviousStart.record(home, state);
-                }
+                lacked = forget ? List.of() : PreviousStart.record(home, state);
             } finally {
                 LaunchSettings.delete(home);
             }
@@ -76,8 +75,10 @@ public final class Down implements Callable<Integer> {
                 deleteData(home);
                 keptQueues.ifPresent(it -> System.out.println(it + " To empty them, run ./warren up --fresh"));
             }
-            PreviousStart.read(home)
-                    .ifPresent(it -> System.out.println("To start it as it was:\n" + it.instructions()));
+            String heading = lacked.isEmpty()
+                    ? "To start it as it was:"
+                    : "It ran without %s. To start it as it was before that:".formatted(String.join(", ", lacked));
+            PreviousStart.read(home).ifPresent(it -> System.out.println(heading + "\n" + it.instructions()));
             return 0;
         } finally {
             turn.close();

@@ -21,6 +21,8 @@ import java.util.Set;
 public record PreviousStart(
         String command, boolean secured, boolean tls, List<String> services, List<String> settings) {
 
+    private static final String FILE = "previous-start.json";
+
     static PreviousStart of(State state, LaunchSettings settings) {
         return new PreviousStart(
                 command(state),
@@ -53,13 +55,26 @@ public record PreviousStart(
         return String.join(" ", words);
     }
 
-    /** Records a system that has stopped. A start that never finished has not warned, so it replaces no record. */
-    public static void record(Home home, State stopped) {
-        Optional<LaunchSettings> ofFinishedStart = LaunchSettings.read(home);
-        if (stopped.startedBroker() != null
-                && (ofFinishedStart.isPresent() || read(home).isEmpty())) {
-            PrivateFile.writeJson(file(home), of(stopped, ofFinishedStart.orElse(LaunchSettings.NONE)));
+    /**
+     * Records a system that has stopped. A start that never finished has not warned, so it replaces no record. Neither
+     * does a start that lacks something of a secured one, because the user would then repeat the mistake.
+     *
+     * @return what the stopped system lacked, if that has kept the record
+     */
+    public static List<String> record(Home home, State stopped) {
+        if (stopped.startedBroker() == null) {
+            return List.of();
         }
+        Optional<LaunchSettings> ofFinishedStart = LaunchSettings.read(home);
+        LaunchSettings settings = ofFinishedStart.orElse(LaunchSettings.NONE);
+        Optional<PreviousStart> earlier = read(home);
+        List<String> lacked = earlier.filter(PreviousStart::secured)
+                .map(it -> it.missingIn(stopped, settings.values().keySet()))
+                .orElse(List.of());
+        if (earlier.isEmpty() || (ofFinishedStart.isPresent() && lacked.isEmpty())) {
+            PrivateFile.writeJson(file(home), of(stopped, settings));
+        }
+        return lacked;
     }
 
     public static Optional<PreviousStart> read(Home home) {
@@ -67,12 +82,27 @@ public record PreviousStart(
     }
 
     public static Path file(Home home) {
-        return home.local().resolve("previous-start.json");
+        return home.local().resolve(FILE);
     }
 
     /** Returns the command and the names of the settings, as indented lines. */
     public String instructions() {
         return "  " + command + (settings.isEmpty() ? "" : "\n  with your values of " + String.join(", ", settings));
+    }
+
+    private List<String> missingIn(State other, Set<String> variables) {
+        var missing = new ArrayList<String>();
+        if (secured && !other.secured()) {
+            missing.add("--secure (every caller is an operator, also through a proxy)");
+        }
+        if (tls && !other.tls()) {
+            missing.add("--tls");
+        }
+        services.stream()
+                .filter(name -> other.guests().stream().map(Service::label).noneMatch(name::equals))
+                .forEach(name -> missing.add("the added service " + name));
+        settings.stream().filter(name -> !variables.contains(name)).forEach(name -> missing.add("the setting " + name));
+        return missing;
     }
 
     /**
@@ -81,27 +111,18 @@ public record PreviousStart(
      * @param variables the names of its settings
      */
     public Optional<String> warning(State running, Set<String> variables) {
-        var missing = new ArrayList<String>();
-        if (secured && !running.secured()) {
-            missing.add("--secure: every caller is now an operator, also through a proxy");
-        }
-        if (tls && !running.tls()) {
-            missing.add("--tls: connections are no longer encrypted");
-        }
-        services.stream()
-                .filter(name -> running.guests().stream().map(Service::label).noneMatch(name::equals))
-                .forEach(name -> missing.add("the added service " + name));
-        settings.stream().filter(name -> !variables.contains(name)).forEach(name -> missing.add("the setting " + name));
+        List<String> missing = missingIn(running, variables);
         if (missing.isEmpty()) {
             return Optional.empty();
         }
+        String dismissal = secured ? "\nIf you do intend it, delete .warren/" + FILE + " to end this warning." : "";
         return Optional.of("""
 
                 %1$s
                 WARNING: Warren now runs without these parts of its previous start:
                   - %2$s
                 Unless you intend that, run ./warren down, and then:
-                %3$s
-                %1$s""".formatted("!".repeat(80), String.join("\n  - ", missing), instructions()));
+                %3$s%4$s
+                %1$s""".formatted("!".repeat(80), String.join("\n  - ", missing), instructions(), dismissal));
     }
 }

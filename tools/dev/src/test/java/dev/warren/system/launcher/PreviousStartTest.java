@@ -50,16 +50,31 @@ class PreviousStartTest {
     }
 
     @Test
-    void only_a_finished_start_replaces_the_record() throws IOException {
+    void only_a_finished_start_replaces_the_record() {
         var home = new Home(project);
-        PreviousStart.record(home, customized());
+        SETTINGS.write(home);
+        PreviousStart.record(home, PLAIN);
+        LaunchSettings.delete(home);
 
         PreviousStart.record(home, PLAIN);
-        assertThat(PreviousStart.read(home).orElseThrow().secured()).isTrue();
+        assertThat(PreviousStart.read(home).orElseThrow().settings()).containsExactly("PAYMENTS_STRIPE_KEY");
 
         LaunchSettings.NONE.write(home);
         PreviousStart.record(home, PLAIN);
         assertThat(PreviousStart.read(home).orElseThrow().instructions()).isEqualTo("  ./warren up");
+    }
+
+    @Test
+    void a_start_that_lacks_something_keeps_the_record_of_a_secured_shop() throws IOException {
+        var home = new Home(project);
+        SETTINGS.write(home);
+        PreviousStart.record(home, customized());
+        LaunchSettings.NONE.write(home);
+
+        assertThat(PreviousStart.record(home, PLAIN)).hasSize(4);
+        assertThat(PreviousStart.record(home, customized())).containsExactly("the setting PAYMENTS_STRIPE_KEY");
+
+        assertThat(PreviousStart.read(home).orElseThrow().instructions()).contains("--secure", "PAYMENTS_STRIPE_KEY");
     }
 
     private State customized() throws IOException {
