@@ -54,7 +54,8 @@ class SecuredShopLogIT {
                     .satisfiesExactly(
                             it -> assertThat(it).startsWith("Payments are simulated"),
                             it -> assertThat(it)
-                                    .isEqualTo("Staff action by night shift: a refund of EUR 1.50 for order " + order));
+                                    .startsWith("Staff action by night shift: a refund of EUR 1.50 (request ")
+                                    .endsWith(" for order " + order));
         } finally {
             LOGGER.setLevel(null);
             LOGGER.detachAppender(log);

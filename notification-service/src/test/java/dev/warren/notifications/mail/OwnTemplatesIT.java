@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
-import dev.warren.local.ReceivedMail;
 import dev.warren.notifications.Surroundings;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,17 +16,20 @@ import org.junit.jupiter.api.io.TempDir;
 class OwnTemplatesIT {
 
     @Test
-    void the_service_sends_the_templates_that_the_setting_names(@TempDir Path folder) throws Exception {
-        Files.writeString(folder.resolve("order-confirmed.subject.txt"), "Schön, {name}!");
+    void the_service_sends_the_templates_that_the_setting_names_and_a_name_stays_text(@TempDir Path folder)
+            throws Exception {
+        Files.writeString(folder.resolve("order-confirmed.subject.txt"), "Thanks, {name} ");
         try (var surroundings = new Surroundings()) {
             surroundings.startService(Map.of("notifications.templates", folder.toString()));
             OrderId order = Surroundings.newOrder();
             UserId user = Surroundings.newUser();
-            surroundings.register(user, "Ada");
+            surroundings.register(user, "=?UTF-8?Q?Ada?=");
             surroundings.confirm(order, user);
             surroundings.awaitEvents(order, 1);
 
-            assertThat(surroundings.mailsTo(user)).map(ReceivedMail::subject).containsExactly("Schön, Ada!");
+            assertThat(surroundings.mailsTo(user))
+                    .map(it -> it.subject().replace("\u200B", ""))
+                    .containsExactly("Thanks, =?UTF-8?Q?Ada?=");
         }
     }
 }

@@ -237,7 +237,8 @@ class PaymentController {
         String key = IdempotencyKeys.of(http);
         UUID once = key == null ? UUID.randomUUID() : UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8));
         var payment = payment(id, caller);
-        String refund = "a refund of " + (body.amount() == null ? "the remaining amount" : body.amount());
+        String refund = "a refund of %s (request %s)"
+                .formatted(body.amount() == null ? "the remaining amount" : body.amount(), once);
         return accepted(submitForStaff(
                 caller, refund, payment, new RefundAsked(new OrderId(payment.orderId()), once, body.amount())));
     }
