@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
-    Deletes a module's classes if a POM, a dependency or the list of its resources has changed since they were built.
+    Deletes a module's classes if a POM, a dependency or the list of its sources and resources has changed since they were built.
     The root POM runs these targets before it copies the resources.
 -->
 <project xmlns:if="ant:if">
@@ -27,7 +27,7 @@
                             <fileset dir="${basedir}" includes="pom.xml" />
                             <fileset file="${basedir}/../pom.xml" erroronmissingdir="false" />
                             <!-- A folder's time changes when a file is added, renamed or deleted. -->
-                            <dirset dir="${basedir}/src" includes="@{scope},@{scope}/resources/**" />
+                            <dirset dir="${basedir}/src" includes="@{scope}/**" />
                             <restrict>
                                 <path refid="@{classpath}" />
                                 <type type="file" />

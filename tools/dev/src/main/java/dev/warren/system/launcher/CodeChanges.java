@@ -26,7 +26,18 @@ final class CodeChanges {
         Stream<File> files = service.isGuest()
                 ? filesIn(folder, MAX_DEPTH)
                 : Stream.concat(filesIn(new File(folder, "target"), 0), filesIn(new File(folder, "target/lib"), 0));
-        return files.anyMatch(it -> CODE.matcher(it.getName()).matches() && it.lastModified() > start.toEpochMilli());
+        // Only its folder shows that a file was deleted or renamed.
+        Stream<File> folders =
+                service.isGuest() ? foldersFrom(new File(folder, "src/main"), MAX_DEPTH) : Stream.empty();
+        return Stream.concat(files.filter(it -> CODE.matcher(it.getName()).matches()), folders)
+                .anyMatch(it -> it.lastModified() > start.toEpochMilli());
+    }
+
+    private static Stream<File> foldersFrom(File folder, int depth) {
+        File[] inside = depth == 0 ? null : folder.listFiles(File::isDirectory);
+        return Stream.concat(
+                Stream.of(folder),
+                Stream.of(inside == null ? new File[0] : inside).flatMap(it -> foldersFrom(it, depth - 1)));
     }
 
     private static Stream<File> filesIn(File folder, int depth) {
