@@ -63,6 +63,13 @@ final class Logs implements AutoCloseable {
         return new Logs(files);
     }
 
+    /** The logs of the shop's own services, of which there may be none. */
+    static Logs ofShop(Path folder) {
+        return new Logs(labels(folder, Service.ALL).stream()
+                .map(label -> new LogFile(folder.resolve(label + SUFFIX), label))
+                .toList());
+    }
+
     private static List<String> labels(Path folder, List<Service> services) {
         if (!Files.isDirectory(folder)) {
             return List.of();
@@ -170,9 +177,9 @@ final class Logs implements AutoCloseable {
      * A line of a log.
      *
      * @param at when its entry was written; the earliest time there is for what a process says before its log begins
-     * @param entry the first line of the entry that it belongs to: itself, unless it is part of a stack trace
+     * @param hasTime whether it begins with that time, and so begins an entry
      */
-    record LogLine(LocalDateTime at, String instance, String text, String entry) {
+    record LogLine(LocalDateTime at, String instance, String text, boolean hasTime) {
 
         private static final int TIME = "2026-11-21T20:51:47.123".length();
 
@@ -180,11 +187,9 @@ final class Logs implements AutoCloseable {
         static LogLine after(@Nullable LogLine before, String instance, String text) {
             Optional<LocalDateTime> at = time(text);
             if (at.isPresent()) {
-                return new LogLine(at.get(), instance, text, text);
+                return new LogLine(at.get(), instance, text, true);
             }
-            return before == null
-                    ? new LogLine(LocalDateTime.MIN, instance, text, text)
-                    : new LogLine(before.at, instance, text, before.entry);
+            return new LogLine(before == null ? LocalDateTime.MIN : before.at, instance, text, false);
         }
 
         private static Optional<LocalDateTime> time(String text) {
@@ -198,11 +203,6 @@ final class Logs implements AutoCloseable {
             } catch (DateTimeParseException e) {
                 return Optional.empty();
             }
-        }
-
-        /** Whether its entry mentions an id. */
-        boolean isAbout(String id) {
-            return entry.contains(id);
         }
     }
 }

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Option;
@@ -48,21 +49,22 @@ public final class LogsCommand extends WritingCommand {
     public Integer call() {
         Home home = Home.here();
         List<Service> services = StateFile.of(home).read().all();
-        try (Logs logs = Logs.in(home.logs(), services, service)) {
-            boolean isRead = print(logs, services);
+        try (Logs logs = Logs.in(home.logs(), services, service);
+                OrderLines ofOrder = order == null ? null : new OrderLines(order.toString(), home.logs())) {
+            boolean isRead = print(logs, ofOrder, services);
             while (follow && isRead) {
                 Await.until(LONG, LOOK, logs::hasNext);
-                isRead = print(logs, services);
+                isRead = print(logs, ofOrder, services);
             }
             return 0;
         }
     }
 
     /** What there is now; false when whoever reads it, such as {@code head}, has gone. */
-    private boolean print(Logs logs, List<Service> services) {
+    private boolean print(Logs logs, @Nullable OrderLines ofOrder, List<Service> services) {
         PrintWriter out = out();
         for (Optional<Logs.LogLine> line = logs.next(); line.isPresent(); line = logs.next()) {
-            if (order == null || line.get().isAbout(order.toString())) {
+            if (ofOrder == null || ofOrder.includes(line.get())) {
                 out.println(shown(line.get(), services, Ansi.AUTO));
             }
             if (out.checkError()) {

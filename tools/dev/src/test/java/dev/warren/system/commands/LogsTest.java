@@ -68,6 +68,29 @@ class LogsTest {
     }
 
     @Test
+    void a_printed_line_belongs_only_to_the_order_that_it_names() {
+        String other = "019b2f51-08c4-7e5a-b7d3-000000000002";
+        String user = "019b2f4e-6a10-7c3d-9f21-0b5e8d4c7a62";
+        log(
+                "order-service",
+                "2026-11-21T00:00:09.000 placed order=%s\n".repeat(2).formatted(other, ORDER));
+        log("user-service", """
+                2026-11-21T00:00:00.100 failed for %1$s
+                org.postgresql.util.PSQLException: ERROR: duplicate key %2$s
+                  Detail: Key (order_id)=(%2$s) already exists.
+                \tat somewhere
+                Caused by: a clash with %2$s
+                user %3$s has 5 points
+                paid %2$s
+                and shipped
+                paid %1$s
+                """.formatted(ORDER, other, user));
+
+        assertThat(texts("user-service", other)).containsExactly("paid " + other, "and shipped");
+        assertThat(texts("user-service", ORDER)).hasSize(7).endsWith("user " + user + " has 5 points", "paid " + ORDER);
+    }
+
+    @Test
     void logbacks_own_time_format_begins_an_entry_too() {
         log("order-service", """
                 2026-11-21 00:00:00,100 started
@@ -152,9 +175,10 @@ class LogsTest {
 
     private List<String> texts(String whose, String order) {
         var texts = new ArrayList<String>();
-        try (var logs = Logs.in(folder, Service.ALL, whose)) {
+        try (var logs = Logs.in(folder, Service.ALL, whose);
+                var ofOrder = new OrderLines(String.valueOf(order), folder)) {
             for (Optional<LogLine> line = logs.next(); line.isPresent(); line = logs.next()) {
-                line.filter(it -> order == null || it.isAbout(order)).ifPresent(it -> texts.add(it.text()));
+                line.filter(it -> order == null || ofOrder.includes(it)).ifPresent(it -> texts.add(it.text()));
             }
         }
         return texts;
