@@ -26,7 +26,7 @@ public enum TestTool {
         }
     },
     NGINX(List.of("nginx"), "nginx-light"),
-    PGBOUNCER(List.of("pgbouncer"), "pgbouncer"),
+    PGBOUNCER(List.of("pgbouncer"), "pgbouncer", "postgresql-client"),
     POSTFIX(List.of("postfix"), "postfix", "sasl2-bin", "libsasl2-modules") {
         /** Only with that which makes the logins of its clients. */
         @Override

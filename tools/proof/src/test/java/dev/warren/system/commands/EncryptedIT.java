@@ -79,6 +79,7 @@ class EncryptedIT {
 
         // On this system, because another start would take a minute.
         new DevelopmentLoop(project).check();
+        new InspectionRecipes(project, certificates).check();
     }
 
     /** A client without a certificate of its own. */
