@@ -11,6 +11,7 @@ import dev.warren.system.launcher.Parts;
 import dev.warren.system.launcher.Running;
 import dev.warren.system.launcher.Scale;
 import dev.warren.system.launcher.Service;
+import dev.warren.system.launcher.StartFailures;
 import dev.warren.system.launcher.StartOptions;
 import dev.warren.system.launcher.Startup;
 import dev.warren.system.launcher.State;
@@ -19,6 +20,7 @@ import dev.warren.system.launcher.Steps;
 import dev.warren.system.launcher.Undo;
 import dev.warren.system.text.ShellWord;
 import dev.warren.system.topology.DescribedService;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +43,7 @@ final class Launch {
     private final LaunchSettings given;
     private final Parts parts;
     private State state;
+    private @Nullable Service handedOver;
 
     /** @param wanted the state before, with the custom services and the ports from now on */
     Launch(Home home, State before, State wanted, Steps steps) {
@@ -63,7 +66,8 @@ final class Launch {
     int up(Scale wanted, boolean fresh) {
         requireSameServers();
         shrink(wanted);
-        stop(reconfigured());
+        Set<Instance> reconfigured = reconfigured();
+        stop(reconfigured);
         List<String> missing = parts.missing(state, wanted);
         if (missing.isEmpty()) {
             file.write(state);
@@ -74,7 +78,7 @@ final class Launch {
         if (state.startedBroker() != null) {
             System.out.println("Starting the missing components: " + String.join(", ", missing));
         }
-        return start(wanted, fresh, StartOptions.NONE);
+        return start(wanted, fresh, StartOptions.NONE, new StartFailures(!reconfigured.isEmpty()));
     }
 
     /**
@@ -90,7 +94,12 @@ final class Launch {
                 .collect(Collectors.toSet());
         stopWithReconfigured(instances);
         instances.forEach(it -> new Handover(home, it.service()).delete());
-        return start(Scale.of(state), false, new StartOptions(edited, isDebugged ? instances : List.of(), debugger));
+        var options = new StartOptions(edited, isDebugged ? instances : List.of(), debugger);
+        int exitCode = start(Scale.of(state), false, options, new StartFailures(true));
+        options.debugged().stream()
+                .filter(state::runs)
+                .forEach(it -> Debugger.notice(it, state).ifPresent(notice -> System.out.println("\n" + notice)));
+        return exitCode;
     }
 
     /** Stops all instances of a service, so that an IDE can run it. Returns the exit code. */
@@ -100,7 +109,8 @@ final class Launch {
                 .filter(it -> it.service().equals(service))
                 .toList());
         parts.services().handOver(service, state);
-        return start(Scale.of(state), false, StartOptions.NONE);
+        handedOver = service;
+        return start(Scale.of(state), false, StartOptions.NONE, new StartFailures(true));
     }
 
     private void stopWithReconfigured(List<Instance> instances) {
@@ -172,13 +182,13 @@ final class Launch {
         });
     }
 
-    private int start(Scale wanted, boolean fresh, StartOptions options) {
+    private int start(Scale wanted, boolean fresh, StartOptions options, StartFailures failures) {
         State before = state.with(original.guests()).with(original.ports());
-        Undo undo = Undo.armed(() -> restore(before));
+        Undo undo = Undo.armed(() -> restore(failures.areCollected() ? withoutFailedAdditions(file.read()) : before));
         try {
-            state = new Startup(parts, file, steps, undo, wanted, state, options).run(fresh);
+            state = new Startup(parts, file, steps, undo, wanted, state, options, failures).run(fresh);
             undo.keepAll();
-            return finish("Warren is up.");
+            return failures.instances().isEmpty() ? finish("Warren is up.") : finishPartly(failures);
         } catch (RuntimeException e) {
             if (undo.run()) {
                 throw e;
@@ -193,6 +203,40 @@ final class Launch {
         } else {
             file.write(before);
         }
+    }
+
+    /** An instance or a service that this command has added joins the system only if it runs. */
+    private State withoutFailedAdditions(State reached) {
+        State kept = reached;
+        for (Instance instance : reached.instances()) {
+            if (!reached.runs(instance) && original.started(instance).isEmpty()) {
+                kept = kept.without(instance);
+            }
+        }
+        List<Service> members = kept.instances().stream().map(Instance::service).toList();
+        return kept.with(reached.guests().stream().filter(members::contains).toList());
+    }
+
+    /** A setting is stored only if every service that reads it has started. Returns the exit code. */
+    private int finishPartly(StartFailures failures) {
+        state = withoutFailedAdditions(state);
+        file.write(state);
+        List<Service> failed =
+                failures.instances().stream().map(Instance::service).toList();
+        new LaunchSettings(earlier().overriddenBy(given.notReadBy(failed).values())).write(home);
+        failures.messages().forEach(System.err::println);
+        System.err.printf(
+                "%nNot ready: %s. The other services were left running.%n",
+                failures.instances().stream().map(Instance::label).collect(Collectors.joining(", ")));
+        var unstored = new TreeSet<String>();
+        failed.forEach(it -> unstored.addAll(given.changedFor(it, earlier())));
+        if (!unstored.isEmpty()) {
+            System.err.printf(
+                    "Not stored: %s. A service that has started with such a setting loses it at its next restart.%n",
+                    String.join(", ", unstored));
+        }
+        updateHandovers();
+        return 1;
     }
 
     /** The settings are stored only now, so that a plain {@code up} undoes one that a service has refused. */
@@ -211,9 +255,17 @@ final class Launch {
         outdated.forEach(service -> System.out.printf(
                 "The code of %s has changed since it was started. To use it, %srun ./warren restart %s%n",
                 service.label(), needsOwnBuild(service) ? "build it if necessary, and " : "", service.label()));
-        state.all().stream().filter(parts.services()::isOutside).forEach(this::updateHandover);
         warnAboutApprovers();
+        updateHandovers();
         return 0;
+    }
+
+    /** The option that the user has asked for comes last. */
+    private void updateHandovers() {
+        state.all().stream()
+                .filter(parts.services()::isOutside)
+                .sorted(Comparator.comparing(it -> it.equals(handedOver)))
+                .forEach(this::updateHandover);
     }
 
     private void warnAboutApprovers() {
@@ -232,11 +284,11 @@ final class Launch {
         boolean hasChanged = parts.services().handOver(service, state);
         var handover = new Handover(home, service);
         System.out.printf(
-                "%n%s is left to your IDE%s. Run its main class with this VM option:%n  %s%n"
-                        + "In VS Code, add this to launch.json instead:%n  \"vmArgs\": %s%n./warren restart %1$s takes it back.%n",
+                "%n%s is left to your IDE%s. ./warren restart %1$s takes it back.%nIn VS Code, add this to launch.json:%n"
+                        + "  \"vmArgs\": %s%nElsewhere, run its main class with this VM option:%n  %s%n",
                 service.label(),
                 hasChanged ? ", and its settings have changed" : "",
-                ShellWord.of(handover.option()),
-                handover.vmArgs());
+                handover.vmArgs(),
+                ShellWord.of(handover.option()));
     }
 }

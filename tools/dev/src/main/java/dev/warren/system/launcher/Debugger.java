@@ -2,6 +2,7 @@ package dev.warren.system.launcher;
 
 import dev.warren.local.Ports;
 import dev.warren.messaging.ProcessPause;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -23,6 +24,13 @@ public record Debugger(String agent) {
         boolean isChosen = state.ports().uses(state.all(), true).stream().anyMatch(it -> it.port() == usual);
         int port = instance.isFirst() && !isChosen && Ports.isFree(usual) ? usual : Ports.anyFree();
         return new Debugger("-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:" + port);
+    }
+
+    /** Returns the sentence with the address, if the instance was started for a debugger. */
+    public static Optional<String> notice(Instance instance, State state) {
+        return Optional.ofNullable(state.run(instance).debugger())
+                .map(address -> "A debugger can attach to %s at %s"
+                        .formatted(instance.label(), address.replaceFirst(":0$", ", on the port in its log")));
     }
 
     /** Returns whether several JVMs can have this option. */

@@ -36,6 +36,7 @@ final class Detached {
         command.addAll(program);
         PrivateFile.createFolders(log.resolveSibling(""));
         RotatingLog.rotateIfFull(log);
+        long offset = log.toFile().length();
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(folder.toFile())
                 .redirectInput(new File("/dev/null"))
@@ -47,8 +48,10 @@ final class Detached {
         try {
             long pid = builder.start().pid();
             return RunningProcess.of(pid)
-                    .orElseThrow(() ->
-                            new LocalException("PROCESS_NOT_STARTED", "the process exited immediately. See " + log));
+                    .orElseThrow(() -> new LocalException(
+                            "PROCESS_NOT_STARTED",
+                            "the process exited immediately:%s%nThe whole log is in %s"
+                                    .formatted(StartLog.cause(log, offset), log)));
         } catch (IOException e) {
             throw new LocalException(
                     "PROCESS_NOT_STARTED", command.getFirst() + " could not be run: " + e.getMessage(), e);

@@ -73,6 +73,13 @@ public record LaunchSettings(Map<String, String> values) {
         return changed(earlier).filter(name -> namesServer(name, service)).toList();
     }
 
+    /** Returns these settings without those that any of the services reads. */
+    public LaunchSettings notReadBy(List<Service> services) {
+        var others = new HashMap<>(values);
+        others.keySet().removeIf(name -> services.stream().anyMatch(it -> isRead(name, it) || namesServer(name, it)));
+        return new LaunchSettings(others);
+    }
+
     private Stream<String> changed(LaunchSettings earlier) {
         return new TreeMap<>(values)
                 .entrySet().stream()

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -59,6 +60,9 @@ public final class ServicePart {
     private final ServiceEnvironment environments;
     private final Map<String, String> variables;
 
+    /** Where the output of each instance that this command has started begins in its log. */
+    private final Map<Instance, Long> logOffsets = new ConcurrentHashMap<>();
+
     ServicePart(Home home, DatabasePart databases, Map<String, String> variables) {
         this.home = home;
         this.environments = new ServiceEnvironment(home, databases);
@@ -77,6 +81,9 @@ public final class ServicePart {
                 it -> environment.merge("JAVA_TOOL_OPTIONS", it.jvmOptions(), (own, added) -> own + " " + added));
         Folders.delete(home.needs(service));
         PrivateFile.createFolders(home.running());
+        Path log = home.log(instance.label());
+        RotatingLog.rotateIfFull(log);
+        logOffsets.put(instance, log.toFile().length());
         RunningProcess process = Detached.start(
                 program(
                         instance,
@@ -86,7 +93,7 @@ public final class ServicePart {
                         ? Path.of(".")
                         : service.described().folder(),
                 environment,
-                home.log(instance.label()));
+                log);
         return new ServiceRun(
                 port, process, now, debugger.map(Debugger::address).orElse(null));
     }
@@ -192,11 +199,12 @@ public final class ServicePart {
     /**
      * Blocks until an instance says that it is ready.
      *
+     * @param watched the instances whose exit ends the wait
      * @param isNew whether this command has started it
      * @param told what keeps it from that, as soon as it says so for some seconds
-     * @throws LocalException {@code SERVICE_NOT_READY} with the end of a log, at once when the process of any instance ended
+     * @throws LocalException {@code SERVICE_NOT_READY} with the cause from a log
      */
-    void awaitReady(Instance instance, State state, boolean isNew, Consumer<String> told) {
+    void awaitReady(Instance instance, List<Instance> watched, State state, boolean isNew, Consumer<String> told) {
         int port = state.run(instance).port();
         Edge edge = edge(port, state);
         var wait = StartupWait.of(state.run(instance).process());
@@ -204,7 +212,7 @@ public final class ServicePart {
         var description = new StaleDescription(home, instance.service());
         while (!Await.until(
                 LASTING,
-                () -> ended(state).isPresent()
+                () -> ended(watched, state).isPresent()
                         || (isNew && description.isRefused())
                         || isReady(instance.service(), port, state))) {
             String now = instance.service().described().isOfEngine()
@@ -219,7 +227,7 @@ public final class ServicePart {
             }
             trouble = now;
         }
-        Optional<Instance> ended = ended(state);
+        Optional<Instance> ended = ended(watched, state);
         if (ended.isPresent()) {
             new StaleDescription(home, ended.get().service()).failIfRefused();
             throw notReady(ended.get(), "exited during startup");
@@ -230,11 +238,11 @@ public final class ServicePart {
         }
     }
 
-    private Optional<Instance> ended(State state) {
-        return launched(state).filter(it -> !state.runs(it)).findFirst();
+    private static Optional<Instance> ended(List<Instance> watched, State state) {
+        return watched.stream().filter(it -> !state.runs(it)).findFirst();
     }
 
-    private Stream<Instance> launched(State state) {
+    Stream<Instance> launched(State state) {
         return state.instances().stream().filter(it -> !isOutside(it.service()));
     }
 
@@ -247,7 +255,12 @@ public final class ServicePart {
         Path log = home.log(instance.label());
         return new LocalException(
                 "SERVICE_NOT_READY",
-                instance.label() + " " + fate + ". Last lines of " + log + ":" + Detached.logTail(log));
+                "%s %s:%s%nThe whole log is in %s"
+                        .formatted(
+                                instance.label(),
+                                fate,
+                                StartLog.cause(log, logOffsets.getOrDefault(instance, 0L)),
+                                log));
     }
 
     /** Call before the instances are started. */

@@ -3,12 +3,13 @@ package dev.warren.system.launcher;
 import dev.warren.local.LocalException;
 import dev.warren.system.launcher.BrokerSearch.TakenBroker;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** One run of {@code up}: starts the parts that are not running, concurrently where possible, and reports them in order. */
+/** One run of {@code up} or {@code restart}: starts the parts that are not running, concurrently where possible, and reports them in order. */
 public final class Startup {
     private final Parts parts;
     private final StateFile file;
@@ -17,6 +18,7 @@ public final class Startup {
     private final Scale scale;
     private final StartOptions options;
     private final State before;
+    private final StartFailures failures;
 
     /** Completes when the services may start. They retry their connections, so a local node may still be booting. */
     private final CompletableFuture<Boolean> brokerAddress = new CompletableFuture<>();
@@ -24,7 +26,15 @@ public final class Startup {
     private volatile State state;
 
     public Startup(
-            Parts parts, StateFile file, Steps steps, Undo undo, Scale scale, State before, StartOptions options) {
+            Parts parts,
+            StateFile file,
+            Steps steps,
+            Undo undo,
+            Scale scale,
+            State before,
+            StartOptions options,
+            StartFailures failures) {
+        this.failures = failures;
         this.parts = parts;
         this.file = file;
         this.steps = steps;
@@ -44,11 +54,10 @@ public final class Startup {
         List<Instance> missing =
                 launched.stream().filter(instance -> !before.runs(instance)).toList();
         // Refused before anything is started: the common mistakes cost no time and leave nothing to undo.
-        List<Service> starting = missing.stream()
-                .filter(Instance::isFirst)
-                .map(Instance::service)
-                .toList();
-        ChosenPorts.requireFree(before.ports().uses(starting, mailIsMissing), parts.usesPortsOf(before));
+        if (failures.areCollected()) {
+            missing.forEach(it -> failures.attempt(it, () -> requireFreePorts(List.of(it), false)));
+        }
+        requireFreePorts(failures.areCollected() ? List.of() : missing, mailIsMissing);
 
         var caches = new CacheWriter(parts.home());
         boolean stripeIsMissing = parts.stripe().isMissing();
@@ -86,11 +95,24 @@ public final class Startup {
             join(services);
             // A custom service may not retry its connection to the broker.
             missing.stream().filter(it -> it.service().isGuest()).forEach(this::start);
-            missing.forEach(this::announceDebugger);
-            launched.forEach(instance -> steps.step(instance.label(), () -> ready(instance, registration)));
+            missing.forEach(it -> failures.attempt(it, () -> announceDebugger(it)));
+            launched.forEach(it -> failures.attempt(it, () -> steps.step(it.label(), () -> ready(it, registration))));
         }
-        steps.step("registry", this::acquainted);
+        failures.instances().stream()
+                .filter(it -> missing.contains(it) && state.runs(it))
+                .forEach(it -> parts.services().stopForRestart(it, state));
+        if (failures.instances().isEmpty()) {
+            steps.step("registry", this::acquainted);
+        }
         return state;
+    }
+
+    private void requireFreePorts(List<Instance> instances, boolean withMail) {
+        List<Service> services = instances.stream()
+                .filter(Instance::isFirst)
+                .map(Instance::service)
+                .toList();
+        ChosenPorts.requireFree(before.ports().uses(services, withMail), parts.usesPortsOf(before));
     }
 
     private static CompletableFuture<Void> inBackground(Runnable work) {
@@ -168,28 +190,40 @@ public final class Startup {
     }
 
     private void start(Instance instance) {
-        State.ServiceRun run =
-                undo.starting(() -> parts.services().start(instance, state, options), parts.services()::stop);
-        reached(it -> it.with(instance, run));
+        failures.attempt(instance, () -> {
+            State.ServiceRun run = undo.starting(
+                    () -> parts.services().start(instance, state, options), it -> undoStart(instance, it));
+            reached(it -> it.with(instance, run));
+        });
+    }
+
+    /** Ctrl-C while a restart waits for one service leaves the others running. */
+    private void undoStart(Instance instance, State.ServiceRun run) {
+        boolean stays = failures.areCollected()
+                && state.started(instance).equals(Optional.of(run))
+                && parts.services().isReady(instance.service(), run.port(), state);
+        if (!stays) {
+            parts.services().stop(run);
+        }
     }
 
     /** Before the wait, because the instance may wait for its debugger. */
     private void announceDebugger(Instance instance) {
-        String address = state.run(instance).debugger();
-        if (address != null) {
-            steps.note("A debugger can attach to %s at %s"
-                    .formatted(instance.label(), address.replaceFirst(":0$", ", on the port in its log")));
-        }
+        Debugger.notice(instance, state).ifPresent(steps::note);
     }
 
     private String ready(Instance instance, GuestRegistration registration) {
         if (before.runs(instance) && state.run(instance).debugger() != null) {
             return "not checked, because a debugger may have stopped it";
         }
-        parts.services().awaitReady(instance, state, !before.runs(instance), steps::note);
+        List<Instance> watched = failures.areCollected()
+                ? List.of(instance)
+                : parts.services().launched(state).toList();
+        parts.services().awaitReady(instance, watched, state, !before.runs(instance), steps::note);
         boolean mayRegister = !instance.service().described().isOfEngine()
                 && !before.runs(instance)
-                && !parts.services().isOutside(Service.ORDER);
+                && !parts.services().isOutside(Service.ORDER)
+                && failures.instances().stream().noneMatch(it -> it.service().equals(Service.ORDER));
         boolean isUnregistered = mayRegister && !parts.services().awaitRegistration(instance, state, registration);
         return "ready, " + state.url(state.run(instance).port())
                 + (isUnregistered ? " (not registered, so the gateway does not route to it)" : "");

@@ -17,7 +17,7 @@ record DevelopmentLoop(ScratchProject project) {
 
     void check() throws Exception {
         Path options = project.folder().resolve(".warren/ide/" + SERVICE + ".args");
-        assertThat(project.warren("restart", SERVICE, "--ide")).contains("@" + options);
+        assertThat(project.warren("restart", SERVICE, "--ide")).endsWith("@" + options + "\n");
         assertThat(project.warren("up")).contains("Warren is already running.", "is left to your IDE");
         assertThat(project.attempt("status")).contains("OUTSIDE", "not started");
 

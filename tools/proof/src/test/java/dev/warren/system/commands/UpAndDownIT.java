@@ -17,6 +17,7 @@ import dev.warren.local.RunningProcess;
 import dev.warren.local.TestDatabase;
 import dev.warren.system.launcher.DatabasePart;
 import dev.warren.system.launcher.Home;
+import dev.warren.system.launcher.LaunchSettings;
 import dev.warren.system.launcher.Running;
 import dev.warren.system.launcher.Service;
 import dev.warren.system.rig.NeedsNoSystem;
@@ -142,6 +143,7 @@ class UpAndDownIT {
         scales(healed);
         takesSomebodyElseAlong(broker);
         appliesSettingsAndNewCode();
+        aBrokenServiceStopsNoOther();
         assertThat(warren(Map.of(), "up", "--fresh"))
                 .satisfies(says("STILL_RUNNING"))
                 .extracting(Run::exitCode)
@@ -159,6 +161,29 @@ class UpAndDownIT {
                 .satisfies(run -> assertThat(run.output()).doesNotContain("external", "up --fresh"));
         assertThat(warren(Map.of(), "restart")).satisfies(says("NOT_RUNNING"));
         assertThat(project.resolve(".warren/postgres")).doesNotExist();
+    }
+
+    private void aBrokenServiceStopsNoOther() throws Exception {
+        long untouched = pid(status(), "order-service");
+        assertThat(warren(Map.of("STUB_FAILS", "stock"), "restart", "stock"))
+                .satisfies(
+                        says("SERVICE_NOT_READY: stock exited during startup:\n  told to fail\nThe whole log is in"));
+
+        for (String command : List.of("restart user-service", "up")) {
+            var environment = Map.of("STUB_FAILS", "stock", "USERS_CREDIT_LIMITS", command, "STOCK_LIMIT", "1");
+            Run run = warren(environment, command.split(" "));
+
+            assertThat(run).satisfies(says("Not ready: stock.")).satisfies(says("Not stored: STOCK_LIMIT."));
+            assertThat(run.exitCode()).isEqualTo(1);
+            assertThat(Ports.isFree(8081)).as("user-service has stopped").isFalse();
+            assertThat(LaunchSettings.read(new Home(project)).orElseThrow().values())
+                    .containsEntry("USERS_CREDIT_LIMITS", command)
+                    .doesNotContainKey("STOCK_LIMIT");
+        }
+
+        Run debugged = warren(Map.of(), "restart", "user-service", "--debug");
+        assertThat(debugged.output().lines().toList().getLast()).startsWith("A debugger can attach to user-service at");
+        assertThat(pid(status(), "order-service")).isEqualTo(untouched);
     }
 
     private void warnsAboutWhatTheNextStartLacks() throws Exception {

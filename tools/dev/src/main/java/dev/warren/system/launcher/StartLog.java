@@ -1,0 +1,81 @@
+package dev.warren.system.launcher;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Finds the cause of a failed start in a service's output, by leaving out what cannot be the cause. */
+final class StartLog {
+
+    private static final int MOST_BYTES = 1024 * 1024;
+    private static final int MOST_LINES = 30;
+    private static final int LONGEST_LINE = 1000;
+
+    private static final Pattern ROUTINE = Pattern.compile("[\\d:.,TZ+\\- ]{8,}+(\\[[^]]*] *)?(INFO|DEBUG|TRACE)\\b");
+
+    /** A frame of Java or Node.js. The frames of Python precede its cause, so the limit on lines keeps that. */
+    private static final Pattern FRAME = Pattern.compile("\\s+(at [^\\[].*|\\.\\.\\. \\d+ .*)");
+
+    private static final Pattern OTHERS_FRAME = Pattern.compile("\\s+(\\.\\.\\. |at (java|jdk|sun|io|org|ch|reactor"
+            + "|dev\\.warren\\.(?!orders|users|payments|notifications)\\w+|com\\.(zaxxer|rabbitmq|fasterxml))\\.)"
+            + "|\\bnode:|/node_modules/|Unknown Source");
+
+    private static final Pattern COLOR = Pattern.compile("\\e\\[[0-9;]*m");
+
+    private StartLog() {}
+
+    /**
+     * Returns indented lines for an error message, each after a line break.
+     *
+     * @param offset the length of the log before this start
+     */
+    static String cause(Path log, long offset) {
+        long length = log.toFile().length();
+        int bytes = (int) Math.min(MOST_BYTES, length < offset ? length : length - offset);
+        try (var output = RotatingLog.fromEnd(log, bytes)) {
+            String text = new String(output.readNBytes(MOST_BYTES), StandardCharsets.UTF_8);
+            List<String> cause =
+                    cause(COLOR.matcher(text).replaceAll("").lines().toList());
+            return cause.isEmpty()
+                    ? " it printed nothing."
+                    : cause.stream().map(it -> "\n  " + shown(it)).collect(Collectors.joining());
+        } catch (IOException e) {
+            return " its log cannot be read: " + e.getMessage();
+        }
+    }
+
+    private static List<String> cause(List<String> lines) {
+        List<String> refused = Detached.RefusedSettings.in(lines);
+        if (!refused.isEmpty()) {
+            return refused;
+        }
+        var kept = new LinkedHashSet<String>();
+        boolean hasOwnFrame = false;
+        for (String line : lines) {
+            if (!FRAME.matcher(line).matches()) {
+                hasOwnFrame = false;
+                if (!line.isBlank() && !ROUTINE.matcher(line).lookingAt()) {
+                    kept.addLast(line);
+                }
+            } else if (!hasOwnFrame && !OTHERS_FRAME.matcher(line).find()) {
+                hasOwnFrame = true;
+                kept.addLast(line);
+            }
+        }
+        List<String> all = kept.isEmpty() ? lines : new ArrayList<>(kept);
+        return all.subList(Math.max(0, all.size() - MOST_LINES), all.size());
+    }
+
+    /** Spring puts the innermost cause at the end of a long line. */
+    private static String shown(String line) {
+        String text = line.replaceAll("[\\p{Cntrl}&&[^\\t]]", "?");
+        return text.length() <= LONGEST_LINE
+                ? text
+                : text.substring(0, LONGEST_LINE / 2) + " … " + text.substring(text.length() - LONGEST_LINE / 2);
+    }
+}
