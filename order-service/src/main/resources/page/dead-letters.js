@@ -15,15 +15,27 @@ const source = (status) =>
 const searchForm = (text) => () =>
   finder("Order ID, subject or message ID", text, (q) => (location.hash = q ? link("search", {q}) : link("dead-letters")));
 
-/** Without the warning, an empty list would seem to cover every running service. */
+/** Without the warning, an empty list would seem to cover every service. */
 function withAddedServices(letters, status) {
   async function groups(cursor) {
     const page = await letters.groups(cursor);
-    const added = status.latest().services.filter((it) => it.foreign && it.instances.length > 0).map((it) => it.name);
-    const missing = added.length > 0 ? [`This list does not cover ${added.join(", ")}. Services shows where to repair their dead letters.`] : [];
-    return {...page, warnings: [...page.warnings, ...missing]};
+    const added = status.latest().services.filter((it) => it.foreign);
+    const running = added.filter((it) => it.instances.length > 0 && !(it.parked > 0)).map((it) => it.name);
+    const uncovered = running.length > 0 ? [`This list does not cover ${running.join(", ")}. Services shows where to repair their dead letters.`] : [];
+    const down = added.filter((it) => it.instances.length === 0).map((it) => `${it.name} is down, so its dead letters are unknown.`);
+    return {...page, warnings: [...page.warnings, ...uncovered, ...down]};
   }
   return {...letters, groups};
+}
+
+/** The heartbeats of an added service have only the number of its dead letters. */
+function parkedInAddedServices(status) {
+  const services = status.latest().services.filter((it) => it.foreign && it.parked > 0);
+  return services.length > 0 && card("In added services", h("ul", {class: "rows"}, services.map(({name, parked, console}) =>
+    h("li", {class: "wrapping", "data-key": name},
+      h("div", null, h("strong", null, `${plural(parked, "dead letter")} parked in ${name}`),
+        detail(console ? "Repair them in its console, or with ./warren dead-letters." : "To see them, run ./warren dead-letters list.")),
+      console && h("a", {class: "button", href: `${console}/#/dead-letters`}, "Open its console")))));
 }
 
 export const allDeadLettersView = ({parameters, status}) => deadLettersView(withAddedServices(source(status).deadLetters, status), {
@@ -33,6 +45,7 @@ export const allDeadLettersView = ({parameters, status}) => deadLettersView(with
   mayChange: true,
   correlation: (id) => h("a", {href: link(`orders/${encodeURIComponent(id)}`)}, mono(id)),
   searchForm: searchForm(),
+  parkedElsewhere: () => parkedInAddedServices(status),
 });
 
 export const messageSearchView = ({parameters, status}) => searchView(source(status), {

@@ -3,6 +3,7 @@ import {api} from "./api.js";
 import {query} from "./console/format.js";
 import {link} from "./console/shell.js";
 import {consoleOf, explained} from "./consoles.js";
+import {isAddedAndDown} from "./status.js";
 
 /** A service that does not answer must not hold up the rest of an order's page. */
 const TIMEOUT_MILLIS = 5000;
@@ -40,7 +41,8 @@ export function orderFailures(status, id) {
   return async () => {
     const {services} = await status.known();
     const retries = Date.now() >= retriesDueAt;
-    const covered = services.filter((it) => !it.foreign || it.console);
+    const [down, others] = [services.filter(isAddedAndDown), services.filter((it) => !isAddedAndDown(it))];
+    const covered = others.filter((it) => !it.foreign || it.console);
     const results = await Promise.all(covered.map((service) => search(service, retries).then(
       (found) => ({...found, service, failures: failuresOf(service, found)}),
       (problem) => ({letters: [], failures: [], service, warnings: [`${service.name} could not be queried. ${service.foreign ? problem.message : explained(problem)}`]}))));
@@ -49,8 +51,9 @@ export function orderFailures(status, id) {
     return {
       failures,
       letters: results.filter((it) => !it.service.foreign).flatMap(({service, letters}) => letters.map((it) => ({...it, id: `${service.name}/${it.id}`}))),
-      warnings: services.length ? results.flatMap((it) => it.warnings) : ["The service registry cannot be read."],
-      uncovered: services.filter((it) => !covered.includes(it)).map((it) => it.name),
+      warnings: services.length === 0 ? ["The service registry cannot be read."]
+        : [...down.map((it) => `${it.name} is down, so its failures are unknown.`), ...results.flatMap((it) => it.warnings)],
+      uncovered: others.filter((it) => !covered.includes(it)).map((it) => it.name),
     };
   };
 }

@@ -13,13 +13,17 @@ import {consoleOf} from "./consoles.js";
 import {WELL} from "./health.js";
 import {parse, total} from "./prometheus.js";
 import {providerCard} from "./provider.js";
-import {isHealthy, isMissing, needsAttention} from "./status.js";
+import {isAddedAndDown, isHealthy, needsAttention} from "./status.js";
 import {sentence} from "./words.js";
 
 /** An outbox is emptied within milliseconds, so an older message waits for the broker. */
 const OLD_SECONDS = 5;
 
 const TIMEOUT_MILLIS = 5000;
+
+/** The broker logs an error whenever it refuses a queue's length, so it is asked again only after this time. */
+const REFUSED_MILLIS = 60_000;
+const refusedAt = new Map();
 
 const PAUSE_WARNING = "While user-service or payment-service is paused, new orders wait and are cancelled at their deadline.";
 
@@ -36,62 +40,78 @@ export const servicesView = ({session, status}) => ({
       status: services.some(needsAttention) ? badge("Degraded", "bad") : badge("Healthy", "good"),
       actions: toolLinks(session, "button"),
     }),
-    h("div", {class: "services"}, services.map(serviceCard)),
+    h("div", {class: "services"}, services.map((it) => (isAddedAndDown(it) ? downCard(it, services) : serviceCard(it)))),
     h("div", {class: "columns"},
-      card("Queues", queueTable(services.flatMap(queues))),
+      queuesCard(services),
       h("div", {class: "stack"}, providerCard(provider, isSimulated), approversCard(approvers))),
   ],
 });
 
 async function withMetrics(service) {
-  if (service.missing?.queue) {
-    const {data} = await tryGet(`/page/api/missing/${encodeURIComponent(service.name)}/backlog`);
-    return {...service, metrics: parse(""), backlog: data?.messages};
-  }
-  if (service.foreign || service.instances.length === 0) return {...service, metrics: parse("")};
+  if (service.foreign || service.instances.length === 0) return {...service, metrics: parse(""), backlog: service.queue && await readBacklog(service)};
   const [{data}, overview] = await Promise.all([
     tryGet(`/services/${service.name}/prometheus`),
     consoleOf(api, service.name, TIMEOUT_MILLIS).overview().catch((problem) => ({problem})),
   ]);
-  return {...service, metrics: parse(data ?? ""), overview};
+  const metrics = parse(data ?? "");
+  const label = `queue="${service.name}.events"`;
+  return {...service, metrics, overview, backlog: {messages: total(metrics, "warren_queue_messages", label), held: total(metrics, "warren_queue_held", label)}};
 }
 
-const queues = (service) => (service.missing?.queue ? [{name: service.missing.queue, messages: service.backlog}] : service.foreign ? [] : reportedQueues(service));
+/** Returns {messages, held} from the service's console, or else from the broker. The messages are null if neither reports them. */
+async function readBacklog({name, queue, missing, console}) {
+  const path = `/page/api/${missing ? "missing" : "added"}/${encodeURIComponent(name)}`;
+  const reported = console && (await tryGet(`${path}/queues`)).data?.find?.((it) => it.name === queue);
+  if (reported) return reported;
+  if (Date.now() - (refusedAt.get(queue) ?? 0) < REFUSED_MILLIS) return {};
+  const {data} = await tryGet(`${path}/backlog`);
+  if (data && data.messages == null) refusedAt.set(queue, Date.now());
+  return data ?? {};
+}
 
-const reportedQueues = ({name, metrics}) => [
-  {
-    name: `${name}.events`,
-    messages: total(metrics, "warren_queue_messages", `queue="${name}.events"`),
-    held: total(metrics, "warren_queue_held", `queue="${name}.events"`),
-  },
-  {name: `${name}.events.retry.*`, messages: total(metrics, "warren_queue_messages", `queue="${name}.events.retry.`)},
-];
+function queuesCard(services) {
+  const listed = services.filter((it) => it.queue || !it.foreign);
+  return card("Queues", [
+    queueTable(listed.map(({name, backlog}) => ({...backlog, name: `${name}.events`}))),
+    listed.some((it) => it.backlog && it.backlog.messages == null && (it.foreign || it.instances.length === 0))
+      && h("p", {class: "legend"}, "Newer brokers report a queue's length only to its own service. RabbitMQ's management UI shows every queue."),
+  ]);
+}
 
-const missingCard = ({name, missing, backlog}) => h("div", {"data-key": name}, card(name, [
-  h("ul", {class: "rows"}, h("li", null, h("div", null,
-    h("strong", null, "It stopped without deregistering"), detail(`Its last heartbeat was ${relative(missing.lastSeen)}.`),
-    missing.queue && detail(backlog == null ? `Check in the broker whether its events wait in ${missing.queue}.` : `Its events wait in ${missing.queue}.`)))),
-  h("div", {class: "padded ruled"}, button("Dismiss", () => ask({
-    title: `Dismiss ${name}?`,
-    text: "The service leaves this page until it registers again. If it has a queue, that keeps collecting events until you delete it.",
-    confirm: "Dismiss",
-    perform: () => api.delete(`/page/api/missing/${encodeURIComponent(name)}`),
-  }))),
-], badge("Missing", "bad")));
+function downCard(service, services) {
+  const {name, queue, missing, backlog} = service;
+  const path = `/page/api/${missing ? "missing" : "added"}/${encodeURIComponent(name)}`;
+  // Each instance of order-service remembers the stopped services itself. One of an earlier release lacks the route.
+  const forget = ({id}) => api.delete(`/services/${id}${path}`).catch((problem) => problem.status === 404 || Promise.reject(problem));
+  return h("div", {"data-key": name}, card(name, [
+    h("ul", {class: "rows"}, h("li", null, h("div", null,
+      missing ? [h("strong", null, "It stopped without deregistering"), detail(`Its last heartbeat was ${relative(missing.lastSeen)}.`)] : h("strong", null, "No instance is running"),
+      queue && detail(backlog.messages == null ? `Check in the broker whether its events wait in ${queue}.` : `${plural(backlog.messages, "event")} waiting in ${queue}.`),
+      detail("Its failures are unknown until it runs again.")))),
+    h("div", {class: "padded ruled"}, button("Dismiss", () => ask({
+      title: `Dismiss ${name}?`,
+      text: "The service leaves this page until it registers again. If it has a queue, that keeps collecting events until you delete it.",
+      confirm: "Dismiss",
+      perform: () => (missing ? api.delete(path) : Promise.all(services.find((it) => it.name === "order-service").instances.map(forget))),
+    }))),
+  ], badge(missing ? "Missing" : "Down", "bad")));
+}
 
 function serviceCard(service) {
-  if (isMissing(service)) return missingCard(service);
   const {name, foreign, instances, metrics, parked, overview} = service;
   const pause = overview?.decider && pauseOf(overview, name);
   const state = instances.length === 0 ? badge("Down", "bad") : !isHealthy(service) ? badge("Unhealthy", "bad")
     : pause ? badge("Paused", "warn") : foreign && parked > 0 ? badge("Has dead letters", "bad") : badge("Up", "good");
   const pending = total(metrics, "warren_outbox_pending");
   const age = total(metrics, "warren_outbox_oldest_age_seconds");
+  // Retries wait in the outbox, but their metric keeps the names of the queues that earlier releases had.
+  const retries = total(metrics, "warren_queue_messages", `queue="${name}.events.retry.`);
   return h("div", {"data-key": name}, card(name, [
     h("ul", {class: "rows"}, instances.length ? instances.map(instance)
       : h("li", null, h("div", null, h("strong", null, "No instance is running"), detail("Its messages stay in its queue until it is started again.")))),
     !foreign && facts([
       ["Outbox", pending === undefined ? "Unknown" : [number(pending), age > OLD_SECONDS && [" ", badge(`${duration(age * 1000)} old`, "warn")]]],
+      ["Retries waiting", retries === undefined ? "Unknown" : number(retries)],
       ["Dead letters", pending === undefined ? "Unknown" : parked > 0 ? h("a", {href: link("dead-letters")}, `${number(parked)} parked`) : "0"],
     ]),
     foreign && addedLetters(service),

@@ -21,30 +21,35 @@ const verifiesTokens = new Map();
 
 /**
  * A status is {waiting, paused, services, provider, isSimulated, problem}. A service is {name, foreign, instances, parked, isPaused}, with
- * `missing` if it has vanished without deregistering. A foreign service lacks the shop's routes for metrics and dead letters,
- * and can have the URL of its `console`. Its `parked` is undefined if its heartbeats do not report it. Each instance has a `health` in words.
+ * `missing` if it has vanished without deregistering, and a `queue` if it has registered consumed events. A foreign service lacks
+ * the shop's routes for metrics and dead letters, and can have the URL of its `console`. Its `parked` is undefined if its
+ * heartbeats do not report it. Each instance has a `health` in words.
  */
 export function watchStatus({isStaff, isOperator}, onChange) {
   const names = new Set(SERVICES);
   let latest = {waiting: [], paused: [], services: []};
+  let known = [];
   let reading = null;
   let timer;
 
   async function readServices() {
     const [{data, problem}, vanished, added] = await Promise.all([tryGet("/services"), tryGet("/page/api/missing"), tryGet("/page/api/added")]);
     if (problem || vanished.problem) return {problem: problem ?? vanished.problem};
-    // Once a missing service is dismissed, it leaves the list.
-    vanished.data.filter((it) => !SERVICES.includes(it.name)).forEach((it) => names.delete(it.name));
+    // A service that is missing or dismissed is no longer among the known ones, so it can leave the list.
+    const gone = known.filter(({name}) => added.data?.every((it) => it.name !== name));
+    [...gone, ...vanished.data].filter((it) => !SERVICES.includes(it.name)).forEach((it) => names.delete(it.name));
+    known = added.data ?? known;
     const instances = await Promise.all(data.items.map(withHealth));
     // A service with the shop's HTTP layer stays in the list when its last instance stops.
     instances.filter((it) => it.hasShopRoutes).forEach((it) => names.add(it.name));
     return {
       problem: null,
-      services: [...new Set([...names, ...[...instances, ...vanished.data].map((it) => it.name)])].map((name) => {
+      services: [...new Set([...names, ...[...instances, ...known, ...vanished.data].map((it) => it.name)])].map((name) => {
         const own = instances.filter((it) => it.name === name).sort((a, b) => a.startedAt.localeCompare(b.startedAt));
-        const {deadLetters, console} = added.data?.find((it) => it.name === name) ?? {};
+        const missing = own.length === 0 && vanished.data.find((it) => it.name === name);
+        const {deadLetters, console, queue} = missing || (known.find((it) => it.name === name) ?? {});
         return {
-          name, console, foreign: !names.has(name), instances: own, missing: own.length === 0 && vanished.data.find((it) => it.name === name),
+          name, console, queue, foreign: !names.has(name), instances: own, missing,
           parked: names.has(name) ? Math.max(0, ...own.map((it) => it.parked ?? 0)) : deadLetters ?? undefined, isPaused: own.some((it) => it.isPaused),
         };
       }),
@@ -114,6 +119,9 @@ export const isHealthy = ({instances}) => instances.length > 0 && instances.ever
 /** The shop's own services are always listed, so they are down and cannot be dismissed. */
 export const isMissing = ({name, missing}) => Boolean(missing) && !SERVICES.includes(name);
 
+/** Whether an added service has no instance, whether or not it has deregistered. */
+export const isAddedAndDown = ({name, instances}) => instances.length === 0 && !SERVICES.includes(name);
+
 /** The dead letters of the shop's services have their own view. */
 export const needsAttention = (service) => !isHealthy(service) || service.isPaused || (service.foreign && service.parked > 0);
 
@@ -130,13 +138,15 @@ export function alerts(status, {secured}) {
   const {waiting, services, provider, isSimulated} = status;
   const count = counts(status);
   const alert = (tone, path, text) => h("a", {class: tone, href: link(path)}, icon("alert"), text);
-  const down = services.filter((it) => it.instances.length === 0 && !isMissing(it));
+  const down = services.filter((it) => it.instances.length === 0 && !isAddedAndDown(it));
+  const stopped = services.filter((it) => isAddedAndDown(it) && !isMissing(it));
   const missing = services.filter(isMissing);
   const unhealthy = services.filter((it) => it.instances.length > 0 && !isHealthy(it));
   const paused = services.filter((it) => it.isPaused);
   const named = (list, state) => (list.length === 1 ? `${list[0].name} is ${state}` : `${list.length} services are ${state}`);
   return [
     down.length > 0 && alert("bad", "services", named(down, "down")),
+    ...stopped.map((it) => alert("bad", "services", `${it.name} is down`)),
     missing.length > 0 && alert("bad", "services", named(missing, "missing")),
     unhealthy.length > 0 && alert("bad", "services", named(unhealthy, "unhealthy")),
     paused.length > 0 && alert("warn", "services", named(paused, "paused")),

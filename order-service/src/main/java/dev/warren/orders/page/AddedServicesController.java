@@ -13,8 +13,10 @@ import io.micronaut.core.annotation.Introspected;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpStatus;
 import io.micronaut.http.annotation.Controller;
+import io.micronaut.http.annotation.Delete;
 import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.QueryValue;
+import io.micronaut.http.annotation.Status;
 import io.micronaut.http.client.HttpClient;
 import io.micronaut.http.client.annotation.Client;
 import io.micronaut.http.client.exceptions.HttpClientResponseException;
@@ -30,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /**
- * Reports the failed events of services without the shop's routes. Their consoles get no token, so they answer only if
- * they run on this machine.
+ * Reports the failed events and the queues of services without the shop's routes. Their consoles get no token, so they
+ * answer only if they run on this machine.
  */
 @Hidden
 @Controller("/page/api/added")
@@ -41,13 +43,19 @@ class AddedServicesController {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private final LiveInstances instances;
+    private final KnownServices known;
     private final Addresses addresses;
     private final Messaging messaging;
     private final HttpClient client;
 
     AddedServicesController(
-            LiveInstances instances, Addresses addresses, Messaging messaging, @Client("gateway") HttpClient client) {
+            LiveInstances instances,
+            KnownServices known,
+            Addresses addresses,
+            Messaging messaging,
+            @Client("gateway") HttpClient client) {
         this.instances = instances;
+        this.known = known;
         this.addresses = addresses;
         this.messaging = messaging;
         this.client = client;
@@ -58,26 +66,44 @@ class AddedServicesController {
     record Service(
             String name,
             @Nullable Long deadLetters,
-            @Nullable URI console) {}
+            @Nullable URI console,
+            @Nullable String queue) {}
 
+    /** Includes the services that have stopped, until they are dismissed. */
     @Get
     List<Service> services() {
         Map<String, Long> deadLetters = messaging.registry().orElseThrow().deadLetters();
-        return instances.all().stream()
-                .map(Instance::service)
-                .distinct()
-                .map(name ->
-                        new Service(name, deadLetters.get(name), consoleOf(name).orElse(null)))
+        return known.all().stream()
+                .map(it -> new Service(
+                        it.service(),
+                        deadLetters.get(it.service()),
+                        consoleOf(it.service()).orElse(null),
+                        ServiceStatusController.queueOf(it)))
                 .toList();
+    }
+
+    /** Dismisses a stopped service in this instance only, because the registry has no event for that. */
+    @Delete("/{name}")
+    @Status(HttpStatus.NO_CONTENT)
+    void dismiss(String name) {
+        known.forget(name);
+    }
+
+    /** A service can always read the length of its own queues, which newer brokers hide from order-service. */
+    @Get("/{name}/queues")
+    Mono<JsonNode> queues(String name) {
+        return read(name, "overview").map(it -> it.path("queues"));
     }
 
     /** @param retries whether to search the outbox too, which costs more */
     @Get("/{name}/orders/{id}")
     Mono<JsonNode> failures(String name, String id, @QueryValue boolean retries) {
+        return read(name, "%s?q=%s".formatted(retries ? "search" : "dead-letters/search", Ids.parse("id", id)));
+    }
+
+    private Mono<JsonNode> read(String name, String path) {
         URI console = consoleOf(name).orElseThrow(() -> ProblemException.notFound("console of the service", name));
-        String search =
-                "%s/api/%s?q=%s".formatted(console, retries ? "search" : "dead-letters/search", Ids.parse("id", id));
-        return Mono.from(client.retrieve(HttpRequest.GET(search), JsonNode.class))
+        return Mono.from(client.retrieve(HttpRequest.GET(console + "/api/" + path), JsonNode.class))
                 .timeout(TIMEOUT)
                 .onErrorMap(failure -> new ProblemException(
                         HttpStatus.SERVICE_UNAVAILABLE,

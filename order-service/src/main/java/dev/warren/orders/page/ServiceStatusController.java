@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reports the services that are paused, and those that have vanished without deregistering. */
+/** Reports the services that are paused, those that have vanished without deregistering, and their backlogs. */
 @Hidden
 @Controller("/page/api")
 @Secured(Roles.OPERATOR)
@@ -38,10 +38,12 @@ class ServiceStatusController {
 
     private final Messaging messaging;
     private final Diagnosis diagnosis;
+    private final KnownServices known;
 
-    ServiceStatusController(Messaging messaging, Diagnosis diagnosis) {
+    ServiceStatusController(Messaging messaging, Diagnosis diagnosis, KnownServices known) {
         this.messaging = messaging;
         this.diagnosis = diagnosis;
+        this.known = known;
     }
 
     @Get("/paused")
@@ -55,9 +57,12 @@ class ServiceStatusController {
     record Missing(String name, Instant lastSeen, @Nullable String queue) {
 
         static Missing of(Instance last) {
-            String queue = last.profile().consumes().isEmpty() ? null : last.service() + ".events";
-            return new Missing(last.service(), last.lastSeen(), queue);
+            return new Missing(last.service(), last.lastSeen(), queueOf(last));
         }
+    }
+
+    static @Nullable String queueOf(Instance instance) {
+        return instance.profile().consumes().isEmpty() ? null : instance.service() + ".events";
     }
 
     @Get("/missing")
@@ -71,7 +76,19 @@ class ServiceStatusController {
 
     @Get("/missing/{name}/backlog")
     Backlog backlog(String name) {
-        String queue = Missing.of(find(name)).queue();
+        return backlogOf(find(name));
+    }
+
+    @Get("/added/{name}/backlog")
+    Backlog backlogOfAdded(String name) {
+        return backlogOf(known.all().stream()
+                .filter(it -> it.service().equals(name))
+                .findFirst()
+                .orElseThrow(() -> ProblemException.notFound("service", name)));
+    }
+
+    private Backlog backlogOf(Instance instance) {
+        String queue = queueOf(instance);
         try {
             return new Backlog(queue == null ? null : messaging.queueLength(queue));
         } catch (IOException e) {

@@ -11,7 +11,8 @@ const STATUSES = {PARKED: "Parked", REDRIVEN: "Redriven", HANDLED: "Handled", DI
 /**
  * Returns the view, for `mount`, that the parameters select: {id}, {group}, {status} or none.
  * The context is {parameters, href(parameters), link(path, parameters), mayChange}. It can also have `correlation(id)`
- * to link a correlation id, and `searchForm()` if the page has no search field of its own.
+ * to link a correlation id, `searchForm()` if the page has no search field of its own, and `parkedElsewhere()` to show
+ * parked dead letters that the source cannot list.
  */
 export function deadLettersView(source, context) {
   const {id, group, status = "PARKED"} = context.parameters;
@@ -35,7 +36,9 @@ const groupsView = (source, context) => ({
   load: () => source.groups(context.parameters.cursor),
   render: (page) => [
     top(context, page),
-    card(null, page.items.length === 0 ? none(page, empty("No parked dead letters", "A message appears here when its retries are used up.")) : table([
+    context.parkedElsewhere?.() || (page.items.length === 0
+      && card(null, none(page, empty("No parked dead letters", "A message appears here when its retries are used up.")))),
+    page.items.length > 0 && card(null, table([
       {title: "Cause", cell: (it) => [h("a", {class: "cause", href: context.href({group: it.key})}, brief(it.reason)), detail(it.type ?? "no type")]},
       {title: "Handler", kind: "name", cell: (it) => it.handler},
       {title: "Parked", kind: "number", cell: (it) => badge(number(it.count) + (it.more ? "+" : ""), "bad")},

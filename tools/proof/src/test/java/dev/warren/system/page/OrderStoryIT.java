@@ -85,8 +85,9 @@ class OrderStoryIT {
 
     @Test
     void the_failure_of_an_added_service_is_found_and_repaired_from_the_orders_page() throws Exception {
+        String order;
         try (var loyalty = new Loyalty(system, null)) {
-            String order = place(register("points@example.com"));
+            order = place(register("points@example.com"));
             visit.open("#/orders/" + order);
             visit.sees("order-timeline", "loyalty retries it in");
             visit.sees("order-timeline", "no points for " + MARKUP);
@@ -101,7 +102,13 @@ class OrderStoryIT {
             assertThat(card).containsText(Pattern.compile("Last heartbeat \\d+ s ago"));
             assertThat(card).containsText("loyalty.points-earned.v1");
             visit.sees("alerts", "1 dead letter parked in loyalty");
+            assertThat(visit.row("loyalty.events")).containsText(Pattern.compile("events\\s*0$"));
             visit.isAccessible();
+
+            visit.open("#/dead-letters");
+            visit.sees("1 dead letter parked in loyalty");
+            assertThat(visit.section("view")).not().containsText(Pattern.compile("None found|No parked"));
+            visit.screenshots("letters-of-added-service");
 
             visit.open("#/orders/" + order);
             visit.sees("order-timeline", "Parked in loyalty");
@@ -128,6 +135,25 @@ class OrderStoryIT {
             });
         }
         system.awaitReady();
+        aStoppedServiceIsDownUntilItIsDismissed(order);
+    }
+
+    private void aStoppedServiceIsDownUntilItIsDismissed(String order) {
+        visit.page().reload();
+        visit.sees("order-letters", "loyalty is down, so its failures are unknown");
+        visit.screenshots("order-with-stopped-service");
+        visit.open("#/dead-letters");
+        visit.sees("loyalty is down, so its dead letters are unknown");
+
+        visit.open("#/services");
+        Locator card = visit.page().locator(".services [data-key=loyalty]");
+        assertThat(card.locator(".badge")).hasText("Down");
+        assertThat(visit.row("loyalty.events")).isVisible();
+        assertThat(shop.read("/services").findValuesAsText("name")).doesNotContain("loyalty");
+        visit.screenshots("stopped-service");
+        card.locator("button").click();
+        visit.inDialog("Dismiss").click();
+        assertThat(card).hasCount(0);
     }
 
     @Test

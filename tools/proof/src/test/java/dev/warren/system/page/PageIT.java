@@ -335,8 +335,10 @@ class PageIT {
     void unhealthy_and_stopped_services_raise_alerts() throws Exception {
         visit.open("#/services");
         for (String service : system.names()) {
-            assertThat(visit.row(service + ".events.retry")).containsText(Pattern.compile("in the outbox\\d+"));
+            assertThat(visit.page().locator(".services [data-key=%s]".formatted(service)))
+                    .containsText(Pattern.compile("Retries waiting\\d+"));
         }
+        assertThat(visit.row(".events.retry")).hasCount(0);
         try (var second = AnnouncedInstance.unhealthy(system, "notification-service");
                 var only = AnnouncedInstance.unhealthy(system, "stock-service")) {
             visit.sees("alerts", "2 services are unhealthy");

@@ -142,6 +142,17 @@ final class Visit implements AutoCloseable {
         page.screenshot(new ScreenshotOptions().setPath(SCREENSHOTS.resolve(name + ".png")));
     }
 
+    /** Checks and keeps the whole view at a phone's width and at the current one. */
+    void screenshots(String name) {
+        var size = page.viewportSize();
+        page.setViewportSize(390, 844);
+        isAccessible();
+        var whole = new ScreenshotOptions().setFullPage(page.locator("dialog").count() == 0);
+        page.screenshot(whole.setPath(SCREENSHOTS.resolve("phone-" + name + ".png")));
+        page.setViewportSize(size.width, size.height);
+        page.screenshot(whole.setPath(SCREENSHOTS.resolve("desktop-" + name + ".png")));
+    }
+
     /** Checks that axe-core finds nothing, that nothing is cut off, and that no {@link #MARKUP} became an element. */
     void isAccessible() {
         if (page.evaluate("typeof axe").equals("undefined")) {
