@@ -12,6 +12,9 @@ const FEED_MILLIS = 3000;
 /** The rest of the page waits this long for the journal. */
 const WAIT_MILLIS = 1000;
 
+/** The journal's times are rounded to seconds, and come from several clocks. */
+const CLOCK_MILLIS = 5000;
+
 export function orderJournal(id, log) {
   const events = new Map();
   const asked = new Set();
@@ -29,10 +32,10 @@ export function orderJournal(id, log) {
   async function read(seconds) {
     isReading = true;
     try {
-      const {events: found = [], complete} = await api.get(`/page/api/orders/${id}/journal?at=${seconds.join(",")}`);
+      const {events: found = [], complete, keptSince} = await api.get(`/page/api/orders/${id}/journal?at=${seconds.join(",")}`);
       found.forEach((json) => add(JSON.parse(json), json));
       seconds.forEach((it) => asked.add(it));
-      state = {isPartial: state.isPartial || !complete};
+      state = {isPartial: state.isPartial || !complete, keptSince};
       isFirst = false;
     } catch (problem) {
       state = {...state, problem};
@@ -65,8 +68,9 @@ export function orderJournal(id, log) {
       if (!type) return "This step has no event. Only the first email about the order's outcome has one, once it is sent or has failed.";
       if (state.problem) return `The journal cannot be read. ${state.problem.message}`;
       if (!asked.has(second(at)) || Date.now() - at < 60_000) return "The event is not in the journal yet, or the journal is still being read.";
+      if (at < Date.parse(state.keptSince) - CLOCK_MILLIS) return "The JSON has expired: the journal no longer has this event.";
       return state.isPartial ? "The journal has too many events from that time to find this one."
-        : "The JSON has expired: the journal no longer has this event.";
+        : "The event was not found in the journal near its time. It may have arrived there later, or be older than the journal.";
     },
   };
 }

@@ -8,6 +8,9 @@ import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
 import dev.warren.events.OrderId;
 import dev.warren.orders.storage.Orders;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micronaut.core.annotation.Introspected;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.QueryValue;
@@ -16,12 +19,14 @@ import io.micronaut.scheduling.annotation.ExecuteOn;
 import io.micronaut.security.annotation.Secured;
 import io.swagger.v3.oas.annotations.Hidden;
 import java.sql.SQLException;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Returns an order's events from the journal, as far as the live feed would give them to the caller. */
 @Hidden
@@ -34,15 +39,26 @@ class JournalController {
 
     private final Orders orders;
     private final Feed feed;
+    private final MeterRegistry meters;
+    private final Clock clock;
 
-    JournalController(Orders orders, Feed feed) {
+    JournalController(Orders orders, Feed feed, MeterRegistry meters, Clock clock) {
         this.orders = orders;
         this.feed = feed;
+        this.meters = meters;
+        this.clock = clock;
     }
+
+    /**
+     * @param complete false if a limit of time or size ended the reading
+     * @param keptSince the journal has no older event; null if that is unknown
+     */
+    @Introspected
+    record Found(List<String> events, boolean complete, @Nullable Instant keptSince) {}
 
     /** @param at the times at which any service knows that something happened to the order */
     @Get
-    Feed.Excerpt events(String id, @QueryValue String at, Caller caller) throws SQLException, InterruptedException {
+    Found events(String id, @QueryValue String at, Caller caller) throws SQLException, InterruptedException {
         UUID order = Ids.parse("id", id);
         if (!TIMES.matcher(at).matches()) {
             throw ProblemException.invalid("at", null, "must be 1 to 50 comma-separated times in seconds since 1970");
@@ -53,6 +69,14 @@ class JournalController {
         List<Instant> times = Arrays.stream(at.split(","))
                 .map(it -> Instant.ofEpochSecond(Long.parseLong(it)))
                 .toList();
-        return feed.around(times, new Selection(List.of(), Optional.empty(), Optional.of(order), caller.only()));
+        var excerpt = feed.around(times, new Selection(List.of(), Optional.empty(), Optional.of(order), caller.only()));
+        return new Found(excerpt.events(), excerpt.complete(), keptSince());
+    }
+
+    /** The gauge can be minutes old, but it costs no further connection to the broker. */
+    private @Nullable Instant keptSince() {
+        Gauge age = meters.find("warren.journal.oldest.age").gauge();
+        double seconds = age == null ? Double.NaN : age.value();
+        return Double.isNaN(seconds) ? null : clock.instant().minusSeconds((long) seconds);
     }
 }

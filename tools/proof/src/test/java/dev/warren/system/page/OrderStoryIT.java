@@ -13,6 +13,7 @@ import dev.warren.system.load.Orders;
 import dev.warren.system.rig.Rig;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -67,16 +68,13 @@ class OrderStoryIT {
             assertThat(visit.page().locator(".waterfall")).not().containsText("events.journal");
 
             visit.page()
-                    .route(
-                            "**/journal?*",
-                            route -> route.fulfill(new Route.FulfillOptions()
-                                    .setContentType("application/json")
-                                    .setBody("{\"events\": [], \"complete\": true}")));
-            visit.page()
                     .clock()
                     .setSystemTime(
                             System.currentTimeMillis() + Duration.ofMinutes(5).toMillis());
-            visit.page().reload();
+            reloadWithJournalSince(Instant.EPOCH);
+            step("Email sent").click();
+            assertThat(visit.dialog()).containsText("not found in the journal near its time");
+            reloadWithJournalSince(Instant.now().plus(Duration.ofMinutes(1)));
             step("Email sent").click();
             assertThat(visit.dialog()).containsText("The JSON has expired");
             visit.page().clock().setSystemTime(System.currentTimeMillis());
@@ -196,6 +194,15 @@ class OrderStoryIT {
         visit.sees("personal data was erased");
         visit.sees(order.substring(28));
         assertThat(visit.section("view")).not().containsText(Pattern.compile("Grace|example.com"));
+    }
+
+    /** Fakes a journal that has none of the order's events. */
+    private void reloadWithJournalSince(Instant oldest) {
+        var journal = new Route.FulfillOptions()
+                .setContentType("application/json")
+                .setBody("{\"events\": [], \"complete\": true, \"keptSince\": \"%s\"}".formatted(oldest));
+        visit.page().route("**/journal?*", route -> route.fulfill(journal));
+        visit.page().reload();
     }
 
     /** Loads the page again without the live feed, so that only the journal has the events. */
