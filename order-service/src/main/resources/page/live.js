@@ -88,7 +88,7 @@ function figures(counted, inProgress, totals) {
   const today = (label, count, tone) => figure(label, number(count || 0), "today", [], tone);
   const isIdle = median === null || counted.rate("PLACED") + counted.rate("CANCELLED") === 0;
   return h("div", {class: "figures"}, isIdle
-    ? [today("Placed", totals.PLACED), today("Confirmed", totals.CONFIRMED + totals.FULFILLED, "info"), open, today("Cancelled", totals.CANCELLED, "bad")]
+    ? [today("Placed", totals.PLACED), today("Confirmed", totals.CONFIRMED, "info"), open, today("Cancelled", totals.CANCELLED, "bad")]
     : [
       figure("Placed", rate(counted.rate("PLACED")), "per second", counted.arrivals("PLACED")),
       figure("Median time", duration(median), `p99 ${duration(counted.latency(0.99))}`, counted.medians(), "info"),

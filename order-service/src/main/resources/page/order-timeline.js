@@ -2,7 +2,7 @@
 import {h} from "./console/dom.js";
 import {absolute, brief, duration, relative} from "./console/format.js";
 import {card, detail, notice} from "./console/parts.js";
-import {REFUSAL_IN_JSON, showEvent} from "./event-dialog.js";
+import {reasonOf, REFUSAL_IN_JSON, showEvent} from "./event-dialog.js";
 import {cancelledBecause, isApproversAnswer, isCancellation, orderInWords} from "./order-words.js";
 import {clock, money, sentence} from "./words.js";
 
@@ -20,7 +20,7 @@ export function timelineCard({order, steps, problem, uncovered}, {session, journ
     const open = () => showEvent({
       type: it.type || it.title, publisher: it.service, consumers: it.type ? consumers.of(it.type) : null, json: it.json,
       withoutJson: isApproversAnswer(it.type) && !session.isStaff ? "Only staff can read this event." : journal.whyNoJson(it),
-      more: [["Time", absolute(it.at)], ["Reason", isCancellation(it.type) && order.refusalCode ? `${sentence(cancelledBecause(order))}. ${REFUSAL_IN_JSON}` : null]],
+      more: [["Time", absolute(it.at)], ["Reason", reason(it, order)]],
     });
     return h("li", {"data-key": it.key, class: it.failures.length ? (it.failures.some((one) => one.isParked) ? "bad" : "warn") : it.tone},
       h("div", null,
@@ -45,6 +45,11 @@ export function timelineCard({order, steps, problem, uncovered}, {session, journ
       session.isStaff && !session.isOperator && " Only operators see retries and dead letters.",
       uncovered?.length > 0 && ` Failures and spans of ${uncovered.join(", ")} are not shown. Run ./warren dead-letters list.`),
   ]));
+}
+
+function reason({type, event}, order) {
+  if (!isCancellation(type) || !order.reason) return reasonOf(event);
+  return order.refusalCode ? `${sentence(cancelledBecause(order))}. ${REFUSAL_IN_JSON}` : sentence(cancelledBecause(order));
 }
 
 function about({type, event, email, at, handledAt}, order) {

@@ -43,9 +43,13 @@ const REASONS = {
   CAPTURE_UNKNOWN: "it is unknown whether the customer was charged",
   REFUND_UNKNOWN: "it is unknown whether the refund succeeded",
   NO_ADDRESS: "the customer has no known email address",
+  ERASED_USER: "the customer's personal data was erased",
+  REFUSED_BY_MAIL_SERVER: "the mail server refused the email",
 };
 
-/** Why, of orders, payments and notifications. A reason that is not known here is said as it is. */
-export const because = (reason) => REASONS[reason] ?? reason;
+export const isCode = (text) => typeof text === "string" && /^[A-Z][A-Z\d_]*$/.test(text);
+
+/** Returns the reason of an order, a payment or an email in words. An unknown code becomes its own words in lower case. */
+export const because = (reason) => (isCode(reason) ? REASONS[reason] ?? reason.toLowerCase().replaceAll("_", " ") : reason);
 
 export const sentence = (text) => text[0].toUpperCase() + text.slice(1);

@@ -22,7 +22,8 @@ const { allConsoles } = await import("./page-under-test/consoles.js");
 const { eventLog } = await import("./page-under-test/event-log.js");
 const { orderSteps, stepOfRefund } = await import("./page-under-test/order-steps.js");
 const { balance } = await import("./page-under-test/balance.js");
-const { money, parseAmount } = await import("./page-under-test/words.js");
+const { because, money, parseAmount } = await import("./page-under-test/words.js");
+const { dataOf, reasonOf } = await import("./page-under-test/event-dialog.js");
 const { duration } = await import("./page-under-test/console/format.js");
 
 const event = (type, correlationid, millis, data) => ({ type, correlationid, time: new Date(millis).toISOString(), data });
@@ -350,6 +351,17 @@ test("a timed-out approval is not a cancellation by staff, whether or not its ap
   const order = { status: "CANCELLED", reason: "BY_CUSTOMER", cancelledByStaff: true, refusalCode: "timeout" };
   assert.deepEqual([undefined, ["fraud", "stock"]].map((approvers) => orderInWords({ ...order, approvers }).why),
     ["Cancelled: approval timed out", "Cancelled: approval by fraud and stock timed out"]);
+});
+
+test("a code is put into words, also one that the page does not know", () => {
+  assert.deepEqual(["ERASED_USER", "SOLD_OUT", "constructor"].map(because), ["the customer's personal data was erased", "sold out", "constructor"]);
+  assert.deepEqual(["REFUSED_BY_MAIL_SERVER", 7].map((reason) => reasonOf({ data: { reason } })), ["The mail server refused the email", null]);
+});
+
+test("the data of an event is shown as it was published, wherever it stands", () => {
+  const data = '{\n  "id": 12345678901234567890,\n  "data": {\n    "a": "\\n}"\n  }\n}';
+  for (const json of [`{"data":${data},"id":"1"}`, `{"x":{"data":1},"data":${data}}`]) assert.equal(dataOf(json), data);
+  assert.deepEqual(['{"data":{}}', '{"data_base64":"AA=="}'].map(dataOf), ["{}", undefined]);
 });
 
 test("health without details is described by its status", () => {

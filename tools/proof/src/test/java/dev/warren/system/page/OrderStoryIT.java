@@ -14,6 +14,7 @@ import dev.warren.system.rig.Rig;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -61,7 +62,17 @@ class OrderStoryIT {
             assertThat(visit.dialog()).containsText("\"orderId\": \"" + order);
             assertThat(visit.dialog())
                     .containsText(Pattern.compile("Publisher\\s*order-service\\s*Consumers\\s*notification-service"));
+            visit.page().context().grantPermissions(List.of("clipboard-read", "clipboard-write"));
+            visit.inDialog("Copy data").click();
+            assertThat(visit.dialog()).containsText("Copied");
+            assertThat((String) visit.page().evaluate("navigator.clipboard.readText()"))
+                    .isEqualTo(visit.dialog().locator(".event > :first-child pre").textContent())
+                    .contains(order)
+                    .doesNotContain("specversion");
+            visit.screenshots("event");
             visit.press("Escape");
+            assertThat(step("Order placed")).hasCSS("color", (String)
+                    visit.page().locator(".back").evaluate("link => getComputedStyle(link).color"));
             assertThat(visit.page().locator(".waterfall")).isHidden();
             visit.page().getByText("Where the time went").click();
             assertThat(visit.page().locator(".waterfall")).containsText("process order.confirmed.v1");

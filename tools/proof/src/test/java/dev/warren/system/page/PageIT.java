@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import dev.warren.edge.security.SigningSecret;
 import dev.warren.edge.security.TokenSigner;
@@ -144,6 +145,17 @@ class PageIT {
         assertThat(event(order, "order.placed")).hasCount(1);
         assertThat(event(order, "notification.sent.v1")).hasCount(1);
         assertThat(visit.stage("CONFIRMED")).containsText(Pattern.compile("Confirmed [1-9][\\d,]* today"));
+        // An order that has been fulfilled has left this node of the map, and therefore the figure.
+        var totals = new Route.FulfillOptions().setContentType("application/json").setBody("""
+                {"PLACED": 9, "CONFIRMED": 7, "FULFILLED": 2, "CANCELLED": 0, "SETTLED": 0}""");
+        visit.page().route("**/totals?*", route -> route.fulfill(totals));
+        try {
+            visit.page().reload();
+            assertThat(visit.stage("CONFIRMED")).containsText("Confirmed 7 today");
+            assertThat(visit.page().locator(".figures")).containsText("Confirmed7 today");
+        } finally {
+            visit.page().unrouteAll();
+        }
         long tomorrow = Instant.now().plus(Duration.ofDays(1)).toEpochMilli();
         assertThat(door.read("/page/api/totals?since=" + tomorrow).get("PLACED").asInt())
                 .isZero();
