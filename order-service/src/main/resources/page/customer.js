@@ -7,7 +7,7 @@ import {query} from "./console/format.js";
 import {button, card, facts, heading, mono, notice, pager} from "./console/parts.js";
 import {link} from "./console/shell.js";
 import {notesCard} from "./order-customer.js";
-import {orderTable} from "./orders.js";
+import {backToOrders, orderTable} from "./orders.js";
 import {withReversals} from "./reversals.js";
 import {money, parseAmount, shortId} from "./words.js";
 
@@ -36,7 +36,7 @@ export function customerView({session, parameters}, id) {
   }
 
   const render = ({user, problem, orders, notes}) => [
-    heading(user?.name ?? `Customer ${shortId(id)}`, {back: {label: "Orders", href: link("orders")}, about: user?.email}),
+    heading(user?.name ?? `Customer ${shortId(id)}`, {back: backToOrders(), about: user?.email}),
     user ? h("div", {class: "columns even"}, detailsCard(user, session), creditCard(user, session))
       : problem ? notice("warn", problem.message) : notice("info", "This customer's personal data was erased."),
     user && notes && notesCard(notes),

@@ -18,6 +18,7 @@ import {paymentCard} from "./order-payment.js";
 import {orderSteps} from "./order-steps.js";
 import {timelineCard} from "./order-timeline.js";
 import {orderInWords, stageBadge} from "./order-words.js";
+import {backToOrders} from "./orders.js";
 import {withReversals} from "./reversals.js";
 import {foldedTrace} from "./trace.js";
 import {clock, money, shortId} from "./words.js";
@@ -64,7 +65,7 @@ export function orderView({session, feed, log, status}, id) {
 
   const render = ({order, failed, steps, problem, payments, emails, user, notes, trace}) => [
     heading(`Order ${shortId(id)}`, {
-      back: {label: "Orders", href: link("orders")},
+      back: backToOrders(),
       status: stageBadge(order),
       about: `${money(order.total)} · placed ${absolute(order.placedAt)}`,
       actions: actions(order, session),

@@ -23,10 +23,21 @@ const APPROVERS_MILLIS = 10_000;
 /** The page shows times in this zone. A browser that does not know its zone shows them in UTC. */
 const ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone?.replace("Etc/Unknown", "UTC");
 
+/** The list that was shown last, and how far it was scrolled. */
+let last = {href: link("orders"), top: 0};
+
+/** Returns the heading's link back to that list. */
+export const backToOrders = () => ({label: "Orders", href: last.href});
+
 export function ordersView({session, parameters}) {
-  const {q, waiting, stage = "PLACED", cursor} = parameters;
+  const {q, waiting, stage = "PLACED", from, to, cursor} = parameters;
   const isSearch = Boolean(q || waiting);
-  const path = isSearch ? `/orders?${query({q, zone: q && ZONE, waiting, cursor, limit: LIMIT})}` : `/page/api/orders?${query({stage, cursor, limit: LIMIT})}`;
+  const hasDays = Boolean(from || to);
+  const common = {from, to, zone: q || hasDays ? ZONE : null, cursor, limit: LIMIT};
+  const path = isSearch ? `/orders?${query({q, waiting, ...common})}` : `/page/api/orders?${query({stage, ...common})}`;
+  const href = link("orders", parameters);
+  const show = (filters) => (location.hash = link("orders", {from, to, ...filters}));
+  let isShown = false;
   const customers = customerNames();
   const withApprovers = approverNames(session, APPROVERS_MILLIS);
   let page;
@@ -45,8 +56,8 @@ export function ordersView({session, parameters}) {
       const read = await api.get(path);
       page = {...read, items: await withReversals(waiting ? await Promise.all(read.items.map(withApprovers)) : read.items)};
     } catch (problem) {
-      // The user must be able to correct a search that was refused.
-      if (!q || problem.status < 400 || problem.status >= 500) throw problem;
+      // The user must be able to correct a search or days that were refused.
+      if (!(q || hasDays) || problem.status < 400 || problem.status >= 500) throw problem;
       page = {items: [], refusal: problem.message};
     }
     if (q && !cursor && !page.refusal) found = await findCustomers();
@@ -59,6 +70,28 @@ export function ordersView({session, parameters}) {
       found.length > MOST_CUSTOMERS && h("span", {class: "muted"}, `${MOST_CUSTOMERS} of ${found.length}`)));
   }
 
+  /** The router scrolls to the top while the list is still loading, so the position is restored once it is on the page. */
+  function restoreScroll() {
+    if (isShown) return;
+    isShown = true;
+    if (last.href === href) queueMicrotask(() => scrollTo(0, last.top));
+  }
+
+  function render() {
+    restoreScroll();
+    return [
+      heading("Orders", {about: session.isStaff ? "The newest orders are listed first." : "Your orders, the newest first."}),
+      h("div", {class: "filters"},
+        session.isStaff && searchForm(q, show),
+        isSearch ? button(q ? "Clear search" : "Show all orders", () => show({})) : stageChoice(stage, session, show),
+        daysForm(parameters, (days) => show({...parameters, ...days, cursor: null}))),
+      customersCard(),
+      card(waiting && "Orders that have waited longer than usual",
+        page.items.length ? orderTable(page.items, session.isStaff && customers) : nothing(page, {isSearch, hasDays, stage})),
+      pager(page, parameters, (changed) => link("orders", changed)),
+    ];
+  }
+
   return {
     title: "Orders",
     async load() {
@@ -67,26 +100,35 @@ export function ordersView({session, parameters}) {
       if (session.isStaff) await customers.load([...page.items.map((it) => it.userId), ...found.slice(0, MOST_CUSTOMERS)]);
       return {};
     },
-    render: () => [
-      heading("Orders", {about: session.isStaff ? "The newest orders are listed first." : "Your orders, the newest first."}),
-      h("div", {class: "filters"},
-        session.isStaff && searchForm(q),
-        isSearch ? button(q ? "Clear search" : "Show all orders", () => (location.hash = link("orders"))) : stageChoice(stage, session)),
-      customersCard(),
-      card(waiting && "Orders that have waited longer than usual", page.items.length ? orderTable(page.items, session.isStaff && customers) : nothing(page, isSearch, stage)),
-      pager(page, parameters, (changed) => link("orders", changed)),
-    ],
+    render,
+    close() {
+      if (isShown) last = {href, top: scrollY};
+    },
   };
 }
 
-const searchForm = (text) => finder("Email, name, amount, date or ID", text, (q) => (location.hash = link("orders", {q: q || null})));
+const searchForm = (text, show) => finder("Email, name, amount, date or ID", text, (q) => show({q: q || null}));
 
-const stageChoice = (stage, {hasApprovals}) =>
-  h("select", {"aria-label": "Step", onchange: ({target}) => (location.hash = link("orders", {stage: target.value}))},
+const stageChoice = (stage, {hasApprovals}, show) =>
+  h("select", {"aria-label": "Step", onchange: ({target}) => show({stage: target.value})},
     Object.entries(graph(hasApprovals).nodes).map(([value, {list}]) => h("option", {value, selected: value === stage}, list)));
 
-function nothing({refusal}, isSearch, stage) {
+/** It has a button, because a date field also reports a change for each digit of a year that is being typed. */
+function daysForm({from, to}, show) {
+  function onsubmit(event) {
+    event.preventDefault();
+    const form = new FormData(event.target);
+    show({from: form.get("from") || null, to: form.get("to") || null});
+  }
+  const day = (label, name, value) => h("label", null, label, h("input", {type: "date", name, value}));
+  return h("form", {class: "days", "aria-label": "Days on which the orders were placed", onsubmit},
+    day("From", "from", from), day("To", "to", to), h("button", null, "Show days"),
+    Boolean(from || to) && button("All days", () => show({from: null, to: null})));
+}
+
+function nothing({refusal}, {isSearch, hasDays, stage}) {
   if (refusal) return empty("This search is not possible", refusal, "alert");
+  if (hasDays) return empty("No matching orders on these days", "Choose other days, or select All days.", "search");
   if (isSearch) return empty("No matching orders", "Try an email address, a name, an amount, a date, the end of an order ID or an exact reference.", "search");
   return stage === "PLACED" ? empty("No orders yet", "New orders appear here.", "box") : empty("No orders at this step", "Choose another step to see its orders.", "box");
 }

@@ -1,20 +1,38 @@
 // A trace as a waterfall: each span below its parent, on a common time axis, in the colour of its service.
-import {api} from "./api.js";
+import {api, tryGet} from "./api.js";
 import {h} from "./console/dom.js";
 import {duration, plural} from "./console/format.js";
 import {badge, card, empty, heading, notice} from "./console/parts.js";
 import {link} from "./console/shell.js";
 import {SERVICES} from "./journey.js";
+import {shortId} from "./words.js";
 
 const MAX_INDENT = 12;
 /** The share of the time axis after which a label would not fit on a phone. */
 const LAST_LABEL = 0.85;
 
-export const traceView = (context, id) => ({
-  title: "Trace",
-  load: () => api.get(`/traces/${id}`),
-  render: (trace) => [heading("Trace", {back: {label: "Orders", href: link("orders")}, about: id}), card(null, waterfall(trace))],
-});
+export function traceView(context, id) {
+  let order;
+  return {
+    title: "Trace",
+    async load() {
+      const trace = await api.get(`/traces/${id}`);
+      order ??= await orderOf(trace);
+      return trace;
+    },
+    render: (trace) => [
+      heading("Trace", {back: order ? {label: `Order ${shortId(order)}`, href: link(`orders/${order}`)} : {label: "Orders", href: link("orders")}, about: id}),
+      card(null, waterfall(trace)),
+    ],
+  };
+}
+
+/** Returns the id of the trace's order, if it has one. Other events, such as those of a user, have correlation ids too. */
+async function orderOf({traceId, spans}) {
+  // The commit of a batch can belong to another order's trace.
+  const id = spans.filter((it) => it.traceId === traceId).map((it) => it.attributes?.["messaging.message.conversation_id"]).find(Boolean);
+  return id && (await tryGet(`/orders/${encodeURIComponent(id)}`)).data?.id;
+}
 
 /** Returns a warning that names the services that did not respond, or null. */
 export const missingInWords = (missing) => (missing.length === 0 ? null

@@ -35,9 +35,7 @@ import io.micronaut.scheduling.annotation.ExecuteOn;
 import io.micronaut.security.annotation.Secured;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.sql.SQLException;
-import java.time.DateTimeException;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -102,7 +100,7 @@ class OrderListsController {
             PageRequest page,
             Caller caller)
             throws SQLException {
-        ZoneId timeZone = timeZone(zone);
+        ZoneId timeZone = Days.zone(zone);
         var user = Optional.ofNullable(userId).map(it -> new UserId(Ids.parse("userId", it)));
         var which = new Orders.Which(caller.only(), user, Optional.ofNullable(status))
                 .condition()
@@ -144,15 +142,6 @@ class OrderListsController {
 
     private static Page<OrderView> view(List<Order> rows, PageRequest page) {
         return Page.of(rows, page, it -> it.id().value()).map(OrderView::of);
-    }
-
-    private static ZoneId timeZone(@Nullable String name) {
-        try {
-            return name == null ? ZoneOffset.UTC : ZoneId.of(name);
-        } catch (DateTimeException e) {
-            throw ProblemException.invalid(
-                    "zone", name, "must be a time zone such as Europe/Berlin" + Shown.butWas("zone", name));
-        }
     }
 
     /** Lists the audit log of searches: who searched, and which orders were returned. */

@@ -9,6 +9,7 @@ import dev.warren.events.OrderId;
 import dev.warren.events.OrderItem;
 import dev.warren.events.UserId;
 import dev.warren.messaging.database.Sql;
+import dev.warren.orders.http.Days;
 import dev.warren.orders.saga.Order;
 import dev.warren.orders.storage.Orders;
 import dev.warren.orders.storage.Orders.Condition;
@@ -158,9 +159,9 @@ class MapController {
     }
 
     @Get("/orders")
-    Page<Line> orders(@QueryValue(defaultValue = "PLACED") Stage stage, PageRequest page, Caller caller)
+    Page<Line> orders(@QueryValue(defaultValue = "PLACED") Stage stage, @Nullable @QueryValue String from, @Nullable @QueryValue String to, @Nullable @QueryValue String zone, PageRequest page, Caller caller)
             throws SQLException {
-        Condition which = visibleTo(caller).and(Condition.of(stage.condition));
+        Condition which = visibleTo(caller).and(Condition.of(stage.condition)).and(Days.between(from, to, Days.zone(zone)));
         return Page.of(
                         orders.page(which, page.after(), page.limit() + 1),
                         page,

@@ -268,6 +268,36 @@ class PageIT {
     }
 
     @Test
+    void the_orders_are_limited_to_days_and_the_list_keeps_its_place_while_an_order_is_open() throws IOException {
+        String user = register();
+        for (int i = 0; i < 15; i++) {
+            place(user, "pm_card_visa");
+        }
+        visit.open("#/orders");
+        visit.page().locator(".days [name=to]").fill("2020-12-24");
+        visit.button("Show days").click();
+        visit.sees("No matching orders on these days");
+        visit.button("All days").click();
+        Locator row = visit.page().locator("tbody tr").nth(14);
+        row.waitFor();
+        visit.page().locator(".days [name=from]").fill("2020-12-24");
+        visit.button("Show days").click();
+        visit.button("All days").waitFor();
+        visit.screenshots("days");
+
+        row.scrollIntoViewIfNeeded();
+        Object top = visit.page().evaluate("scrollY");
+        assertThat(top).isNotEqualTo(0);
+        for (Runnable back : List.<Runnable>of(visit.page().locator(".back")::click, visit.page()::goBack)) {
+            row.locator("a").first().dispatchEvent("click");
+            visit.sees("order-timeline", "Order placed");
+            back.run();
+            visit.button("All days").waitFor();
+            visit.page().waitForFunction("top => scrollY === top", top);
+        }
+    }
+
+    @Test
     void a_service_is_paused_and_resumed() {
         visit.open("#/services");
         Locator card = visit.page().locator(".services [data-key=notification-service]");
@@ -330,6 +360,8 @@ class PageIT {
         for (String service : system.names()) {
             assertThat(visit.page().locator(".keys")).containsText(service);
         }
+        assertThat(visit.page().locator(".back")).hasAttribute("href", "#/orders/" + order);
+        visit.screenshots("trace");
     }
 
     @Test
