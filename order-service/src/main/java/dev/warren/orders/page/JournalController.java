@@ -54,7 +54,8 @@ class JournalController {
      * @param keptSince the journal has no older event; null if that is unknown
      */
     @Introspected
-    record Found(List<String> events, boolean complete, @Nullable Instant keptSince) {}
+    record Found(
+            List<String> events, boolean complete, @Nullable Instant keptSince) {}
 
     /** @param at the times at which any service knows that something happened to the order */
     @Get

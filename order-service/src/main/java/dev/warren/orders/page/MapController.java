@@ -159,9 +159,16 @@ class MapController {
     }
 
     @Get("/orders")
-    Page<Line> orders(@QueryValue(defaultValue = "PLACED") Stage stage, @Nullable @QueryValue String from, @Nullable @QueryValue String to, @Nullable @QueryValue String zone, PageRequest page, Caller caller)
+    Page<Line> orders(
+            @QueryValue(defaultValue = "PLACED") Stage stage,
+            @Nullable @QueryValue String from,
+            @Nullable @QueryValue String to,
+            @Nullable @QueryValue String zone,
+            PageRequest page,
+            Caller caller)
             throws SQLException {
-        Condition which = visibleTo(caller).and(Condition.of(stage.condition)).and(Days.between(from, to, Days.zone(zone)));
+        Condition which =
+                visibleTo(caller).and(Condition.of(stage.condition)).and(Days.between(from, to, Days.zone(zone)));
         return Page.of(
                         orders.page(which, page.after(), page.limit() + 1),
                         page,

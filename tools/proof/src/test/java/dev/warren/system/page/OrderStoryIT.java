@@ -66,7 +66,8 @@ class OrderStoryIT {
             visit.inDialog("Copy data").click();
             assertThat(visit.dialog()).containsText("Copied");
             assertThat((String) visit.page().evaluate("navigator.clipboard.readText()"))
-                    .isEqualTo(visit.dialog().locator(".event > :first-child pre").textContent())
+                    .isEqualTo(
+                            visit.dialog().locator(".event > :first-child pre").textContent())
                     .contains(order)
                     .doesNotContain("specversion");
             visit.screenshots("event");

@@ -146,7 +146,8 @@ class PageIT {
         assertThat(event(order, "notification.sent.v1")).hasCount(1);
         assertThat(visit.stage("CONFIRMED")).containsText(Pattern.compile("Confirmed [1-9][\\d,]* today"));
         // An order that has been fulfilled has left this node of the map, and therefore the figure.
-        var totals = new Route.FulfillOptions().setContentType("application/json").setBody("""
+        var totals =
+                new Route.FulfillOptions().setContentType("application/json").setBody("""
                 {"PLACED": 9, "CONFIRMED": 7, "FULFILLED": 2, "CANCELLED": 0, "SETTLED": 0}""");
         visit.page().route("**/totals?*", route -> route.fulfill(totals));
         try {
