@@ -23,7 +23,7 @@ function withAddedServices(letters, status) {
     const running = added.filter((it) => it.instances.length > 0 && !(it.parked > 0)).map((it) => it.name);
     const uncovered = running.length > 0 ? [`This list does not cover ${running.join(", ")}. Services shows where to repair their dead letters.`] : [];
     const down = added.filter((it) => it.instances.length === 0).map((it) => `${it.name} is down, so its dead letters are unknown.`);
-    return {...page, warnings: [...page.warnings, ...uncovered, ...down]};
+    return {...page, warnings: [...page.warnings, ...uncovered, down.join(" ")].filter(Boolean)};
   }
   return {...letters, groups};
 }
@@ -60,7 +60,7 @@ export const messageSearchView = ({parameters, status}) => searchView(source(sta
 export function lettersCard({letters: deadLetters, warnings}) {
   const parked = deadLetters.filter((it) => it.status === "PARKED").length;
   return deadLetters.length + warnings.length > 0 && h("div", {id: "order-letters"}, card("Dead letters", [
-    warnings.map((warning) => h("div", {class: "padded"}, notice("warn", warning))),
+    warnings.length > 0 && h("div", {class: "padded"}, notice("warn", warnings.map((warning) => h("p", null, warning)))),
     deadLetters.length > 0 && letterTable(deadLetters, (it) => link("dead-letters", it)),
   ], parked > 0 && h("span", {class: "muted"}, `${plural(parked, "message")} of this order could not be handled`)));
 }
