@@ -10,6 +10,7 @@ import dev.warren.system.load.Edge;
 import dev.warren.system.load.Orders;
 import dev.warren.system.proxy.Nginx;
 import dev.warren.system.rig.Rig;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,8 +27,13 @@ class BehindProxyIT {
     private static Rig system;
 
     @BeforeAll
-    static void start(Rig rig) {
+    static void start(Rig rig) throws IOException {
         system = rig;
+        // The services that other tests have added and stopped would keep the shop from being healthy.
+        Edge shop = rig.edge("order-service");
+        for (String name : shop.read("/page/api/added").findValuesAsText("name")) {
+            shop.delete("/page/api/added/" + name).expect(204);
+        }
     }
 
     @ParameterizedTest
