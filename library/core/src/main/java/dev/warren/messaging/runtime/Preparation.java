@@ -86,7 +86,7 @@ final class Preparation {
                 // Flyway's own and the pool's: whatever it is, the service waits for it to pass.
                 String reason = UntrustedPeerException.of("the database", e)
                         .map(Throwable::getMessage)
-                        .orElseGet(() -> "database migrations cannot be applied: " + firstLine(e) + remedy(e));
+                        .orElseGet(() -> "database migrations cannot be applied: " + summary(e) + remedy(e));
                 if (!isRetried.test(e)) {
                     throw new IllegalStateException(reason, e);
                 }
@@ -119,7 +119,13 @@ final class Preparation {
         };
     }
 
-    private static String firstLine(Throwable e) {
-        return Failures.inWords(Failures.deepest(e)).lines().findFirst().orElse("");
+    /** After a failed validation, only Flyway's second line names the migration and the difference. */
+    static String summary(Throwable e) {
+        String message = Failures.inWords(Failures.deepest(e));
+        return String.join(
+                ": ",
+                message.lines()
+                        .limit(message.startsWith("Validate failed") ? 2 : 1)
+                        .toList());
     }
 }
