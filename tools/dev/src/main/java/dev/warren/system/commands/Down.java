@@ -77,7 +77,7 @@ public final class Down implements Callable<Integer> {
             }
             String heading = lacked.isEmpty()
                     ? "To start it as it was:"
-                    : "It ran without %s. To start it as it was before that:".formatted(String.join(", ", lacked));
+                    : "It ran without %s. To start it with them:".formatted(String.join(", ", lacked));
             PreviousStart.read(home).ifPresent(it -> System.out.println(heading + "\n" + it.instructions()));
             return 0;
         } finally {

@@ -18,6 +18,7 @@ import dev.warren.system.launcher.State;
 import dev.warren.system.launcher.StateFile;
 import dev.warren.system.launcher.Steps;
 import dev.warren.system.launcher.Undo;
+import dev.warren.system.launcher.UnstoredSettings;
 import dev.warren.system.text.ShellWord;
 import dev.warren.system.topology.DescribedService;
 import java.util.Comparator;
@@ -66,8 +67,8 @@ final class Launch {
     int up(Scale wanted, boolean fresh) {
         requireSameServers();
         shrink(wanted);
-        Set<Instance> reconfigured = reconfigured();
-        stop(reconfigured);
+        boolean wasRunning = !running().isEmpty();
+        stop(reconfigured());
         List<String> missing = parts.missing(state, wanted);
         if (missing.isEmpty()) {
             file.write(state);
@@ -78,7 +79,8 @@ final class Launch {
         if (state.startedBroker() != null) {
             System.out.println("Starting the missing components: " + String.join(", ", missing));
         }
-        return start(wanted, fresh, StartOptions.NONE, new StartFailures(!reconfigured.isEmpty()));
+        boolean restartsMember = wasRunning && state.instances().stream().anyMatch(it -> missing.contains(it.label()));
+        return start(wanted, fresh, StartOptions.NONE, new StartFailures(restartsMember));
     }
 
     /**
@@ -152,11 +154,16 @@ final class Launch {
         }
     }
 
-    /** Returns the running instances that lack a given setting. */
+    /** Returns the running instances that lack a given setting, and notes those settings as not stored yet. */
     private Set<Instance> reconfigured() {
+        UnstoredSettings unstored = UnstoredSettings.read(home);
+        LaunchSettings applied = unstored.removedFrom(earlier());
+        var changing = new TreeSet<>(unstored.names());
+        state.all().forEach(it -> changing.addAll(given.changedFor(it, applied)));
+        new UnstoredSettings(changing).write(home);
         var instances = new LinkedHashSet<Instance>();
         for (Instance instance : running()) {
-            var changed = new TreeSet<>(given.changedFor(instance.service(), earlier()));
+            var changed = new TreeSet<>(given.changedFor(instance.service(), applied));
             parts.services().overridden(instance, state, given.values()).forEach(changed::remove);
             if (!changed.isEmpty()) {
                 System.out.printf("Restarting %s to apply %s.%n", instance.label(), String.join(", ", changed));
@@ -223,7 +230,7 @@ final class Launch {
         file.write(state);
         List<Service> failed =
                 failures.instances().stream().map(Instance::service).toList();
-        new LaunchSettings(earlier().overriddenBy(given.notReadBy(failed).values())).write(home);
+        store(given.notReadBy(failed));
         failures.messages().forEach(System.err::println);
         System.err.printf(
                 "%nNot ready: %s. The other services were left running.%n",
@@ -239,9 +246,16 @@ final class Launch {
         return 1;
     }
 
-    /** The settings are stored only now, so that a plain {@code up} undoes one that a service has refused. */
+    /** Settings are stored only after the start, so that a plain {@code up} undoes one that a service has refused. */
+    private void store(LaunchSettings applied) {
+        new LaunchSettings(earlier().overriddenBy(applied.values())).write(home);
+        var unstored = new TreeSet<>(UnstoredSettings.read(home).names());
+        unstored.removeAll(applied.values().keySet());
+        new UnstoredSettings(unstored).write(home);
+    }
+
     private int finish(String outcome) {
-        new LaunchSettings(earlier().overriddenBy(given.values())).write(home);
+        store(given);
         System.out.println(outcome + "\n" + new UrlTable(home, state));
         var overridden = new TreeSet<String>();
         var outdated = new LinkedHashSet<Service>();

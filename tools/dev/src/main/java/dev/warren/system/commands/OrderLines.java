@@ -20,8 +20,8 @@ final class OrderLines implements AutoCloseable {
     private static final Pattern LOGGED_ORDER = Pattern.compile(" order=(" + ID + ")");
 
     private static final Pattern CONTINUATION = Pattern.compile("\\s+(at |File \")"
-            + "|\\s*(Caused by|Suppressed|(?i:detail|hint|where)):"
-            + "|[\\w.$]*(Exception|Error|Throwable)( \\[\\w+])?:|([a-z]\\w*\\.){2,9}[A-Z][\\w$]*:");
+            + "|\\s*(Caused by|Suppressed|DETAIL|HINT):|\\s+(?i:detail|hint|where):"
+            + "|([a-z]\\w*\\.){2,9}[A-Z][\\w$]*:");
 
     private final String order;
     private final Logs shopLogs;

@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
 
 /**
  * Starts what does not run yet. When it fails or is interrupted, everything that it has started is stopped again; what ran
- * before is left alone. If it has stopped services to apply a setting, every service that can start is left running.
+ * before is left alone. If it restarts services of a running system, each one that can start is left running.
  */
 @Command(
         name = "up",

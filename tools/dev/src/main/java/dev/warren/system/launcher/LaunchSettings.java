@@ -105,6 +105,7 @@ public record LaunchSettings(Map<String, String> values) {
 
     public static void delete(Home home) {
         Folders.delete(file(home));
+        Folders.delete(UnstoredSettings.file(home));
     }
 
     private static Path file(Home home) {

@@ -6,60 +6,54 @@ import dev.warren.system.text.ShellWord;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * How the system on this data ran before it stopped. {@code up} only warns about a difference, and never applies this.
  *
- * @param command starts the system with the same options
- * @param services the names of the added services
+ * @param services the folder of each added service by its name, in the order of their ports
+ * @param scale the number of instances of each service that had several
  * @param settings the names of the variables, without their values, which can be secrets
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record PreviousStart(
-        String command, boolean secured, boolean tls, List<String> services, List<String> settings) {
+        boolean secured,
+        boolean tls,
+        ChosenPorts ports,
+        Map<String, String> services,
+        Map<String, Integer> scale,
+        List<String> settings) {
 
     private static final String FILE = "previous-start.json";
 
     static PreviousStart of(State state, LaunchSettings settings) {
+        var services = new LinkedHashMap<String, String>();
+        state.guests().stream()
+                .sorted(Comparator.comparingInt(Service::place))
+                .forEach(it -> services.put(it.label(), it.described().folder().toString()));
+        var scale = new TreeMap<String, Integer>();
+        Scale.of(state).counts().forEach((service, count) -> scale.put(service.label(), count));
+        scale.values().removeIf(count -> count == 1);
         return new PreviousStart(
-                command(state),
                 state.secured(),
                 state.tls(),
-                state.guests().stream().map(Service::label).toList(),
+                state.ports(),
+                services,
+                scale,
                 settings.values().keySet().stream().sorted().toList());
     }
 
-    /** Omits {@code --stripe} and {@code --cluster}, which stay with the data. */
-    private static String command(State state) {
-        var words = new ArrayList<>(List.of("./warren up"));
-        if (state.secured()) {
-            words.add("--secure");
-        }
-        if (state.tls()) {
-            words.add("--tls");
-        }
-        if (!state.ports().equals(ChosenPorts.DEFAULT)) {
-            words.add(state.ports().asOptions());
-        }
-        state.guests().stream()
-                .sorted(Comparator.comparingInt(Service::place))
-                .forEach(it -> words.add(
-                        "--with " + ShellWord.of(it.described().folder().toString())));
-        Scale scale = Scale.of(state);
-        state.all().stream()
-                .filter(it -> scale.of(it) > 1)
-                .forEach(it -> words.add("--scale %s=%s".formatted(it.label(), scale.of(it))));
-        return String.join(" ", words);
-    }
-
     /**
-     * Records a system that has stopped. A start that never finished has not warned, so it replaces no record. Neither
-     * does a start that lacks something of a secured one, because the user would then repeat the mistake.
+     * Records a system that has stopped. What it lacked stays in the record if its start never finished and warned. It
+     * also stays for a secured shop, because the user would otherwise repeat the mistake.
      *
-     * @return what the stopped system lacked, if that has kept the record
+     * @return what the stopped system lacked, if that stays in the record
      */
     public static List<String> record(Home home, State stopped) {
         if (stopped.startedBroker() == null) {
@@ -67,14 +61,48 @@ public record PreviousStart(
         }
         Optional<LaunchSettings> ofFinishedStart = LaunchSettings.read(home);
         LaunchSettings settings = ofFinishedStart.orElse(LaunchSettings.NONE);
-        Optional<PreviousStart> earlier = read(home);
-        List<String> lacked = earlier.filter(PreviousStart::secured)
-                .map(it -> it.missingIn(stopped, settings.values().keySet()))
+        Optional<PreviousStart> earlier = read(home).filter(it -> it.secured() || ofFinishedStart.isEmpty());
+        List<String> lacked = earlier.map(
+                        it -> it.missingIn(stopped, settings.values().keySet()))
                 .orElse(List.of());
-        if (earlier.isEmpty() || (ofFinishedStart.isPresent() && lacked.isEmpty())) {
-            PrivateFile.writeJson(file(home), of(stopped, settings));
-        }
+        PreviousStart latest = of(stopped, settings);
+        PrivateFile.writeJson(
+                file(home), lacked.isEmpty() ? latest : earlier.orElseThrow().and(latest));
         return lacked;
+    }
+
+    private PreviousStart and(PreviousStart later) {
+        var allServices = new LinkedHashMap<>(services);
+        allServices.putAll(later.services);
+        var allScale = new TreeMap<>(scale);
+        allScale.putAll(later.scale);
+        return new PreviousStart(
+                secured || later.secured,
+                tls || later.tls,
+                later.ports.equals(ChosenPorts.DEFAULT) ? ports : later.ports,
+                allServices,
+                allScale,
+                Stream.concat(settings.stream(), later.settings.stream())
+                        .distinct()
+                        .sorted()
+                        .toList());
+    }
+
+    /** Omits {@code --stripe} and {@code --cluster}, which stay with the data. */
+    private String command() {
+        var words = new ArrayList<>(List.of("./warren up"));
+        if (secured) {
+            words.add("--secure");
+        }
+        if (tls) {
+            words.add("--tls");
+        }
+        if (!ports.equals(ChosenPorts.DEFAULT)) {
+            words.add(ports.asOptions());
+        }
+        services.values().forEach(folder -> words.add("--with " + ShellWord.of(folder)));
+        scale.forEach((service, count) -> words.add("--scale " + service + "=" + count));
+        return String.join(" ", words);
     }
 
     public static Optional<PreviousStart> read(Home home) {
@@ -87,7 +115,7 @@ public record PreviousStart(
 
     /** Returns the command and the names of the settings, as indented lines. */
     public String instructions() {
-        return "  " + command + (settings.isEmpty() ? "" : "\n  with your values of " + String.join(", ", settings));
+        return "  " + command() + (settings.isEmpty() ? "" : "\n  with your values of " + String.join(", ", settings));
     }
 
     private List<String> missingIn(State other, Set<String> variables) {
@@ -98,7 +126,7 @@ public record PreviousStart(
         if (tls && !other.tls()) {
             missing.add("--tls");
         }
-        services.stream()
+        services.keySet().stream()
                 .filter(name -> other.guests().stream().map(Service::label).noneMatch(name::equals))
                 .forEach(name -> missing.add("the added service " + name));
         settings.stream().filter(name -> !variables.contains(name)).forEach(name -> missing.add("the setting " + name));

@@ -222,6 +222,9 @@ public final class ServicePart {
             if (wait.isOver() && state.run(instance).debugger() == null) {
                 throw notReady(instance, "was not ready within " + wait.seconds() + " s" + now);
             }
+            if (isNew && !instance.service().described().isOfEngine()) {
+                now += StartLog.warnings(home.log(instance.label()), logOffsets.getOrDefault(instance, 0L));
+            }
             if (!now.isEmpty() && !now.equals(trouble)) {
                 told.accept("not ready yet" + now);
             }

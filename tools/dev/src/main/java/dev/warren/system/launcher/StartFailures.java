@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The instances that did not start. A command that has stopped running services collects them, so that the others run
- * again. Any other command ends at its first failure, and is undone. Thread-safe.
+ * The instances that did not start. A command that restarts services of a running system collects them, so that the
+ * others run again. Any other command ends at its first failure, and is undone. Thread-safe.
  */
 public final class StartFailures {
 

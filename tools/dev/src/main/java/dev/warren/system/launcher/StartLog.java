@@ -14,8 +14,11 @@ final class StartLog {
 
     private static final int MOST_BYTES = 1024 * 1024;
     private static final int MOST_LINES = 30;
+    private static final int MOST_WARNINGS = 5;
     private static final int LONGEST_LINE = 1000;
 
+    private static final Pattern TIME = Pattern.compile("^\\d[\\d:.,TZ+\\- ]{10,} ");
+    private static final Pattern WARNING = Pattern.compile("\\b(WARN|WARNING|ERROR)\\b");
     private static final Pattern ROUTINE = Pattern.compile("[\\d:.,TZ+\\- ]{8,}+(\\[[^]]*] *)?(INFO|DEBUG|TRACE)\\b");
 
     /** A frame of Java or Node.js. The frames of Python precede its cause, so the limit on lines keeps that. */
@@ -35,18 +38,34 @@ final class StartLog {
      * @param offset the length of the log before this start
      */
     static String cause(Path log, long offset) {
+        List<String> cause = cause(read(log, offset));
+        return cause.isEmpty() ? " it printed nothing." : indented(cause, "  ");
+    }
+
+    /** Like {@link #cause}, with only the warnings and errors of a service that is still starting. May be empty. */
+    static String warnings(Path log, long offset) {
+        return indented(
+                cause(read(log, offset)).stream()
+                        .filter(WARNING.asPredicate())
+                        .sorted()
+                        .limit(MOST_WARNINGS)
+                        .toList(),
+                "        ");
+    }
+
+    private static List<String> read(Path log, long offset) {
         long length = log.toFile().length();
         int bytes = (int) Math.min(MOST_BYTES, length < offset ? length : length - offset);
         try (var output = RotatingLog.fromEnd(log, bytes)) {
             String text = new String(output.readNBytes(MOST_BYTES), StandardCharsets.UTF_8);
-            List<String> cause =
-                    cause(COLOR.matcher(text).replaceAll("").lines().toList());
-            return cause.isEmpty()
-                    ? " it printed nothing."
-                    : cause.stream().map(it -> "\n  " + shown(it)).collect(Collectors.joining());
+            return COLOR.matcher(text).replaceAll("").lines().toList();
         } catch (IOException e) {
-            return " its log cannot be read: " + e.getMessage();
+            return List.of("Its log cannot be read: " + e.getMessage());
         }
+    }
+
+    private static String indented(List<String> lines, String indent) {
+        return lines.stream().map(it -> "\n" + indent + shown(it)).collect(Collectors.joining());
     }
 
     private static List<String> cause(List<String> lines) {
@@ -60,7 +79,8 @@ final class StartLog {
             if (!FRAME.matcher(line).matches()) {
                 hasOwnFrame = false;
                 if (!line.isBlank() && !ROUTINE.matcher(line).lookingAt()) {
-                    kept.addLast(line);
+                    // Without its time, a line that each retry repeats is kept once.
+                    kept.addLast(TIME.matcher(line).replaceFirst(""));
                 }
             } else if (!hasOwnFrame && !OTHERS_FRAME.matcher(line).find()) {
                 hasOwnFrame = true;

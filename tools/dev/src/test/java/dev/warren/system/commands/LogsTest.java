@@ -81,12 +81,12 @@ class LogsTest {
                 \tat somewhere
                 Caused by: a clash with %2$s
                 user %3$s has 5 points
-                paid %2$s
+                Error: no stock for %2$s
                 and shipped
                 paid %1$s
                 """.formatted(ORDER, other, user));
 
-        assertThat(texts("user-service", other)).containsExactly("paid " + other, "and shipped");
+        assertThat(texts("user-service", other)).containsExactly("Error: no stock for " + other, "and shipped");
         assertThat(texts("user-service", ORDER)).hasSize(7).endsWith("user " + user + " has 5 points", "paid " + ORDER);
     }
 

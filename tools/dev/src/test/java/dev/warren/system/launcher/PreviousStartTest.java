@@ -50,7 +50,7 @@ class PreviousStartTest {
     }
 
     @Test
-    void only_a_finished_start_replaces_the_record() {
+    void only_a_finished_start_drops_a_setting() {
         var home = new Home(project);
         SETTINGS.write(home);
         PreviousStart.record(home, PLAIN);
@@ -65,16 +65,17 @@ class PreviousStartTest {
     }
 
     @Test
-    void a_start_that_lacks_something_keeps_the_record_of_a_secured_shop() throws IOException {
+    void a_start_that_lacks_something_only_adds_to_the_record_of_a_secured_shop() throws IOException {
         var home = new Home(project);
         SETTINGS.write(home);
         PreviousStart.record(home, customized());
-        LaunchSettings.NONE.write(home);
+        new LaunchSettings(Map.of("ORDERS_APPROVALS", "stock")).write(home);
 
         assertThat(PreviousStart.record(home, PLAIN)).hasSize(4);
         assertThat(PreviousStart.record(home, customized())).containsExactly("the setting PAYMENTS_STRIPE_KEY");
 
-        assertThat(PreviousStart.read(home).orElseThrow().instructions()).contains("--secure", "PAYMENTS_STRIPE_KEY");
+        assertThat(PreviousStart.read(home).orElseThrow().instructions())
+                .contains("--secure --tls --port 9080", "ORDERS_APPROVALS, PAYMENTS_STRIPE_KEY");
     }
 
     private State customized() throws IOException {

@@ -28,7 +28,7 @@ class StartLogTest {
                         + "\tat com.example.points.Application.main(Application.java:8)\n"
                         + FRAMES
                         + "\t... 31 common frames omitted\n"))
-                .isEqualTo("\n  2027-01-03 10:00:00,200 ERROR Micronaut  - Error starting Micronaut server"
+                .isEqualTo("\n  ERROR Micronaut  - Error starting Micronaut server"
                         + "\n  Caused by: org.postgresql.util.PSQLException: ERROR: relation \"ponits\" does not exist"
                         + "\n  \tat com.example.points.Points.load(Points.java:12)");
     }
@@ -50,6 +50,17 @@ class StartLogTest {
         assertThat(cause("Traceback (most recent call last):\n  File \"stock.py\", line 3, in <module>\n"
                         + "    import pikka\nModuleNotFoundError: No module named 'pikka'\n"))
                 .contains("line 3", "No module named 'pikka'");
+    }
+
+    @Test
+    void a_service_that_retries_shows_each_warning_once() throws IOException {
+        String retry =
+                "2027-01-03 10:00:0%1$s,100 WARN  Preparation - relation missing\n2027-01-03 10:00:0%1$s,200 INFO  Pool - Started\n";
+
+        assertThat(cause(retry.formatted(1) + retry.formatted(2)))
+                .isEqualTo("\n  WARN  Preparation - relation missing");
+        assertThat(StartLog.warnings(folder.resolve("points.log"), 0).strip())
+                .isEqualTo("WARN  Preparation - relation missing");
     }
 
     @Test

@@ -29,6 +29,7 @@ import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -181,16 +182,30 @@ class UpAndDownIT {
                     .doesNotContainKey("STOCK_LIMIT");
         }
 
+        RunningProcess.of(pid(
+                        new ObjectMapper()
+                                .readTree(warren(Map.of(), "status", "--json").output()),
+                        "user-service"))
+                .orElseThrow()
+                .stop(Duration.ZERO);
+        assertThat(warren(Map.of("STUB_FAILS", "stock"), "up")).satisfies(says("Not ready: stock."));
+        assertThat(Ports.isFree(8081)).as("user-service has stopped").isFalse();
+        assertThat(RunningProcess.of(untouched).filter(RunningProcess::isAlive)).isPresent();
+
+        assertThat(warren(Map.of("INFO_TEAM", "a"), "up")).satisfies(UpAndDownIT::succeeded);
+        assertThat(warren(Map.of("INFO_TEAM", "b", "STUB_FAILS", "user-service"), "up"))
+                .satisfies(says("Not stored: INFO_TEAM."));
+        assertThat(warren(Map.of("INFO_TEAM", "a"), "up")).satisfies(says("Restarting stock to apply INFO_TEAM."));
+
         Run debugged = warren(Map.of(), "restart", "user-service", "--debug");
         assertThat(debugged.output().lines().toList().getLast()).startsWith("A debugger can attach to user-service at");
-        assertThat(pid(status(), "order-service")).isEqualTo(untouched);
     }
 
     private void warnsAboutWhatTheNextStartLacks() throws Exception {
         assertThat(warren(Map.of(), "down"))
                 .satisfies(says("./warren up --with " + own + " --scale payment-service=2"))
                 .satisfies(says("USERS_CREDIT_LIMITS"));
-        assertThat(warren(Map.of("NOTIFICATIONS_SMTP_PORT", "25"), "up"))
+        assertThat(warren(Map.of("NOTIFICATIONS_SMTP_PORT", "25", "INFO_TEAM", "a"), "up"))
                 .satisfies(UpAndDownIT::succeeded)
                 .satisfies(says("  - the added service stock\n  - the setting USERS_CREDIT_LIMITS\nUnless"));
         assertThat(warren(Map.of(), "down")).satisfies(UpAndDownIT::succeeded);
