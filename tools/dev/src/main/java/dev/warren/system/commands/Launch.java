@@ -24,6 +24,7 @@ import dev.warren.system.topology.DescribedService;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /** Brings the running system to the state that {@code up} or {@code restart} asks for. */
 final class Launch {
     /** As a shell has it after Ctrl-C: 128 and the signal's number. */
-    private static final int INTERRUPTED = 130;
+    static final int INTERRUPTED = 130;
 
     private final Home home;
     private final StateFile file;
@@ -67,7 +68,7 @@ final class Launch {
     int up(Scale wanted, boolean fresh) {
         requireSameServers();
         shrink(wanted);
-        boolean wasRunning = !running().isEmpty();
+        boolean wasRunning = parts.anythingRuns(original);
         stop(reconfigured());
         List<String> missing = parts.missing(state, wanted);
         if (missing.isEmpty()) {
@@ -157,7 +158,7 @@ final class Launch {
     /** Returns the running instances that lack a given setting, and notes those settings as not stored yet. */
     private Set<Instance> reconfigured() {
         UnstoredSettings unstored = UnstoredSettings.read(home);
-        LaunchSettings applied = unstored.removedFrom(earlier());
+        LaunchSettings applied = earlier().without(unstored.names());
         var changing = new TreeSet<>(unstored.names());
         state.all().forEach(it -> changing.addAll(given.changedFor(it, applied)));
         new UnstoredSettings(changing).write(home);
@@ -177,6 +178,7 @@ final class Launch {
         if (instances.isEmpty()) {
             return;
         }
+        parts.requireMailPorts(state);
         steps.step("stopping", () -> {
             var killed = new ConcurrentSkipListSet<String>();
             Together.run(instances.stream().map(instance -> () -> {
@@ -191,7 +193,14 @@ final class Launch {
 
     private int start(Scale wanted, boolean fresh, StartOptions options, StartFailures failures) {
         State before = state.with(original.guests()).with(original.ports());
-        Undo undo = Undo.armed(() -> restore(failures.areCollected() ? withoutFailedAdditions(file.read()) : before));
+        // An interrupted command stores nothing and stops the servers that it has started. Its services may therefore
+        // stay only if it starts no server, adds no instance and changes no setting.
+        boolean keepsReady = failures.areCollected()
+                && parts.missing(state, new Scale(Map.of())).isEmpty()
+                && wanted.instances().stream()
+                        .allMatch(it -> original.started(it).isPresent())
+                && earlier().values().entrySet().containsAll(given.values().entrySet());
+        Undo undo = Undo.armed(() -> restore(keepsReady ? file.read() : before), keepsReady);
         try {
             state = new Startup(parts, file, steps, undo, wanted, state, options, failures).run(fresh);
             undo.keepAll();
@@ -230,13 +239,14 @@ final class Launch {
         file.write(state);
         List<Service> failed =
                 failures.instances().stream().map(Instance::service).toList();
-        store(given.notReadBy(failed));
+        var unstored = new TreeSet<String>();
+        failed.forEach(it -> unstored.addAll(given.changedFor(it, earlier())));
+        failed.forEach(it -> unstored.addAll(given.changedServersOf(it, earlier())));
+        store(given.without(unstored));
         failures.messages().forEach(System.err::println);
         System.err.printf(
                 "%nNot ready: %s. The other services were left running.%n",
                 failures.instances().stream().map(Instance::label).collect(Collectors.joining(", ")));
-        var unstored = new TreeSet<String>();
-        failed.forEach(it -> unstored.addAll(given.changedFor(it, earlier())));
         if (!unstored.isEmpty()) {
             System.err.printf(
                     "Not stored: %s. A service that has started with such a setting loses it at its next restart.%n",

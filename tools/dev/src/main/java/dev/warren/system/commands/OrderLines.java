@@ -19,13 +19,14 @@ final class OrderLines implements AutoCloseable {
     private static final Pattern ID = Pattern.compile("\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
     private static final Pattern LOGGED_ORDER = Pattern.compile(" order=(" + ID + ")");
 
-    private static final Pattern CONTINUATION = Pattern.compile("\\s+(at |File \")"
+    private static final Pattern CONTINUATION = Pattern.compile("\\s+at "
             + "|\\s*(Caused by|Suppressed|DETAIL|HINT):|\\s+(?i:detail|hint|where):"
             + "|([a-z]\\w*\\.){2,9}[A-Z][\\w$]*:");
 
     private final String order;
     private final Logs shopLogs;
     private final Set<String> orders = new HashSet<>();
+    private final Set<String> inTraceback = new HashSet<>();
     private final Map<String, Boolean> isInEntry = new HashMap<>();
 
     OrderLines(String order, Path folder) {
@@ -36,10 +37,23 @@ final class OrderLines implements AutoCloseable {
 
     /** Call it with every line, in order. */
     boolean includes(LogLine line) {
-        if (line.hasTime() || (!CONTINUATION.matcher(line.text()).lookingAt() && namesOrder(line.text()))) {
+        boolean continues =
+                isInTraceback(line) || CONTINUATION.matcher(line.text()).lookingAt();
+        if (line.hasTime() || (!continues && namesOrder(line.text()))) {
             isInEntry.put(line.instance(), line.text().contains(order));
         }
         return isInEntry.getOrDefault(line.instance(), false);
+    }
+
+    /** A traceback of Python ends with its first line that is not indented, which is the exception. */
+    private boolean isInTraceback(LogLine line) {
+        if (line.text().startsWith("Traceback (")) {
+            inTraceback.add(line.instance());
+            return true;
+        }
+        return line.text().startsWith(" ")
+                ? inTraceback.contains(line.instance())
+                : inTraceback.remove(line.instance());
     }
 
     private boolean namesOrder(String text) {

@@ -162,7 +162,7 @@ public final class Up implements Callable<Integer> {
             before.trustHere(home);
             Scale wanted = Scale.of(next).with(scale);
             int exitCode = new Launch(home, before, next, steps).up(wanted, fresh);
-            if (exitCode == 0) {
+            if (exitCode != Launch.INTERRUPTED) {
                 Set<String> variables = LaunchSettings.read(home)
                         .orElseThrow()
                         .overriddenBy(System.getenv())

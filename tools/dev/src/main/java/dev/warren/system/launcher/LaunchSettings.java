@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -73,10 +74,9 @@ public record LaunchSettings(Map<String, String> values) {
         return changed(earlier).filter(name -> namesServer(name, service)).toList();
     }
 
-    /** Returns these settings without those that any of the services reads. */
-    public LaunchSettings notReadBy(List<Service> services) {
+    public LaunchSettings without(Set<String> names) {
         var others = new HashMap<>(values);
-        others.keySet().removeIf(name -> services.stream().anyMatch(it -> isRead(name, it) || namesServer(name, it)));
+        others.keySet().removeAll(names);
         return new LaunchSettings(others);
     }
 

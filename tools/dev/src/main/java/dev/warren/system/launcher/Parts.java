@@ -54,6 +54,13 @@ public record Parts(Home home, BrokerPart broker, DatabasePart database, MailPar
         return missing;
     }
 
+    /** Refuses a start that would fail for the mail sink, before any service is stopped for it. */
+    public void requireMailPorts(State state) {
+        if (state.startedMail() == null || !mail.isRunning(state.mail())) {
+            ChosenPorts.requireFree(state.ports().uses(List.of(), true), true);
+        }
+    }
+
     /** Returns whether a component relies on the chosen ports. The broker and the database do not. */
     public boolean usesPortsOf(State state) {
         return shopRuns(state) || state.all().stream().anyMatch(services::isOutside);

@@ -73,9 +73,14 @@ public record PreviousStart(
 
     private PreviousStart and(PreviousStart later) {
         var allServices = new LinkedHashMap<>(services);
+        allServices
+                .entrySet()
+                .removeIf(
+                        it -> !later.services.containsKey(it.getKey()) && later.services.containsValue(it.getValue()));
         allServices.putAll(later.services);
         var allScale = new TreeMap<>(scale);
         allScale.putAll(later.scale);
+        allScale.keySet().removeIf(it -> services.containsKey(it) && !allServices.containsKey(it));
         return new PreviousStart(
                 secured || later.secured,
                 tls || later.tls,
@@ -126,9 +131,13 @@ public record PreviousStart(
         if (tls && !other.tls()) {
             missing.add("--tls");
         }
-        services.keySet().stream()
-                .filter(name -> other.guests().stream().map(Service::label).noneMatch(name::equals))
-                .forEach(name -> missing.add("the added service " + name));
+        Map<String, String> present = of(other, LaunchSettings.NONE).services;
+        services.forEach((name, folder) -> {
+            // A service may have been moved or renamed.
+            if (!present.containsKey(name) && !present.containsValue(folder)) {
+                missing.add("the added service " + name);
+            }
+        });
         settings.stream().filter(name -> !variables.contains(name)).forEach(name -> missing.add("the setting " + name));
         return missing;
     }

@@ -197,9 +197,8 @@ public final class Startup {
         });
     }
 
-    /** Ctrl-C while a restart waits for one service leaves the others running. */
     private void undoStart(Instance instance, State.ServiceRun run) {
-        boolean stays = failures.areCollected()
+        boolean stays = undo.keepsReadyServices()
                 && state.started(instance).equals(Optional.of(run))
                 && parts.services().isReady(instance.service(), run.port(), state);
         if (!stays) {

@@ -15,10 +15,12 @@ import java.util.function.Supplier;
 public final class Undo {
     private final Deque<Runnable> lastFirst = new ConcurrentLinkedDeque<>();
     private final Runnable afterwards;
+    private final boolean keepsReadyServices;
     private final ReadWriteLock turns = new ReentrantReadWriteLock();
     private volatile boolean over;
 
-    private Undo(Runnable afterwards) {
+    private Undo(Runnable afterwards, boolean keepsReadyServices) {
+        this.keepsReadyServices = keepsReadyServices;
         this.afterwards = afterwards;
     }
 
@@ -28,9 +30,18 @@ public final class Undo {
      * @param afterwards what remains to be done when everything is stopped
      */
     public static Undo armed(Runnable afterwards) {
-        Undo undo = new Undo(afterwards);
+        return armed(afterwards, false);
+    }
+
+    /** @param keepsReadyServices whether Ctrl-C during the wait for one service leaves the others running */
+    public static Undo armed(Runnable afterwards, boolean keepsReadyServices) {
+        Undo undo = new Undo(afterwards, keepsReadyServices);
         Runtime.getRuntime().addShutdownHook(new Thread(undo::run, "undo"));
         return undo;
+    }
+
+    boolean keepsReadyServices() {
+        return keepsReadyServices;
     }
 
     /** Starts something and remembers how to stop it. A start that throws leaves nothing to be stopped. */

@@ -2,7 +2,6 @@ package dev.warren.system.launcher;
 
 import dev.warren.local.PrivateFile;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.Set;
 
 /**
@@ -22,12 +21,5 @@ public record UnstoredSettings(Set<String> names) {
 
     static Path file(Home home) {
         return home.local().resolve("unstored-settings.json");
-    }
-
-    /** Returns the stored settings that every running service is known to have. */
-    public LaunchSettings removedFrom(LaunchSettings stored) {
-        var known = new HashMap<>(stored.values());
-        known.keySet().removeAll(names);
-        return new LaunchSettings(known);
     }
 }

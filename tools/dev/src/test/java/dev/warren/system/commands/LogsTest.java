@@ -80,6 +80,9 @@ class LogsTest {
                   Detail: Key (order_id)=(%2$s) already exists.
                 \tat somewhere
                 Caused by: a clash with %2$s
+                Traceback (most recent call last):
+                  File "points.py", line 3, in paid
+                ValueError: a clash with %2$s
                 user %3$s has 5 points
                 Error: no stock for %2$s
                 and shipped
@@ -87,7 +90,9 @@ class LogsTest {
                 """.formatted(ORDER, other, user));
 
         assertThat(texts("user-service", other)).containsExactly("Error: no stock for " + other, "and shipped");
-        assertThat(texts("user-service", ORDER)).hasSize(7).endsWith("user " + user + " has 5 points", "paid " + ORDER);
+        assertThat(texts("user-service", ORDER))
+                .hasSize(10)
+                .endsWith("user " + user + " has 5 points", "paid " + ORDER);
     }
 
     @Test

@@ -78,6 +78,22 @@ class PreviousStartTest {
                 .contains("--secure --tls --port 9080", "ORDERS_APPROVALS, PAYMENTS_STRIPE_KEY");
     }
 
+    @Test
+    void a_renamed_service_takes_the_place_of_its_old_name() throws IOException {
+        var home = new Home(project);
+        SETTINGS.write(home);
+        PreviousStart.record(home, customized());
+        Path description = project.resolve("my stock/service.yml");
+        Files.writeString(description, Files.readString(description).replace("name: stock", "name: depot"));
+        var depot = new Service(DescribedService.in(description.getParent()), Service.ALL.size());
+
+        assertThat(PreviousStart.record(home, PLAIN.with(List.of(depot)))).noneMatch(it -> it.contains("service"));
+
+        assertThat(PreviousStart.read(home).orElseThrow().instructions())
+                .containsOnlyOnce("--with")
+                .doesNotContain("--scale");
+    }
+
     private State customized() throws IOException {
         Path folder = Files.createDirectories(project.resolve("my stock"));
         Files.writeString(
