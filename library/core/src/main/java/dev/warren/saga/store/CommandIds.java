@@ -47,6 +47,11 @@ public final class CommandIds {
         return new UUID(high, hash.getLeastSignificantBits());
     }
 
+    /** Returns whether a command is of an instance that has started in the same millisecond as this one. */
+    static boolean hasStartTime(UUID command, UUID instance) {
+        return ((command.getMostSignificantBits() ^ instance.getMostSignificantBits()) & TIME) == 0;
+    }
+
     /** Returns the id if it is that of any saga's command, and otherwise null. */
     public static @Nullable UUID parse(@Nullable String text) {
         if (text == null || !FORM.matcher(text).matches()) {

@@ -9,6 +9,7 @@ import dev.warren.saga.SagaInput;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.Step;
 import dev.warren.saga.StepState;
+import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -59,6 +60,28 @@ record ReplyMatcher(
         Match match = byDefault(step, matching == FINAL_EVENTS_BY_KEY);
         boolean isSurprise = matching == null && answersOtherCommand() && couldDecide(step);
         return new Result(match, isSurprise ? surprise(step, match) : null);
+    }
+
+    /** Returns the unsent command that the event answers, or null if there is none or the match keeps the event. */
+    @Nullable
+    UUID unsentCommand(Match match) {
+        if (origin == null) {
+            return null;
+        }
+        SagaReplies sender = SagaReplies.parse(origin.causeReplies());
+        boolean isOwnCause = !isOtherKey(origin.causeKey())
+                && (sender == null || sender.saga().equals(program.name()));
+        var unsent = new UnsentCommands(program, sent);
+        for (UUID command :
+                Arrays.asList(isOwnCause ? cause : null, isOtherKey(origin.answeredKey()) ? null : answered())) {
+            Step<?> step = unsent.stepOf(command, type());
+            if (step != null) {
+                boolean keepsEarlyReplies = program.model().replyMatching() != BY_COMMAND
+                        && !step.flow().recurs();
+                return match instanceof Apply && keepsEarlyReplies && !isConfirmation(step) ? null : command;
+            }
+        }
+        return null;
     }
 
     private Result byCommand(Step<?> step) {

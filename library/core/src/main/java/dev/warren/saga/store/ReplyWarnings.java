@@ -33,6 +33,12 @@ public final class ReplyWarnings {
                 .formatted(step.name(), event.getSimpleName());
     }
 
+    static String unusedAfterRestore(String event, String reason) {
+        return ("%s seems to answer a command that a restore has undone, but %s. Compare the instance with its"
+                        + " participant's data, and correct the difference by hand")
+                .formatted(event, reason);
+    }
+
     /** Finds the steps that consume the final event of a saga which others than that step can start. */
     public static List<String> atStart(Programs programs) {
         List<SagaModel<?>> sagas = programs.names().stream()

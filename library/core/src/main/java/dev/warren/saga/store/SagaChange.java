@@ -114,7 +114,7 @@ final class SagaChange {
     @SuppressWarnings("unchecked") // the program's own states and effects
     private Decision<Object, Object> decide(@Nullable StepsDecision<?> run, Object input, boolean withEffects) {
         if (run != null) {
-            return (Decision<Object, Object>) (Decision<?, ?>) run.decide(input, now);
+            return (Decision<Object, Object>) (Decision<?, ?>) run.run(input, now);
         }
         Object state = before == null ? null : before.state();
         return withEffects
@@ -174,10 +174,11 @@ final class SagaChange {
                 run == null ? earlier.stamp().starterReplies() : run.starterReplies,
                 definitions.fingerprint(key.saga()),
                 run == null ? earlier.stamp().headers() : run.headers);
+        var early = run == null ? EarlyReply.readAll(earlier.progress()) : run.early;
         return new RowDetails(
                 stamp,
                 columns.data(),
-                SagaRows.stamped(columns.progress(), stamp),
+                SagaRows.stamped(EarlyReply.addAll(columns.progress(), early), stamp),
                 state instanceof SagaState<?> steps
                         ? Timers.timeoutSince(before, steps, now)
                         : keepsDeadline ? earlier.timeoutSince() : now,

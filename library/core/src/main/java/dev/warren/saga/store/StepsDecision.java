@@ -66,6 +66,8 @@ final class StepsDecision<T> implements Execution<T> {
     final Map<Long, RowDetails.SentCommand> commands = new HashMap<>();
     final List<String> notes = new ArrayList<>();
     final List<FailedEvent> failed = new ArrayList<>();
+    final List<EarlyReply> early;
+    private boolean isUsingEarlyReply;
 
     /** @param hasPlace whether a call of an effect can be made now */
     @SuppressWarnings("unchecked") // the program has read the state
@@ -91,9 +93,81 @@ final class StepsDecision<T> implements Execution<T> {
         starterKey = row.stamp().starterKey();
         starterReplies = row.stamp().starterReplies();
         headers = row.stamp().headers();
+        early = EarlyReply.readAll(row.progress());
     }
 
-    Decision<SagaState<T>, SagaCall> decide(Object next, Instant now) {
+    /** Decides about the input, and then about the early replies to the commands that it has sent. */
+    Decision<SagaState<T>, SagaCall> run(Object next, Instant now) {
+        var decision = decide(next, now);
+        if (early.isEmpty() || !(decision instanceof Decision.Decided<SagaState<T>, SagaCall> first)) {
+            return decision;
+        }
+        if (input instanceof SagaInput.Cancel && first.state().status().isActive()) {
+            warnOfUnused("a cancellation has overtaken it");
+        }
+        var events = new ArrayList<>(first.published());
+        var calls = new ArrayList<>(first.effects());
+        state = first.state();
+        message = null;
+        isUsingEarlyReply = true;
+        for (int i = 0; i < events.size(); i++) {
+            var command = commands.get(events.get(i).sequence());
+            for (EarlyReply reply : List.copyOf(early)) {
+                if (command != null
+                        && command.id().equals(reply.command())
+                        && use(reply, now) instanceof Decision.Decided<SagaState<T>, SagaCall> it) {
+                    state = it.state();
+                    events.addAll(it.published());
+                    calls.addAll(it.effects());
+                }
+            }
+        }
+        SagaState<T> last = state;
+        if (!last.status().isActive()) {
+            warnOfUnused("the instance has ended without sending that command again");
+            early.clear();
+        }
+        return Decision.Decided.of(last, events, calls);
+    }
+
+    private Decision<SagaState<T>, SagaCall> use(EarlyReply reply, Instant now) {
+        early.remove(reply);
+        Object event;
+        try {
+            event = reply.read(program);
+        } catch (RuntimeException unreadable) {
+            warn(reply.event(), "this release cannot read it");
+            return Decision.ignore();
+        }
+        notes.add("used the kept " + event.getClass().getSimpleName());
+        return reply(new SagaInput.Received(key, event), reply.command(), now);
+    }
+
+    private boolean keep(UUID command, Object event) {
+        String name = program.eventName(event.getClass());
+        if (early.stream().mapToInt(it -> it.json().length()).sum() > EarlyReply.MOST_CHARACTERS || !canStore(event)) {
+            warn(name, "the instance cannot store it");
+            return false;
+        }
+        early.add(new EarlyReply(command, name, program.data().toJson(event)));
+        kept("it answers a command that the instance has not sent yet");
+        return true;
+    }
+
+    private void warnOfUnused(String reason) {
+        var unsent = new UnsentCommands(program, sent());
+        early.stream()
+                .filter(it -> unsent.stepOf(it.command(), program.links.types().current(it.event())) != null)
+                .map(EarlyReply::event)
+                .distinct()
+                .forEach(it -> warn(it, reason));
+    }
+
+    private void warn(String event, String reason) {
+        notes.add(History.WARNING + ReplyWarnings.unusedAfterRestore(event, reason));
+    }
+
+    private Decision<SagaState<T>, SagaCall> decide(Object next, Instant now) {
         input = next;
         if (!(next instanceof StepsInput special)) {
             if (isStarting()) {
@@ -174,9 +248,13 @@ final class StepsDecision<T> implements Execution<T> {
     }
 
     private Decision<SagaState<T>, SagaCall> reply(SagaInput.Received reply, @Nullable UUID cause, Instant now) {
-        var result = new ReplyMatcher(
-                        programs, program, sent(), reply, cause, message == null ? null : message.origin())
-                .match();
+        var matcher =
+                new ReplyMatcher(programs, program, sent(), reply, cause, message == null ? null : message.origin());
+        var result = matcher.match();
+        UUID unsent = matcher.unsentCommand(result.match());
+        if (unsent != null && state != null && keep(unsent, reply.event())) {
+            return Decision.become(state);
+        }
         var decision = switch (result.match()) {
             case ReplyMatcher.Apply it -> decide(it.input(), now);
             case ReplyMatcher.Reject it -> Decision.<SagaState<T>, SagaCall>reject(it.reason());
@@ -261,6 +339,7 @@ final class StepsDecision<T> implements Execution<T> {
     @Override
     public @Nullable String problem(Throwable failure) {
         boolean rejectsMessage = (input instanceof SagaInput.Received || input instanceof SagaInput.Answered)
+                && !isUsingEarlyReply
                 && failure instanceof NonRetryableException;
         return isStarting() || rejectsMessage ? null : StackTraces.of(failure);
     }
