@@ -23,6 +23,7 @@ import jakarta.inject.Singleton;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,10 +50,12 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
 
     private final ApplicationContext context;
     private final List<Found> found = new ArrayList<>();
+    private final UncalledListeners warnings;
     private boolean isRead;
 
     ListenerMethods(ApplicationContext context) {
         this.context = context;
+        warnings = new UncalledListeners(context);
     }
 
     @Override
@@ -82,30 +85,31 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
                         && found.stream().noneMatch(other -> other.bean().equals(it)));
     }
 
-    /** Adds the listeners to a service, and warns of each event that only a replaced bean listens to. */
+    /** Adds the listeners to a service, and warns about the beans whose listeners are not called. */
     void addTo(WarrenBuilder service) {
-        List<Listener> listeners = all();
-        var replaced = new ArrayList<Listener>();
+        var called = new LinkedHashMap<BeanDefinition<?>, List<Listener>>();
+        var listeners = new ArrayList<Listener>();
+        var dropped = new ArrayList<Found>();
         var beans = new ReplacedBeans(context);
         candidates()
-                .filter(it -> receiver(it.bean(), beans).isEmpty())
-                .forEach(it -> beans.replacementOf(it.bean()).ifPresent(replacement -> {
-                    Listener listener = listener(it.bean(), it.method());
-                    replaced.add(listener);
-                    listener.signature().events().stream()
-                            .filter(event -> listeners.stream()
-                                    .noneMatch(
-                                            other -> other.signature().events().contains(event)))
-                            .forEach(event -> log.warn(
-                                    "No listener gets {}, because the bean {} is replaced by {}, which has no @WarrenListener for it",
-                                    event.getName(),
-                                    classOf(it.bean()).getName(),
-                                    replacement
-                                            .getDeclaringType()
-                                            .filter(type -> !type.equals(replacement.getBeanType()))
-                                            .map(type -> "a bean of " + type.getName())
-                                            .orElse(classOf(replacement).getName())));
-                }));
+                .forEach(it -> receiver(it.bean(), beans)
+                        .ifPresentOrElse(
+                                bean -> {
+                                    listeners.add(listener(bean, it.method()));
+                                    called.computeIfAbsent(bean, unused -> new ArrayList<>())
+                                            .add(listeners.getLast());
+                                },
+                                () -> dropped.add(it)));
+        var replaced = new ArrayList<Listener>();
+        for (Found it : dropped) {
+            replaced.add(listener(it.bean(), it.method()));
+            warnings.checkReplaced(
+                    it.bean(),
+                    replaced.getLast(),
+                    beans.replacementOf(it.bean()).orElseThrow(),
+                    called);
+        }
+        warnings.checkInstances(called.keySet());
         service.listeners(listeners, replaced);
     }
 

@@ -41,8 +41,9 @@ record UnseenListeners(ApplicationClasses classes, List<Class<?>> listening) {
                 .toList();
         if (!concrete.isEmpty() && concrete.stream().map(Class::getName).noneMatch(classes::hasBeanDefinition)) {
             throw invalid(concrete.getFirst(), method, """
-                    its class is not a bean, so it would never be called. Add @Singleton to the class, also if a \
-                    factory creates it now, and compile it with Micronaut's annotation processor""");
+                    its class is not a bean, so it would never be called. Add @Singleton to the class, and compile it \
+                    with Micronaut's annotation processor. If a factory creates it, also let the factory's method return \
+                    that class, with @Singleton and @Replaces""");
         }
     }
 

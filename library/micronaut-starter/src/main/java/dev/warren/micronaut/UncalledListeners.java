@@ -1,0 +1,96 @@
+package dev.warren.micronaut;
+
+import static dev.warren.micronaut.ListenerMethods.classOf;
+
+import dev.warren.messaging.handlers.Listener;
+import io.micronaut.context.BeanContext;
+import io.micronaut.context.annotation.EachBean;
+import io.micronaut.context.annotation.EachProperty;
+import io.micronaut.inject.BeanDefinition;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Warns once about each bean that has a {@link WarrenListener} and does not get its events. Thread-safe. */
+final class UncalledListeners {
+
+    private static final Logger log = LoggerFactory.getLogger(ListenerMethods.class);
+
+    private final BeanContext context;
+    private final Set<String> logged = ConcurrentHashMap.newKeySet();
+
+    UncalledListeners(BeanContext context) {
+        this.context = context;
+    }
+
+    /** @param called the listeners that remain, by their beans */
+    void checkReplaced(
+            BeanDefinition<?> bean,
+            Listener dropped,
+            BeanDefinition<?> replacement,
+            Map<BeanDefinition<?>, List<Listener>> called) {
+        List<Class<?>> takenOver = called.entrySet().stream()
+                .filter(it -> classOf(it.getKey()).equals(classOf(replacement)))
+                .flatMap(it -> it.getValue().stream())
+                .<Class<?>>flatMap(it -> it.signature().events().stream())
+                .toList();
+        for (Class<?> event : dropped.signature().events()) {
+            if (!takenOver.contains(event)) {
+                warn("The listener of %s does not get %s, because %s"
+                        .formatted(classOf(bean).getName(), event.getName(), reason(classOf(bean), replacement)));
+            }
+        }
+    }
+
+    private static String reason(Class<?> type, BeanDefinition<?> replacement) {
+        if (classOf(replacement).equals(type)) {
+            return ("its replacement is not a singleton, as with @MockBean. To deliver the events to the replacement, return it"
+                            + " from a @Factory method with @Singleton and @Replaces(%s.class)")
+                    .formatted(type.getSimpleName());
+        }
+        String name = factoryOf(replacement)
+                .map(it -> "a bean of " + it.getName())
+                .orElse(
+                        classOf(replacement).equals(Object.class)
+                                ? "a proxy"
+                                : classOf(replacement).getName());
+        return ("the bean is replaced by %s, which has no @WarrenListener for it. If the application still uses the replaced bean,"
+                        + " as a decorator does, mark the replacement with @Primary instead of @Replaces")
+                .formatted(name);
+    }
+
+    /** Finds further instances of the beans whose listeners are called. */
+    void checkInstances(Set<BeanDefinition<?>> called) {
+        for (BeanDefinition<?> bean : called) {
+            Class<?> type = classOf(bean);
+            if (bean.hasDeclaredStereotype(EachBean.class) || bean.hasDeclaredStereotype(EachProperty.class)) {
+                warn(("%s has @EachBean or @EachProperty, but its listeners are not called for each instance. Move"
+                                + " @WarrenListener to a @Singleton that injects List<%s> and calls them")
+                        .formatted(type.getName(), type.getSimpleName()));
+                continue;
+            }
+            context.getBeanDefinitions(type).stream()
+                    .filter(it -> !called.contains(it))
+                    .flatMap(it -> factoryOf(it).stream())
+                    .forEach(factory ->
+                            warn(("%1$s creates a bean of %2$s, but the listeners are called on another instance, which"
+                                            + " lacks that configuration. Add @Singleton and @Replaces(%3$s.class) to the factory's method."
+                                            + " For several instances, move @WarrenListener to a @Singleton that injects List<%3$s>")
+                                    .formatted(factory.getName(), type.getName(), type.getSimpleName())));
+        }
+    }
+
+    private static Optional<Class<?>> factoryOf(BeanDefinition<?> bean) {
+        return bean.getDeclaringType().filter(it -> !it.equals(bean.getBeanType()) && !it.equals(classOf(bean)));
+    }
+
+    private void warn(String warning) {
+        if (logged.add(warning)) {
+            log.warn("{}", warning);
+        }
+    }
+}
