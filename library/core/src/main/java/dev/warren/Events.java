@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Privacy;
 import dev.warren.messaging.encoding.CheckedCodec;
+import dev.warren.messaging.encoding.EventClass;
 import dev.warren.messaging.encoding.ForeignMessage;
 import dev.warren.messaging.encoding.MessageBody;
 import dev.warren.saga.store.EventTypes;
@@ -112,9 +113,9 @@ final class Events {
     }
 
     private static IllegalArgumentException notPublished(Class<?> type) {
-        return new IllegalArgumentException(
-                "%s is not among the events that this service publishes. Declare it with publishes(%s.class)"
-                        .formatted(type.getName(), type.getSimpleName()));
+        return new IllegalArgumentException(EventClass.whyConstantIsNoEvent(type)
+                .orElse("%s is not among the events that this service publishes. Declare it with publishes(%s.class)"
+                        .formatted(type.getName(), type.getSimpleName())));
     }
 
     private final class Reader implements BiFunction<String, byte[], Object>, ForeignMessage.Reader {

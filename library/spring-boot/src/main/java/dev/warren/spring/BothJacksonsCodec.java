@@ -6,6 +6,7 @@ import dev.warren.messaging.encoding.EventClass;
 import dev.warren.messaging.encoding.ForeignMessage;
 import dev.warren.messaging.encoding.Jackson2Codec;
 import dev.warren.messaging.encoding.JsonFields;
+import dev.warren.messaging.encoding.MessageSource;
 import dev.warren.messaging.encoding.MisnamedFieldException;
 import java.io.IOException;
 import java.lang.reflect.Type;
@@ -37,6 +38,7 @@ final class BothJacksonsCodec implements CheckedCodec {
     private final Supplier<CheckedCodec> threeForOthers = lazy(Jackson3Codec::forOtherPublishers);
     private final Map<Type, Choice> choices = new ConcurrentHashMap<>();
     private final Map<Type, DeclaredNames> declaredNames = new ConcurrentHashMap<>();
+    private final Map<Type, AliasWarning> aliasWarnings = new ConcurrentHashMap<>();
     private final Map<Type, Boolean> fitsBoth = new ConcurrentHashMap<>();
     private final boolean othersUseJackson3;
 
@@ -166,6 +168,9 @@ final class BothJacksonsCodec implements CheckedCodec {
             try {
                 Object event = reader.get().read(json, type);
                 if (event == null || !declared.areUsedIn(json, event, two)) {
+                    if (event != null && MessageSource.IS_OTHER_SERVICE.get()) {
+                        aliasWarnings.computeIfAbsent(type, this::aliasWarning).check(json, event);
+                    }
                     return event;
                 }
                 break;
@@ -179,6 +184,10 @@ final class BothJacksonsCodec implements CheckedCodec {
             failures.forEach(e::addSuppressed);
             throw e;
         }
+    }
+
+    private AliasWarning aliasWarning(Type event) {
+        return new AliasWarning(event, threeLikeTwo.get(), threeWithoutAliases.get(), two);
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.warren.spring;
 import dev.warren.Event;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.MessageMetadata;
+import dev.warren.messaging.encoding.EventClass;
 import dev.warren.messaging.log.ProblemLog;
 import dev.warren.spring.EventOrigins.Origin;
 import java.util.Map;
@@ -28,6 +29,9 @@ final class DomainEvents implements ApplicationListener<ApplicationEvent>, Order
 
     private static final Logger log = LoggerFactory.getLogger(DomainEvents.class);
 
+    private static final String TURN_OFF = "first move every domain event to WarrenTemplate.publish, and then set"
+            + " warren.domain-events=never, which stops them all";
+
     /** The values of {@code warren.domain-events}. */
     enum Mode {
         AUTO,
@@ -36,6 +40,7 @@ final class DomainEvents implements ApplicationListener<ApplicationEvent>, Order
     }
 
     private final ConfigurableListableBeanFactory beans;
+    private final ForwardingListeners forwarders;
     private final Mode mode;
     private final EarlyCalls earlyCalls;
     private final EventOrigins origins = new EventOrigins();
@@ -53,6 +58,7 @@ final class DomainEvents implements ApplicationListener<ApplicationEvent>, Order
 
     DomainEvents(ConfigurableListableBeanFactory beans, Mode mode, EarlyCalls earlyCalls) {
         this.beans = beans;
+        forwarders = new ForwardingListeners(beans);
         this.mode = mode;
         this.earlyCalls = earlyCalls;
     }
@@ -83,15 +89,22 @@ final class DomainEvents implements ApplicationListener<ApplicationEvent>, Order
                 reportUnsent(event.getClass());
             }
         } else if (!origins.is(event, Origin.WARREN) && !isLeftToApplication(event.getClass())) {
-            if (origins.isSharedAndReceived(event) && mayLoop.add(event.getClass())) {
-                log.warn(
-                        "A shared instance of {} that a listener has received is sent to the broker as a new event. If the"
-                                + " listener has only passed it to another thread, it gets it again without end. Then call"
-                                + " publishEvent on the listener's thread, or set warren.domain-events=never",
-                        event.getClass().getName());
+            if (origins.isSharedAndReceived(event) || origins.isSharedAndWas(event, Origin.WARREN)) {
+                warnOfSharedInstance(event.getClass());
             }
             target.publishInAnyTransaction(event);
             origins.remember(event, Origin.SPRING);
+        }
+    }
+
+    private void warnOfSharedInstance(Class<?> type) {
+        if (mayLoop.add(type)) {
+            log.warn(
+                    "publishEvent sends a shared instance of {} to the broker, which WarrenTemplate also sends or a"
+                            + " listener has received. If that is the same event, it is handled twice, or without end if the"
+                            + " listener passes it on after its commit or on another thread. In that case, {}",
+                    type.getName(),
+                    TURN_OFF);
         }
     }
 
@@ -109,8 +122,10 @@ final class DomainEvents implements ApplicationListener<ApplicationEvent>, Order
                         .formatted(event.value(), event.value().replaceFirst("\\..*", ""));
         unsent.occurred(
                 type.getName(),
-                "The Spring event %s is not sent to the broker, so no @WarrenListener gets it, because %s"
-                        .formatted(type.getName(), remedy));
+                EventClass.whyConstantIsNoEvent(type)
+                        .orElse(
+                                "The Spring event %s is not sent to the broker, so no @WarrenListener gets it, because %s"
+                                        .formatted(type.getName(), remedy)));
     }
 
     private boolean isLeftToApplication(Class<?> event) {
@@ -123,7 +138,7 @@ final class DomainEvents implements ApplicationListener<ApplicationEvent>, Order
             return known;
         }
         // Not in computeIfAbsent, because the search can take the bean factory's locks.
-        Optional<String> listener = new ForwardingListeners(beans).find(event);
+        Optional<String> listener = forwarders.find(event);
         if (leftToApplication.putIfAbsent(event, listener.isPresent()) == null && listener.isPresent()) {
             log.warn(
                     "Spring events of {} are not published automatically, because {}. Set warren.domain-events=always"
@@ -140,23 +155,23 @@ final class DomainEvents implements ApplicationListener<ApplicationEvent>, Order
      * nothing, and the events would then be lost.
      */
     private void warnOfLateForwarders() {
-        if (mode != Mode.AUTO || searchedAmong.getAndSet(beans.getSingletonCount()) == beans.getSingletonCount()) {
+        if (!leftToApplication.containsValue(false)
+                || searchedAmong.getAndSet(beans.getSingletonCount()) == beans.getSingletonCount()) {
             return;
         }
-        leftToApplication.forEach((event, isLeft) -> {
-            if (!isLeft && !mayBeDoubled.contains(event)) {
-                new ForwardingListeners(beans)
-                        .find(event)
-                        .filter(it -> mayBeDoubled.add(event))
-                        .ifPresent(listener -> log.warn(
-                                "Spring events of {} are published automatically, although {}. That bean was created late, so"
-                                        + " each event may be sent twice, once as it was before the bean changed it. If the bean"
-                                        + " forwards them, add @Lazy(false) to it or set warren.domain-events=never. Otherwise"
-                                        + " set warren.domain-events=always",
-                                event.getName(),
-                                listener));
-            }
-        });
+        for (String bean : forwarders.newUsersOfTheTemplate()) {
+            leftToApplication.forEach((event, isLeft) -> {
+                if (!isLeft && forwarders.listens(bean, event) && mayBeDoubled.add(event)) {
+                    log.warn(
+                            "Spring events of {} are published automatically, although {}. That bean was created late, so"
+                                    + " each event may be sent twice, once as it was before the bean changed it. If the bean"
+                                    + " forwards them, add @Lazy(false) to it, or {}. Otherwise set warren.domain-events=always",
+                            event.getName(),
+                            ForwardingListeners.describe(bean),
+                            TURN_OFF);
+                }
+            });
+        }
     }
 
     /** Returns whether this object is in the outbox already, because it was published as a Spring event. */
@@ -166,9 +181,13 @@ final class DomainEvents implements ApplicationListener<ApplicationEvent>, Order
         if (published && !headers.isEmpty()) {
             log.warn(
                     "{} was already published as a Spring event, without the headers {}. Add them in a"
-                            + " PublishInterceptor, or set warren.domain-events=never",
+                            + " PublishInterceptor, or {}",
                     event.getClass().getName(),
-                    headers.keySet());
+                    headers.keySet(),
+                    TURN_OFF);
+        }
+        if (!published && origins.isSharedAndWas(event, Origin.SPRING)) {
+            warnOfSharedInstance(event.getClass());
         }
         return published;
     }

@@ -45,9 +45,8 @@ final class EventOrigins {
     void remember(Object event, Origin origin) {
         if (isShared(event)) {
             shared.remember(event, origin);
-        } else {
-            rememberOrdinary(event, origin);
         }
+        rememberOrdinary(event, origin);
     }
 
     /** Runs a listener's call with the object that was read from a message. */
@@ -63,6 +62,11 @@ final class EventOrigins {
 
     boolean isSharedAndReceived(Object event) {
         return isShared(event) && messages.containsKey(new Key(event, null));
+    }
+
+    /** Returns whether it is a shared instance that has first taken this way, at any time. */
+    boolean isSharedAndWas(Object event, Origin origin) {
+        return isShared(event) && origins.get(new Key(event, null)) == origin;
     }
 
     private boolean isShared(Object event) {

@@ -4,8 +4,10 @@ import java.lang.reflect.Method;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationEvent;
@@ -20,15 +22,23 @@ import org.springframework.util.ReflectionUtils.MethodFilter;
 /**
  * Finds the Spring event listeners by which an application may already take an event to Warren. Such a listener can
  * filter, copy or delay the event, or add headers, so comparing the published objects would not be enough.
+ * Thread-safe.
  */
-record ForwardingListeners(ConfigurableListableBeanFactory beans) {
+final class ForwardingListeners {
+
+    private final ConfigurableListableBeanFactory beans;
+    private final Set<String> knownUsers = ConcurrentHashMap.newKeySet();
+    private final Map<Class<?>, Set<Method>> listeners = new ConcurrentHashMap<>();
+
+    ForwardingListeners(ConfigurableListableBeanFactory beans) {
+        this.beans = beans;
+    }
 
     /** Describes the first such listener of the event class. */
     Optional<String> find(Class<?> event) {
         for (String bean : usersOfTheTemplate()) {
             if (listens(bean, event)) {
-                return Optional.of(
-                        "the bean '%s' listens to them and may forward them to WarrenTemplate".formatted(bean));
+                return Optional.of(describe(bean));
             }
         }
         // An application that is moving to Warren has the old and the new listener side by side.
@@ -38,6 +48,17 @@ record ForwardingListeners(ConfigurableListableBeanFactory beans) {
                 .findFirst()
                 .map(it -> "the bean '%s' would handle them twice, in a Spring listener and in a @WarrenListener"
                         .formatted(it.bean()));
+    }
+
+    static String describe(String bean) {
+        return "the bean '%s' listens to them and may forward them to WarrenTemplate".formatted(bean);
+    }
+
+    /** Returns each user once, and also while it is being created, because its class may not be known before. */
+    List<String> newUsersOfTheTemplate() {
+        return usersOfTheTemplate().stream()
+                .filter(it -> beans.isCurrentlyInCreation(it) || knownUsers.add(it))
+                .toList();
     }
 
     /** Returns the beans that depend on the template, directly or through other beans. */
@@ -56,7 +77,7 @@ record ForwardingListeners(ConfigurableListableBeanFactory beans) {
         return users;
     }
 
-    private boolean listens(String bean, Class<?> event) {
+    boolean listens(String bean, Class<?> event) {
         Class<?> type = AutoProxyUtils.determineTargetClass(beans, bean);
         if (type == null) {
             return false;
@@ -65,8 +86,7 @@ record ForwardingListeners(ConfigurableListableBeanFactory beans) {
                 ? ResolvableType.forClass(event)
                 : ResolvableType.forClassWithGenerics(PayloadApplicationEvent.class, event);
         MethodFilter isListener = method -> AnnotatedElementUtils.hasAnnotation(method, EventListener.class);
-        Set<Method> listeners = MethodIntrospector.selectMethods(type, isListener);
-        return listeners.stream()
+        return listeners.computeIfAbsent(type, it -> MethodIntrospector.selectMethods(it, isListener)).stream()
                 .anyMatch(it -> new ApplicationListenerMethodAdapter(bean, type, it).supportsEventType(published));
     }
 }

@@ -24,6 +24,7 @@ import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.MethodIntrospector.MetadataLookup;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.util.ConcurrentReferenceHashMap;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -33,6 +34,9 @@ import org.springframework.util.ReflectionUtils;
  */
 record ListenerMethod(
         ConfigurableListableBeanFactory beans, String bean, Class<?> type, Method method, WarrenListener options) {
+
+    /** The first Spring event of each class searches the beans again, in its publisher's transaction. */
+    private static final Map<Class<?>, Map<Method, WarrenListener>> DECLARED = new ConcurrentReferenceHashMap<>();
 
     static List<ListenerMethod> findAll(ConfigurableListableBeanFactory beans) {
         var listeners = new ArrayList<ListenerMethod>();
@@ -51,7 +55,7 @@ record ListenerMethod(
     static Map<Method, WarrenListener> declaredIn(Class<?> type) {
         MetadataLookup<WarrenListener> annotation =
                 method -> AnnotatedElementUtils.findMergedAnnotation(method, WarrenListener.class);
-        return MethodIntrospector.selectMethods(type, annotation);
+        return DECLARED.computeIfAbsent(type, it -> MethodIntrospector.selectMethods(it, annotation));
     }
 
     /** Returns {@code bean.method}, from which the names of some handlers are derived. */

@@ -1,6 +1,7 @@
 package dev.warren.spring;
 
 import dev.warren.messaging.Contract;
+import dev.warren.messaging.encoding.EventClass;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -29,10 +30,11 @@ final class PublishedTypes {
     /** @throws IllegalArgumentException if the application does not publish the event's class */
     void require(Object event) {
         if (!include(event)) {
-            throw new IllegalArgumentException("""
+            throw new IllegalArgumentException(EventClass.whyConstantIsNoEvent(event.getClass())
+                    .orElse("""
                     %s is not among the events that this service publishes. Annotate it with @Event and add the prefix \
                     of its name to warren.publishes. If it is outside the application's packages, also add its package \
-                    to warren.event-packages""".formatted(event.getClass().getName()));
+                    to warren.event-packages""".formatted(event.getClass().getName())));
         }
     }
 

@@ -154,4 +154,12 @@ public final class EventClass {
                                 it.isAnnotationPresent(JsonValue.class) || it.isAnnotationPresent(JsonCreator.class));
         return isDefinition || lacksCreator ? Optional.of(message) : Optional.empty();
     }
+
+    /** Returns the reason and the remedy if this is the class of an enum constant with a body. */
+    public static Optional<String> whyConstantIsNoEvent(Class<?> type) {
+        return Optional.<Class<?>>ofNullable(type.getSuperclass())
+                .filter(Class::isEnum)
+                .map(it -> "A constant of " + it.getName() + " has a body, so it cannot be published."
+                        + " Remove the body, or publish a record that contains the constant");
+    }
 }

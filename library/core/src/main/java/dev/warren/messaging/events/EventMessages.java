@@ -17,6 +17,7 @@ import dev.warren.messaging.encoding.Encoding;
 import dev.warren.messaging.encoding.Encodings;
 import dev.warren.messaging.encoding.ForeignMessage;
 import dev.warren.messaging.encoding.MessageBody;
+import dev.warren.messaging.encoding.MessageSource;
 import io.cloudevents.CloudEvent;
 import io.cloudevents.core.builder.CloudEventBuilder;
 import io.cloudevents.types.Time;
@@ -311,7 +312,7 @@ public final class EventMessages<E> {
         return new Heard(
                 id,
                 event.getType(),
-                deserialize(event.getType(), json, ForeignMessage.ifMarked(properties, json)),
+                deserialize(properties, event.getType(), json, ForeignMessage.ifMarked(properties, json)),
                 sequence(event),
                 event.getTime() == null ? null : event.getTime().toInstant());
     }
@@ -324,7 +325,7 @@ public final class EventMessages<E> {
         return new Heard(
                 messageId(String.valueOf(properties.getMessageId())),
                 type,
-                deserialize(type, json, sent == null ? ForeignMessage.ifMarked(properties, json) : sent),
+                deserialize(properties, type, json, sent == null ? ForeignMessage.ifMarked(properties, json) : sent),
                 1,
                 properties.getTimestamp() == null
                         ? null
@@ -338,13 +339,16 @@ public final class EventMessages<E> {
         }
     }
 
-    private Object deserialize(String type, byte[] json, @Nullable ForeignMessage foreign) {
+    private Object deserialize(BasicProperties properties, String type, byte[] json, @Nullable ForeignMessage foreign) {
+        MessageSource.IS_OTHER_SERVICE.set(!participant.name().equals(properties.getAppId()));
         try {
             return ForeignMessage.read(contract.read(), type, json, foreign);
         } catch (UnreadableMessageException e) {
             throw e;
         } catch (RuntimeException e) {
             throw new UnreadableMessageException(Failures.inWords(e), e);
+        } finally {
+            MessageSource.IS_OTHER_SERVICE.set(false);
         }
     }
 

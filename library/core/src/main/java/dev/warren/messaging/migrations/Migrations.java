@@ -186,7 +186,7 @@ public final class Migrations {
         } catch (RuntimeException e) {
             throw refusal(e, LOCK_NOT_AVAILABLE)
                     .<RuntimeException>map(it -> locks.delay())
-                    .or(() -> refusal(e, INSUFFICIENT_PRIVILEGE).map(this::notTheOwner))
+                    .or(() -> refusal(e, INSUFFICIENT_PRIVILEGE).map(it -> notTheOwner(it, scripts)))
                     .or(() -> refusal(e, DUPLICATE_TABLE)
                             .filter(it -> scripts.equals(OF_THE_RUNTIME))
                             .map(it -> new NameClashException(Failures.reason(it))))
@@ -209,11 +209,15 @@ public final class Migrations {
         });
     }
 
-    private RuntimeException notTheOwner(SQLException refusal) {
+    private RuntimeException notTheOwner(SQLException refusal, Series scripts) {
+        String byAdministrator =
+                " If an administrator owns Warren's tables, have them apply the output of dev.warren.Tables VERSION,"
+                        + " with the highest version in messaging_schema_history or 0. Otherwise Warren must migrate them.";
         String role = settings.username() == null
                 ? "the role of datasources.default"
                 : "role " + settings.username() + " (messaging.migrations.username)";
         return new MigrationsRefused(("NOT_THE_OWNER: %s is not allowed to run the migrations (%s)."
+                        + (scripts.equals(OF_THE_RUNTIME) ? byAdministrator : "")
                         + " Set messaging.migrations.username and messaging.migrations.password to the credentials"
                         + " of the database owner")
                 .formatted(

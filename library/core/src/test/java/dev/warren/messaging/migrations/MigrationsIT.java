@@ -49,6 +49,7 @@ class MigrationsIT {
                 .isInstanceOf(MigrationsRefused.class)
                 .hasMessageStartingWith("NOT_THE_OWNER")
                 .hasMessageContaining("permission denied for schema public")
+                .hasMessageContaining("dev.warren.Tables VERSION")
                 .hasMessageEndingWith("Set messaging.migrations.username and"
                         + " messaging.migrations.password to the credentials of the database"
                         + " owner");
