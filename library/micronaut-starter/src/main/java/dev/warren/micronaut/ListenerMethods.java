@@ -103,11 +103,7 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
         var replaced = new ArrayList<Listener>();
         for (Found it : dropped) {
             replaced.add(listener(it.bean(), it.method()));
-            warnings.checkReplaced(
-                    it.bean(),
-                    replaced.getLast(),
-                    beans.replacementOf(it.bean()).orElseThrow(),
-                    called);
+            warnings.checkReplaced(it.bean(), replaced.getLast(), beans.declaredReplacementOf(it.bean()), called);
         }
         warnings.checkInstances(called.keySet());
         service.listeners(listeners, replaced);

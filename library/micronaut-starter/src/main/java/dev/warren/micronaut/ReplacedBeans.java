@@ -32,6 +32,17 @@ final class ReplacedBeans {
                 .findFirst();
     }
 
+    /** If several replacements share a type with the bean, prefers the one that names its class. */
+    BeanDefinition<?> declaredReplacementOf(BeanDefinition<?> bean) {
+        return replacements.stream()
+                .filter(it -> it.classValue(Replaces.class)
+                        .filter(ListenerMethods.classOf(bean)::equals)
+                        .isPresent())
+                .findFirst()
+                .or(() -> replacementOf(bean))
+                .orElseThrow();
+    }
+
     /** A bean with advice has two definitions, and a factory can create a mock of the same class. */
     private static boolean isSame(BeanDefinition<?> one, BeanDefinition<?> other) {
         return ListenerMethods.classOf(one).equals(ListenerMethods.classOf(other))

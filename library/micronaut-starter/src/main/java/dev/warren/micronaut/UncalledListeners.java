@@ -47,20 +47,15 @@ final class UncalledListeners {
     }
 
     private static String reason(Class<?> type, BeanDefinition<?> replacement) {
-        if (classOf(replacement).equals(type)) {
-            return ("its replacement is not a singleton, as with @MockBean. To deliver the events to the replacement, return it"
-                            + " from a @Factory method with @Singleton and @Replaces(%s.class)")
-                    .formatted(type.getSimpleName());
+        String forDecorator = "If it is a decorator, mark it with @Primary instead of @Replaces";
+        Class<?> other = classOf(replacement);
+        // The proxy of an interface extends Object.
+        if (factoryOf(replacement).isEmpty() && !other.equals(type) && !other.equals(Object.class)) {
+            return "its replacement %s has no @WarrenListener for it. %s".formatted(other.getName(), forDecorator);
         }
-        String name = factoryOf(replacement)
-                .map(it -> "a bean of " + it.getName())
-                .orElse(
-                        classOf(replacement).equals(Object.class)
-                                ? "a proxy"
-                                : classOf(replacement).getName());
-        return ("the bean is replaced by %s, which has no @WarrenListener for it. If the application still uses the replaced bean,"
-                        + " as a decorator does, mark the replacement with @Primary instead of @Replaces")
-                .formatted(name);
+        return ("its replacement is not a singleton of that class, as with @MockBean. To give it the events, create it in a"
+                        + " @Factory method with @Singleton, @Replaces(%1$s.class) and the return type %1$s. %2$s")
+                .formatted(type.getSimpleName(), forDecorator);
     }
 
     /** Finds further instances of the beans whose listeners are called. */
@@ -68,7 +63,7 @@ final class UncalledListeners {
         for (BeanDefinition<?> bean : called) {
             Class<?> type = classOf(bean);
             if (bean.hasDeclaredStereotype(EachBean.class) || bean.hasDeclaredStereotype(EachProperty.class)) {
-                warn(("%s has @EachBean or @EachProperty, but its listeners are not called for each instance. Move"
+                warn(("%s has @EachBean or @EachProperty, so every event of its listeners can fail. Move"
                                 + " @WarrenListener to a @Singleton that injects List<%s> and calls them")
                         .formatted(type.getName(), type.getSimpleName()));
                 continue;
@@ -78,8 +73,9 @@ final class UncalledListeners {
                     .flatMap(it -> factoryOf(it).stream())
                     .forEach(factory ->
                             warn(("%1$s creates a bean of %2$s, but the listeners are called on another instance, which"
-                                            + " lacks that configuration. Add @Singleton and @Replaces(%3$s.class) to the factory's method."
-                                            + " For several instances, move @WarrenListener to a @Singleton that injects List<%3$s>")
+                                            + " lacks that configuration. If only one method creates it, add @Singleton and"
+                                            + " @Replaces(%3$s.class) to that method. Otherwise remove the scope from %3$s,"
+                                            + " and move @WarrenListener to a @Singleton that injects List<%3$s>")
                                     .formatted(factory.getName(), type.getName(), type.getSimpleName())));
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import dev.warren.Event;
 import dev.warren.micronaut.ReplacedListenersTest.Calls;
 import dev.warren.micronaut.ReplacedListenersTest.Mailer;
 import dev.warren.micronaut.ReplacedListenersTest.Ordered;
@@ -45,6 +46,25 @@ class UncalledListenersTest {
         @WarrenListener(name = "archive", transactional = false)
         void on(Ordered ordered) {}
     }
+
+    @Singleton
+    @Requires(property = "archive")
+    static class Fax implements Sender {
+        @WarrenListener(name = "fax", transactional = false)
+        void on(Faxed faxed) {}
+    }
+
+    @Singleton
+    @Replaces(Fax.class)
+    @Requires(property = "archive")
+    @Requires(property = "mailer", value = "interface")
+    static class Scanner implements Sender {
+        @WarrenListener(name = "scanner", transactional = false)
+        void on(Faxed faxed) {}
+    }
+
+    @Event("post.faxed.v1")
+    record Faxed(int order) {}
 
     record Region() {}
 

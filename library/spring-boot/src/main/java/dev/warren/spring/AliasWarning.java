@@ -1,16 +1,18 @@
 package dev.warren.spring;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.messaging.encoding.CheckedCodec;
 import dev.warren.messaging.encoding.EventClass;
-import dev.warren.messaging.encoding.Jackson2Codec;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.StreamSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.core.ResolvableType;
 
 /** Warns once for each parameter that another service's field fills through {@link Jackson2Names}. Thread-safe. */
 final class AliasWarning {
@@ -19,15 +21,13 @@ final class AliasWarning {
 
     private record Alias(Class<?> owner, String declared, String field) {}
 
-    private final Type type;
-    private final CheckedCodec withoutAliases;
-    private final Jackson2Codec writer;
+    private final Class<?> root;
+    private final ObjectMapper parser;
     private final Set<Alias> unreported = ConcurrentHashMap.newKeySet();
 
-    AliasWarning(Type type, CheckedCodec withAliases, CheckedCodec withoutAliases, Jackson2Codec writer) {
-        this.type = type;
-        this.withoutAliases = withoutAliases;
-        this.writer = writer;
+    AliasWarning(Type type, CheckedCodec withAliases, CheckedCodec withoutAliases, ObjectMapper parser) {
+        root = ResolvableType.forType(type).toClass();
+        this.parser = parser;
         for (Class<?> part : new EventClass(type).parts()) {
             unreported.addAll(aliases(withAliases, part));
             aliases(withoutAliases, part).forEach(unreported::remove);
@@ -43,36 +43,27 @@ final class AliasWarning {
                 .toList();
     }
 
-    /** @param event what was read from the JSON with the aliases */
-    void check(byte[] json, Object event) throws IOException {
+    /** Looks only at the JSON, because a getter or constructor of the event can have side effects. */
+    void check(byte[] json) throws IOException {
         if (unreported.isEmpty()) {
             return;
         }
-        JsonNode received = writer.mapper().readTree(json);
+        JsonNode received = parser.readTree(json);
         for (Alias alias : unreported) {
-            if (received.findValue(alias.field()) != null && changes(alias, json, event) && unreported.remove(alias)) {
+            boolean isPresent = root.isAssignableFrom(alias.owner())
+                    ? received.has(alias.field())
+                    : StreamSupport.stream(received.spliterator(), false)
+                            .anyMatch(it -> it.findValue(alias.field()) != null);
+            if (isPresent && unreported.remove(alias)) {
                 log.warn(
-                        "The parameter \"{}\" of {} was filled from the field \"{}\" of another service's event, because"
-                                + " that is its Kotlin name. If the field means something else, give the Kotlin property"
-                                + " another name. If it is the same value, add @param:JsonAlias(\"{}\")",
+                        "The parameter \"{}\" of {} is also filled from its Kotlin name \"{}\", and another service's event"
+                                + " has such a field. If that field means something else, give the Kotlin property another"
+                                + " name. If it is the same value, add @param:JsonAlias(\"{}\")",
                         alias.declared(),
                         alias.owner().getName(),
                         alias.field(),
                         alias.field());
             }
         }
-    }
-
-    /** The field may belong to another part of the event. */
-    private boolean changes(Alias alias, byte[] json, Object event) {
-        try {
-            return !values(alias, event).equals(values(alias, withoutAliases.read(json, type)));
-        } catch (IOException needsAnAlias) {
-            return true;
-        }
-    }
-
-    private List<JsonNode> values(Alias alias, Object event) throws IOException {
-        return writer.mapper().readTree(writer.write(event)).findValues(alias.field());
     }
 }

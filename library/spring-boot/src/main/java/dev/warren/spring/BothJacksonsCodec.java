@@ -169,7 +169,7 @@ final class BothJacksonsCodec implements CheckedCodec {
                 Object event = reader.get().read(json, type);
                 if (event == null || !declared.areUsedIn(json, event, two)) {
                     if (event != null && MessageSource.IS_OTHER_SERVICE.get()) {
-                        aliasWarnings.computeIfAbsent(type, this::aliasWarning).check(json, event);
+                        aliasWarnings.computeIfAbsent(type, this::aliasWarning).check(json);
                     }
                     return event;
                 }
@@ -187,7 +187,7 @@ final class BothJacksonsCodec implements CheckedCodec {
     }
 
     private AliasWarning aliasWarning(Type event) {
-        return new AliasWarning(event, threeLikeTwo.get(), threeWithoutAliases.get(), two);
+        return new AliasWarning(event, threeLikeTwo.get(), threeWithoutAliases.get(), two.mapper());
     }
 
     /**

@@ -30,7 +30,8 @@ final class DomainEvents implements ApplicationListener<ApplicationEvent>, Order
     private static final Logger log = LoggerFactory.getLogger(DomainEvents.class);
 
     private static final String TURN_OFF = "first move every domain event to WarrenTemplate.publish, and then set"
-            + " warren.domain-events=never, which stops them all";
+            + " warren.domain-events=never, which stops sending them all."
+            + " Keep publishEvent too where Spring's listeners need it";
 
     /** The values of {@code warren.domain-events}. */
     enum Mode {
@@ -102,7 +103,7 @@ final class DomainEvents implements ApplicationListener<ApplicationEvent>, Order
             log.warn(
                     "publishEvent sends a shared instance of {} to the broker, which WarrenTemplate also sends or a"
                             + " listener has received. If that is the same event, it is handled twice, or without end if the"
-                            + " listener passes it on after its commit or on another thread. In that case, {}",
+                            + " listener passes it on after its commit or on another thread. Only in that case, {}",
                     type.getName(),
                     TURN_OFF);
         }
@@ -165,7 +166,7 @@ final class DomainEvents implements ApplicationListener<ApplicationEvent>, Order
                     log.warn(
                             "Spring events of {} are published automatically, although {}. That bean was created late, so"
                                     + " each event may be sent twice, once as it was before the bean changed it. If the bean"
-                                    + " forwards them, add @Lazy(false) to it, or {}. Otherwise set warren.domain-events=always",
+                                    + " forwards them, add @Lazy(false) to it, or {}. If it forwards none, set warren.domain-events=always",
                             event.getName(),
                             ForwardingListeners.describe(bean),
                             TURN_OFF);

@@ -24,6 +24,7 @@ class AliasWarningTest {
             1 | true  | ParamRenamed    | {"order":"A","discountCode":"SECRET"}
             1 | true  | Nested          | {"lines":[{"order":"A","discountCode":"SECRET"}]}
             1 | true  | RequiredRenamed | {"orderId":"SECRET","paid":true}
+            1 | true  | ThrowingRenamed | {"amount":5}
             0 | false | ParamRenamed    | {"order":"A","discountCode":"SECRET"}
             0 | true  | ParamRenamed    | {"order":"A","coupon":"TEN","discountCode":"SECRET"}
             0 | true  | SameNames       | {"coupon":"a","discountCode":"b","line":{"order":"A"}}
@@ -49,7 +50,7 @@ class AliasWarningTest {
         assertThat(log.list)
                 .map(ILoggingEvent::getFormattedMessage)
                 .hasSize(warnings)
-                .allSatisfy(it -> assertThat(it).contains("Renamed was filled").doesNotContain("SECRET"));
+                .allSatisfy(it -> assertThat(it).contains("Renamed is also filled").doesNotContain("SECRET"));
     }
 
     @Test

@@ -212,7 +212,8 @@ public final class Migrations {
     private RuntimeException notTheOwner(SQLException refusal, Series scripts) {
         String byAdministrator =
                 " If an administrator owns Warren's tables, have them apply the output of dev.warren.Tables VERSION,"
-                        + " with the highest version in messaging_schema_history or 0. Otherwise Warren must migrate them.";
+                        + " with the highest version in messaging_schema_history or 0, and grant this role access."
+                        + " Otherwise Warren must migrate them.";
         String role = settings.username() == null
                 ? "the role of datasources.default"
                 : "role " + settings.username() + " (messaging.migrations.username)";
