@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 /** The CPU time that some processes use from now on. Processes that begin or end meanwhile are left out. */
-final class CpuTime {
+public final class CpuTime {
 
     private final Map<ProcessHandle, Duration> before = new HashMap<>();
 
@@ -21,7 +21,7 @@ final class CpuTime {
         return new CpuTime(Stream.of(ProcessHandle.current()));
     }
 
-    static CpuTime ofServer(DataSource database) throws SQLException {
+    public static CpuTime ofServer(DataSource database) throws SQLException {
         long backend = Sql.select(database, "select pg_backend_pid() as pid", row -> row.number("pid"))
                 .getFirst();
         return withChildren(ProcessHandle.of(backend)
@@ -35,7 +35,7 @@ final class CpuTime {
         return new CpuTime(Stream.concat(Stream.of(process), process.descendants()));
     }
 
-    double millisPer(int times) {
+    public double millisPer(int times) {
         long millis = before.entrySet().stream()
                 .flatMap(it -> it.getKey().info().totalCpuDuration().map(used -> used.minus(it.getValue())).stream())
                 .mapToLong(Duration::toMillis)
