@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-// manual:begin
 class FixturesIT extends FixtureTest {
 
     FixturesIT() {
@@ -55,4 +54,3 @@ class FixturesIT extends FixtureTest {
         }
     }
 }
-// manual:end

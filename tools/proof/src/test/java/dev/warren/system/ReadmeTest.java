@@ -17,7 +17,6 @@ class ReadmeTest {
     @CsvSource({
         "README.md, library/core/src/test/java/dev/warren/ReadmeExampleIT.java",
         "docs/getting-started/replay-a-fixture.md, examples/loyalty/src/test/java/com/example/loyalty/PointsTest.java",
-        "docs/reference/development.md, user-service/src/test/java/dev/warren/users/FixturesIT.java",
         "docs/shop/new-service.md, user-service/src/main/java/dev/warren/users/UserService.java",
         "docs/shop/events.md, order-service/src/test/java/dev/warren/orders/RabbitListenerIT.java",
         "docs/library/quickstart.md, examples/plain-java/src/main/java/com/example/shop/Shop.java",
