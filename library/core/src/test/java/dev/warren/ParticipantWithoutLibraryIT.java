@@ -73,6 +73,7 @@ class ParticipantWithoutLibraryIT {
                 new BasicProperties.Builder().contentType("application/json").deliveryMode(2);
         var headers = new HashMap<String, Object>();
         headers.put("cloudEvents:specversion", "1.0");
+        headers.put("cloudEvents:sequence", "1");
         headers.put("cloudEvents:id", UUID.randomUUID().toString());
         headers.put("cloudEvents:source", "/rooms");
         headers.put("cloudEvents:type", "room.reserved.v1");
