@@ -7,17 +7,24 @@ import dev.warren.local.Await;
 import dev.warren.messaging.recovery.RecoveryPeriod;
 import dev.warren.saga.ReplyMatching;
 import dev.warren.saga.SagaDefinition;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /** A restored instance gets all its replies before it has sent any of its commands again. */
 @Tag("slow")
@@ -75,6 +82,15 @@ class RestoredRepliesIT {
                                 .completesOn(Shipped.class, (it, reply) -> it.shipped())
                                 .timeout(DAY)
                                 .noCompensation()))),
+        REFUSAL_AFTER_SUCCESS(saga -> saga.forEach(
+                "ship",
+                it -> List.of("refused last", "shipped first"),
+                it -> it,
+                s -> s.publish(Ship.class, it -> new Ship(it.data().id(), it.item()))
+                        .completesOn(Shipped.class)
+                        .failsOn(Refused.class)
+                        .timeout(DAY)
+                        .compensate(Recall.class, it -> new Recall(it.data().id())))),
         REFUSAL_AND_CONFIRMATION(saga -> saga.matchReplies(ReplyMatching.BY_COMMAND)
                 .step(
                         "first",
@@ -108,17 +124,31 @@ class RestoredRepliesIT {
 
     private final Instant began = Instant.now();
     private final List<String> commands = new CopyOnWriteArrayList<>();
+    private final AtomicReference<UUID> postponed = new AtomicReference<>();
     private final Warren depot = warehouse.start(Warren.service("depot")
             .database(warehouse.newDatabase())
             .broker(warehouse.vhost.amqpUri().toString())
             .publishes(Approved.class, Shipped.class, Refused.class, Recalled.class)
-            .on(Recall.class, (it, transaction) -> transaction.publish(new Recalled(it.id())))
-            .on(Ship.class, (it, transaction) -> {
-                commands.add(it.item());
-                transaction.publish(it.item().equals("sold out") ? new Refused(it.id()) : new Shipped(it.id()));
-            }));
+            .on(Recall.class, (it, transaction) -> {
+                commands.add("recall");
+                transaction.publish(new Recalled(it.id()));
+            })
+            .on(Ship.class, this::ship));
 
     RestoredRepliesIT() throws Exception {}
+
+    private void ship(Ship command, Warren.Transaction transaction) throws SQLException {
+        commands.add(command.item());
+        switch (command.item()) {
+            case "sold out" -> transaction.publish(new Refused(command.id()));
+            case "refused last" -> postponed.set(transaction.message().id());
+            case "shipped first" -> {
+                transaction.publish(new Shipped(command.id()));
+                depot.reply(transaction.connection(), postponed.get(), new Refused(command.id()));
+            }
+            default -> transaction.publish(new Shipped(command.id()));
+        }
+    }
 
     @ParameterizedTest
     @EnumSource
@@ -148,6 +178,62 @@ class RestoredRepliesIT {
                 .doesNotContain("earlyReplies");
     }
 
+    @Test
+    void a_reply_from_before_the_start_is_reported() throws Exception {
+        runAndRestore(Shape.BY_COMMAND);
+        warehouse.execute("delete from warren_sagas; delete from inbox");
+
+        try (var warnings = new Warnings()) {
+            Warren warren = start(Shape.BY_COMMAND);
+            warren.recovery().recover(new RecoveryPeriod(began, Instant.now()), Set.of("depot.shipped.v1"), "alice");
+            warren.awaitIdle(Await.LIMIT);
+
+            assertThat(warnings.containing("a restore has undone, but its instance has not started"))
+                    .hasSize(1);
+        }
+        assertThat(warehouse.texts("select key from warren_sagas")).isEmpty();
+    }
+
+    @Test
+    void the_latest_release_continues_an_instance_that_keeps_a_reply(@TempDir Path folder) throws Exception {
+        runAndRestore(Shape.BY_COMMAND);
+        assertThat(stored()).contains("earlyReplies");
+
+        var database = warehouse.database;
+        Path output = folder.resolve("output");
+        int exitCode = ReleasedLibrary.LATEST
+                .program(
+                        Cancel.class,
+                        database.getJdbcUrl(),
+                        database.getUsername(),
+                        database.getPassword(),
+                        warehouse.vhost.amqpUri().toString())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start()
+                .waitFor();
+
+        assertThat(exitCode).as(Files.readString(output)).isZero();
+        assertThat(warehouse.texts(RESULT)).singleElement().asString().startsWith("COMPENSATED");
+    }
+
+    static final class Cancel {
+        public static void main(String[] arguments) throws Exception {
+            var database = new PGSimpleDataSource();
+            database.setUrl(arguments[0]);
+            database.setUser(arguments[1]);
+            database.setPassword(arguments[2]);
+            var saga = Shape.BY_COMMAND.saga;
+            try (var warren = Warren.service("stock")
+                    .database(database)
+                    .broker(arguments[3])
+                    .saga(saga)
+                    .start()) {
+                warren.transact(it -> warren.cancelSaga(it, saga, "a", "rolled back"));
+            }
+        }
+    }
+
     /** Recovers only the replies, and returns the result from before the restore. */
     private List<String> runAndRestore(Shape shape) throws Exception {
         Warren before = start(shape);
@@ -160,12 +246,15 @@ class RestoredRepliesIT {
         List<String> result = await().until(() -> warehouse.texts(RESULT), it -> !it.isEmpty());
         assertThat(stored()).doesNotContain("kept");
         before.close();
+        depot.awaitIdle(Await.LIMIT);
         backup.restore(warehouse.database);
 
         try (Warren warren = start(shape)) {
-            Set<String> replies = shape == Shape.REFUSAL_AND_CONFIRMATION
-                    ? Set.of("depot.shipped.v1", "depot.refused.v1", "depot.recalled.v1")
-                    : Set.of("depot.shipped.v1");
+            Set<String> replies = switch (shape) {
+                case REFUSAL_AND_CONFIRMATION -> Set.of("depot.shipped.v1", "depot.refused.v1", "depot.recalled.v1");
+                case REFUSAL_AFTER_SUCCESS -> Set.of("depot.shipped.v1", "depot.refused.v1");
+                case BY_COMMAND, LIST, LOOP -> Set.of("depot.shipped.v1");
+            };
             warren.recovery().recover(new RecoveryPeriod(began, Instant.now()), replies, "alice");
             warren.awaitIdle(Await.LIMIT);
         }

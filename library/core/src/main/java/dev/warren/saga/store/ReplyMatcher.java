@@ -84,6 +84,14 @@ record ReplyMatcher(
         return null;
     }
 
+    boolean namesOwnSagaAndKey() {
+        if (origin == null || !CommandKeys.hash(reply.key()).equals(origin.causeKey())) {
+            return false;
+        }
+        SagaReplies sender = SagaReplies.parse(origin.causeReplies());
+        return sender != null && sender.saga().equals(program.name());
+    }
+
     private Result byCommand(Step<?> step) {
         for (UUID command : Stream.concat(Stream.ofNullable(cause), Stream.ofNullable(answered()))
                 .toList()) {

@@ -4,6 +4,7 @@ import com.fasterxml.uuid.Generators;
 import com.fasterxml.uuid.impl.TimeBasedEpochGenerator;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.NonRetryableException;
+import dev.warren.messaging.PublishedEvent;
 import dev.warren.messaging.batch.PostponedException;
 import dev.warren.messaging.consume.SagaOrigin;
 import dev.warren.messaging.consume.StackTraces;
@@ -24,6 +25,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One decision of a saga with steps in a running service. Not thread-safe. */
@@ -110,16 +113,11 @@ final class StepsDecision<T> implements Execution<T> {
         state = first.state();
         message = null;
         isUsingEarlyReply = true;
-        for (int i = 0; i < events.size(); i++) {
-            var command = commands.get(events.get(i).sequence());
-            for (EarlyReply reply : List.copyOf(early)) {
-                if (command != null
-                        && command.id().equals(reply.command())
-                        && use(reply, now) instanceof Decision.Decided<SagaState<T>, SagaCall> it) {
-                    state = it.state();
-                    events.addAll(it.published());
-                    calls.addAll(it.effects());
-                }
+        for (EarlyReply reply = nextEarlyReply(events); reply != null; reply = nextEarlyReply(events)) {
+            if (use(reply, now) instanceof Decision.Decided<SagaState<T>, SagaCall> it) {
+                state = it.state();
+                events.addAll(it.published());
+                calls.addAll(it.effects());
             }
         }
         SagaState<T> last = state;
@@ -128,6 +126,18 @@ final class StepsDecision<T> implements Execution<T> {
             early.clear();
         }
         return Decision.Decided.of(last, events, calls);
+    }
+
+    /** Keeps the order of arrival. A refusal that overtook a success would make the step be compensated twice. */
+    private @Nullable EarlyReply nextEarlyReply(List<PublishedEvent> events) {
+        var sent = events.stream()
+                .flatMap(it -> Stream.ofNullable(commands.get(it.sequence())))
+                .map(RowDetails.SentCommand::id)
+                .collect(Collectors.toSet());
+        return early.stream()
+                .filter(it -> sent.contains(it.command()))
+                .findFirst()
+                .orElse(null);
     }
 
     private Decision<SagaState<T>, SagaCall> use(EarlyReply reply, Instant now) {
@@ -254,6 +264,9 @@ final class StepsDecision<T> implements Execution<T> {
         UUID unsent = matcher.unsentCommand(result.match());
         if (unsent != null && state != null && keep(unsent, reply.event())) {
             return Decision.become(state);
+        }
+        if (id == null && result.match() instanceof ReplyMatcher.Ignore && matcher.namesOwnSagaAndKey()) {
+            warn(program.eventName(reply.event().getClass()), "its instance has not started");
         }
         var decision = switch (result.match()) {
             case ReplyMatcher.Apply it -> decide(it.input(), now);
