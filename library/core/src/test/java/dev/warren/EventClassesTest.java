@@ -147,6 +147,22 @@ class EventClassesTest {
         }
     }
 
+    enum Day {
+        CLOSED {}
+    }
+
+    @Event("class.day.v1")
+    record DayChanged(Day day) {}
+
+    @Test
+    void a_field_whose_constant_has_a_body_gets_no_warning() {
+        try (var warnings = new Warnings()) {
+            consuming(DayChanged.class).checkEventClasses();
+
+            assertThat(warnings.containing("DayChanged")).isEmpty();
+        }
+    }
+
     @Event("class.holder.v1")
     record Holder(PartlyFluent content, Prefixed other) {}
 

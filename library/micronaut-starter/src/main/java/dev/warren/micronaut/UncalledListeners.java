@@ -47,7 +47,9 @@ final class UncalledListeners {
     }
 
     private static String reason(Class<?> type, BeanDefinition<?> replacement) {
-        String forDecorator = "If it is a decorator, mark it with @Primary instead of @Replaces";
+        String forDecorator =
+                "If it is a decorator, mark it with @Primary instead of @Replaces, and remove its own listeners"
+                        + " that only call the bean";
         Class<?> other = classOf(replacement);
         // The proxy of an interface extends Object.
         if (factoryOf(replacement).isEmpty() && !other.equals(type) && !other.equals(Object.class)) {
@@ -73,8 +75,9 @@ final class UncalledListeners {
                     .flatMap(it -> factoryOf(it).stream())
                     .forEach(factory ->
                             warn(("%1$s creates a bean of %2$s, but the listeners are called on another instance, which"
-                                            + " lacks that configuration. If only one method creates it, add @Singleton and"
-                                            + " @Replaces(%3$s.class) to that method. Otherwise remove the scope from %3$s,"
+                                            + " lacks that configuration. Ignore this if the factory's bean should get no events."
+                                            + " If only that bean should, add @Singleton and"
+                                            + " @Replaces(%3$s.class) to its method. If several should, remove the scope from %3$s,"
                                             + " and move @WarrenListener to a @Singleton that injects List<%3$s>")
                                     .formatted(factory.getName(), type.getName(), type.getSimpleName())));
         }

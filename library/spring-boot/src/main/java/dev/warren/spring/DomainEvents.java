@@ -31,6 +31,7 @@ final class DomainEvents implements ApplicationListener<ApplicationEvent>, Order
 
     private static final String TURN_OFF = "first move every domain event to WarrenTemplate.publish, and then set"
             + " warren.domain-events=never, which stops sending them all."
+            + " The template needs @Transactional, with REQUIRES_NEW after a commit."
             + " Keep publishEvent too where Spring's listeners need it";
 
     /** The values of {@code warren.domain-events}. */
@@ -143,10 +144,10 @@ final class DomainEvents implements ApplicationListener<ApplicationEvent>, Order
         if (leftToApplication.putIfAbsent(event, listener.isPresent()) == null && listener.isPresent()) {
             log.warn(
                     "Spring events of {} are not published automatically, because {}. Set warren.domain-events=always"
-                            + " to publish them anyway, or warren.domain-events=never if the application publishes its"
-                            + " events itself",
+                            + " to publish them anyway. To end this warning otherwise, {}",
                     event.getName(),
-                    listener.get());
+                    listener.get(),
+                    TURN_OFF);
         }
         return listener.isPresent();
     }

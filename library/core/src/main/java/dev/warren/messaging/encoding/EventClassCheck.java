@@ -53,7 +53,8 @@ public final class EventClassCheck {
         warnOfHiddenFields(event, shape, "read", part -> codec.unreadFields(event, part));
         // Only a warning, because the field may always be null. Otherwise its events become dead letters.
         shape.parts().stream()
-                .filter(part -> !part.equals(event))
+                .filter(part -> !part.equals(event)
+                        && EventClass.whyConstantIsNoEvent(part).isEmpty())
                 .forEach(part -> codec.cannotCreate(event, part)
                         .ifPresent(it -> log.warn(
                                 "{} cannot be read if it contains a {}: {}. Such events become dead letters." + " {}",
