@@ -7,6 +7,7 @@ import dev.warren.Warehouse.Arrived;
 import dev.warren.local.Await;
 import dev.warren.messaging.recovery.Gap;
 import dev.warren.messaging.recovery.RecoveryPeriod;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,16 +29,41 @@ class RestoredDeadlinesIT {
     @AutoClose
     private final Warehouse warehouse = new Warehouse();
 
-    private final List<String> blocks = Pattern.compile("(?s)```sql\n(.*?)```")
-            .matcher(Files.readString(Path.of("../../docs/library/recovery.md")))
-            .results()
-            .map(it -> it.group(1))
-            .toList();
+    private final List<String> blocks = sqlOf("library/recovery.md");
     private final String setAside = blocks.get(0);
     private final String giveBack = blocks.get(1);
     private final String check = blocks.get(2);
 
     RestoredDeadlinesIT() throws Exception {}
+
+    private static List<String> sqlOf(String page) throws IOException {
+        return Pattern.compile("(?s)```sql\n(.*?)```")
+                .matcher(Files.readString(Path.of("../../docs", page)))
+                .results()
+                .map(it -> it.group(1))
+                .toList();
+    }
+
+    @Test
+    void only_the_starting_events_that_were_due_before_the_stop_are_deleted() throws Exception {
+        Instant stop = Instant.now().plus(Duration.ofDays(2));
+        Warren before = warehouse.start(warehouse.stock().publishes(Overdue.class));
+        before.transact(it -> before.publishAt(stop.minusSeconds(1), it, new Overdue("started")));
+        before.transact(it -> before.publishAt(stop.plusSeconds(1), it, new Overdue("later")));
+        before.close();
+        warehouse.execute(setAside);
+
+        List<String> deleted = warehouse.texts(sqlOf("reference/recovery.md")
+                .getFirst()
+                .replace("billing.renewal-due.v1", "stock.overdue.v1")
+                .replace("2026-11-21T09:14:00Z", stop.toString()));
+
+        assertThat(deleted).singleElement().asString().contains("started");
+        assertThat(warehouse.texts("select convert_from(body, 'UTF8') from outbox where said_at > '3040-01-01'"))
+                .singleElement()
+                .asString()
+                .contains("later");
+    }
 
     @Test
     void delayed_events_wait_until_they_are_returned_and_can_be_cancelled_meanwhile() throws Exception {
