@@ -29,8 +29,8 @@ final class DomainEvents implements ApplicationListener<ApplicationEvent>, Order
 
     private static final Logger log = LoggerFactory.getLogger(DomainEvents.class);
 
-    private static final String TURN_OFF = "first move every domain event to WarrenTemplate.publish, unless a listener"
-            + " forwards it there, and then set"
+    private static final String TURN_OFF = "first move every domain event to WarrenTemplate.publish, unless it"
+            + " already gets there, and then set"
             + " warren.domain-events=never, which stops sending them all."
             + " The template needs @Transactional, with REQUIRES_NEW after a commit."
             + " Keep publishEvent too where Spring's listeners need it";
