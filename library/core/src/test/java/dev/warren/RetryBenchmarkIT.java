@@ -70,7 +70,7 @@ class RetryBenchmarkIT {
             publish(new Failing(i));
         }
         await().until(() -> failures.get() > 20_000);
-        assertThat(measure("20,000 also fail every minute", 5)).isGreaterThan(20_000);
+        assertThat(measure("20,000 also fail every minute", 3)).isGreaterThan(20_000);
     }
 
     /** Returns the number of failed attempts. */
