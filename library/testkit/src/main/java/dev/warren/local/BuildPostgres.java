@@ -19,13 +19,17 @@ final class BuildPostgres {
     /** Names the server's folder, which holds its port and password. */
     static final String VARIABLE = "WARREN_TEST_POSTGRES";
 
-    /** No test crashes or replicates this server. {@code synchronous_commit} stays on, because services check it. */
+    /**
+     * No test crashes or replicates this server. {@code synchronous_commit} stays on, because services check it.
+     * Autovacuum would analyze the catalogs of each short-lived database.
+     */
     private static final String SETTINGS = """
             max_connections = 1000
             fsync = off
             full_page_writes = off
             wal_level = minimal
             max_wal_senders = 0
+            autovacuum = off
             """;
 
     private static final String DATABASES = """
@@ -58,7 +62,7 @@ final class BuildPostgres {
                 + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong(), 12);
     }
 
-    /** Drops the databases of JVMs that have exited. Each takes 8 MB, and autovacuum visits it once a minute. */
+    /** Drops the databases of JVMs that have exited. Each takes 8 MB. */
     static void dropAbandoned(LocalPostgres server) {
         try (var connection = server.connectAsSuperuser("postgres");
                 var sql = connection.createStatement()) {

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Drops the databases that a test class has created on its own thread when the class ends, unless they are still in use.
- * Autovacuum starts a process for each database once a minute, which takes much of a processor with hundreds of them.
+ * Each takes 8 MB, and a server with autovacuum starts a process for it once a minute.
  *
  * <p>JUnit's extension auto-detection loads this class. It does nothing unless the configuration parameter
  * {@code warren.test.drop-databases} is {@code true}, as in Warren's own build.

@@ -22,7 +22,8 @@ record OwnedDatabase(String name, DatabaseRole owner, DatabaseRole application) 
             login(sql, application);
             String quotedName = sql.enquoteIdentifier(name, true);
             if (!exists(sql, "select 1 from pg_database where datname = " + sql.enquoteLiteral(name))) {
-                sql.execute("create database " + quotedName + " owner " + sql.enquoteIdentifier(owner.name(), true));
+                sql.execute("create database %s owner %s strategy %s"
+                        .formatted(quotedName, sql.enquoteIdentifier(owner.name(), true), strategy(sql)));
             }
             sql.execute("revoke all on database postgres, template1 from public");
         }
@@ -33,9 +34,15 @@ record OwnedDatabase(String name, DatabaseRole owner, DatabaseRole application) 
         try (Statement sql = connection.createStatement()) {
             login(sql, owner);
             login(sql, application);
-            sql.execute("create database %s template %s"
-                    .formatted(sql.enquoteIdentifier(name, true), sql.enquoteIdentifier(template, true)));
+            sql.execute("create database %s template %s strategy %s"
+                    .formatted(
+                            sql.enquoteIdentifier(name, true), sql.enquoteIdentifier(template, true), strategy(sql)));
         }
+    }
+
+    /** Copying the files takes less than half the CPU time. It forces two checkpoints, which are cheap without fsync. */
+    private static String strategy(Statement sql) throws SQLException {
+        return exists(sql, "select 1 where current_setting('fsync') = 'off'") ? "file_copy" : "wal_log";
     }
 
     /** By a superuser, connected to this database. */
