@@ -17,6 +17,7 @@ import dev.warren.saga.SagaDefinition;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,9 @@ class LargeSagasIT {
 
     private static final SagaDefinition<Order> SAGA =
             saga("order").step("pay", s -> s.completesOn(Charged.class).timeout(ofHours(1)));
+
+    /** The service needs over 20 seconds of CPU time, and gets less than a fifth of a core in the full test run. */
+    private static final Duration LIMIT = Await.LIMIT.multipliedBy(5);
 
     @AutoClose
     private final Workshop workshop = new Workshop();
@@ -61,7 +65,7 @@ class LargeSagasIT {
                 .redirectOutput(log.toFile())
                 .start();
         try {
-            await().until(() -> !process.isAlive());
+            await().atMost(LIMIT).until(() -> !process.isAlive());
             assertThat(process.exitValue()).as(Files.readString(log)).isZero();
         } finally {
             process.destroyForcibly();
@@ -86,7 +90,7 @@ class LargeSagasIT {
                     .isEqualTo(401);
             Sql.transact(database, it -> Sql.update(it, """
                     update warren_sagas set deadline = now(), progress = regexp_replace(progress::text, '"due":\\d+', '"due":1')::json"""));
-            await().atMost(Await.LIMIT).until(() -> warren.sagas().waiting().isEmpty());
+            await().atMost(LIMIT).until(() -> warren.sagas().waiting().isEmpty());
         }
     }
 }
