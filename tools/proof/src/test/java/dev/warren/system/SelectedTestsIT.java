@@ -3,7 +3,6 @@ package dev.warren.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.local.Command;
-import dev.warren.system.rig.NeedsNoSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,10 +14,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Runs {@code ./warren test NAME} with the real root POM on two small modules, of which "app" depends on "base". */
 @Tag("slow")
-@NeedsNoSystem
+@Execution(ExecutionMode.CONCURRENT)
 class SelectedTestsIT {
     private static final List<String> BUILD_FILES = List.of(
             "warren",
@@ -96,7 +97,7 @@ class SelectedTestsIT {
     void neither_a_failure_nor_a_crash_hides_the_results_of_a_dependent_module() throws IOException {
         // It ends only after the test of "app", which therefore must not wait for it.
         writeTest("base", "BaseTest", """
-                assertTimeoutPreemptively(java.time.Duration.ofMinutes(2), () -> {
+                assertTimeoutPreemptively(java.time.Duration.ofMinutes(15), () -> {
                     while (!new java.io.File("../app/target/surefire-reports/AppTest.txt").exists()) Thread.sleep(100);
                 });
                 fail("1 < 2");""");
@@ -143,7 +144,9 @@ class SelectedTestsIT {
     }
 
     private String run(int exitCode, String name, String... options) {
-        var words = new ArrayList<>(List.of(project.resolve("warren").toString(), "test", name));
+        // The builds take only the CPU time that the shops of the other tests leave.
+        var words = new ArrayList<>(
+                List.of("nice", "-n", "19", project.resolve("warren").toString(), "test", name));
         words.addAll(List.of(options));
         var outcome = new Command(words, Map.of()).run();
         String output = String.join("\n", outcome.lines());

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -21,11 +22,13 @@ import org.apache.maven.lifecycle.internal.ReactorBuildStatus;
 import org.apache.maven.lifecycle.internal.ReactorContext;
 import org.apache.maven.lifecycle.internal.TaskSegment;
 import org.apache.maven.lifecycle.internal.builder.Builder;
+import org.apache.maven.plugin.MojoExecution;
 import org.slf4j.LoggerFactory;
 
 /**
  * Packages all modules, and then tests them from one queue, the largest first. Maven 3's own builders start a module
- * only after the tests of all its dependencies. A module with the property {@code test.alone} comes after the queue.
+ * only after the tests of all its dependencies. A module with the property {@code test.alone} is the last in the queue,
+ * and its integration tests run after all others.
  */
 @Named("test-queue")
 final class TestQueue implements Builder {
@@ -52,23 +55,22 @@ final class TestQueue implements Builder {
         if (session.getResult().hasExceptions()) {
             return;
         }
-        phases.selectTests();
         // A module that fails must not stop the others, but must still decide the exit code.
         session.getRequest().setReactorFailureBehavior(MavenExecutionRequest.REACTOR_FAIL_NEVER);
         var threads = Executors.newFixedThreadPool(session.getRequest().getDegreeOfConcurrency());
         try {
             List<? extends Future<?>> runs = StreamSupport.stream(modules.spliterator(), false)
-                    .filter(module -> !runsAlone(module))
-                    .sorted(Comparator.comparingLong(
-                            it -> -size(new File(it.getProject().getBasedir(), "src/test"))))
-                    .map(module -> threads.submit(() -> test(module, session, reactor)))
+                    .sorted(Comparator.comparing(TestQueue::runsAlone)
+                            .thenComparingLong(
+                                    it -> -size(new File(it.getProject().getBasedir(), "src/test"))))
+                    .map(module -> threads.submit(() -> test(module, stepsInQueue(module), session, reactor)))
                     .collect(Collectors.toList());
             for (Future<?> run : runs) {
                 run.get();
             }
             for (ProjectSegment module : modules) {
                 if (runsAlone(module)) {
-                    test(module, session, reactor);
+                    test(module, Phases.INTEGRATION_TESTS, session, reactor);
                 }
             }
         } finally {
@@ -77,7 +79,13 @@ final class TestQueue implements Builder {
         }
     }
 
-    private void test(ProjectSegment module, MavenSession session, ReactorContext reactor) {
+    private static Predicate<MojoExecution> stepsInQueue(ProjectSegment module) {
+        return runsAlone(module) ? Phases.TESTS.and(Phases.INTEGRATION_TESTS.negate()) : Phases.TESTS;
+    }
+
+    private void test(
+            ProjectSegment module, Predicate<MojoExecution> steps, MavenSession session, ReactorContext reactor) {
+        phases.select(module.getProject(), steps);
         long start = System.nanoTime();
         moduleBuilder.buildProject(module.getSession(), session, reactor, module.getProject(), module.getTaskSegment());
         Path folder = Path.of(session.getExecutionRootDirectory())
