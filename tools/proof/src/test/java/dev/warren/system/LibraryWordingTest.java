@@ -2,6 +2,7 @@ package dev.warren.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,15 +51,21 @@ class LibraryWordingTest {
         assertThat(found).isEmpty();
     }
 
-    private static List<Path> sources() throws IOException {
-        try (var library = Files.walk(PROJECT.resolve("library"));
-                var schema = Files.walk(PROJECT.resolve("events-schema"))) {
-            List<Path> sources = Stream.concat(library, schema)
-                    .filter(file -> file.toString().matches(".*/src/main/.*\\.java"))
-                    .toList();
-            assertThat(sources).isNotEmpty();
-            return sources;
-        }
+    private static List<Path> sources() {
+        List<Path> sources = Stream.of("library", "events-schema")
+                .flatMap(folder -> filesOutsideTarget(PROJECT.resolve(folder).toFile()))
+                .filter(file -> file.toString().matches(".*/src/main/.*\\.java"))
+                .toList();
+        assertThat(sources).isNotEmpty();
+        return sources;
+    }
+
+    /** The tests of other modules delete files in {@code target} meanwhile, which would fail {@link Files#walk}. */
+    private static Stream<Path> filesOutsideTarget(File file) {
+        File[] children = file.listFiles(it -> !it.getName().equals("target"));
+        return children == null
+                ? Stream.of(file.toPath())
+                : Stream.of(children).flatMap(LibraryWordingTest::filesOutsideTarget);
     }
 
     private static String text(Path source) throws IOException {

@@ -16,10 +16,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Runs {@code ./warren test NAME} with the real root POM on two small modules, of which "app" depends on "base". */
 @Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
+@ResourceLock("one build at a time")
 class SelectedTestsIT {
     private static final List<String> BUILD_FILES = List.of(
             "warren",

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import javax.inject.Inject;
 import javax.inject.Named;
+import org.apache.maven.execution.BuildFailure;
 import org.apache.maven.execution.MavenExecutionRequest;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.lifecycle.internal.LifecycleModuleBuilder;
@@ -69,7 +70,8 @@ final class TestQueue implements Builder {
                 run.get();
             }
             for (ProjectSegment module : modules) {
-                if (runsAlone(module)) {
+                if (runsAlone(module)
+                        && !(session.getResult().getBuildSummary(module.getProject()) instanceof BuildFailure)) {
                     test(module, Phases.INTEGRATION_TESTS, session, reactor);
                 }
             }

@@ -11,12 +11,17 @@ import dev.warren.local.TestSeed;
 import dev.warren.local.TestTool;
 import dev.warren.system.rig.BesideTheSharedRig;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The short form of {@code ./warren chaos --handlers}: each fault once. */
+/**
+ * The short form of {@code ./warren chaos --handlers}: each fault once. It comes first, because it needs no shop, and
+ * other shops start faster after the shared one has written the CDS archives.
+ */
 @BesideTheSharedRig
+@Order(0)
 @Tag("slow")
 @ExtendWith(NeedsLocalNode.class)
 class HandlerChaosIT {
