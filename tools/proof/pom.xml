@@ -16,8 +16,8 @@
         <test.units>concurrent</test.units>
         <!-- Most share one running system. -->
         <test.classes>same_thread</test.classes>
-        <!-- The others take turns by their locks. Each needs a thread, or those that wait for one lock keep all others from starting. -->
-        <test.threads>50</test.threads>
+        <!-- With many more, all other classes would race for their locks at once, whatever their @Order. -->
+        <test.threads>8</test.threads>
         <!-- Of its unit tests: the simulated world works for long, though not long enough for deep inlining. -->
         <test.compiler>-XX:MaxInlineLevel=5 -XX:FreqInlineSize=60 -XX:InlineSmallCode=700 -XX:Tier4InvocationThreshold=20000 -XX:Tier4CompileThreshold=60000</test.compiler>
         <test.examples>false</test.examples>

@@ -3,6 +3,7 @@ package dev.warren.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.local.Command;
+import dev.warren.system.rig.SharedRig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock("one build at a time")
+@Order(SharedRig.LAST_BUT_ONE)
 class SelectedTestsIT {
     private static final List<String> BUILD_FILES = List.of(
             "warren",
@@ -146,7 +149,7 @@ class SelectedTestsIT {
     }
 
     private String run(int exitCode, String name, String... options) {
-        // The builds take only the CPU time that the shops of the other tests leave.
+        // The builds take only the CPU time that the last tests with a shop leave.
         var words = new ArrayList<>(
                 List.of("nice", "-n", "19", project.resolve("warren").toString(), "test", name));
         words.addAll(List.of(options));

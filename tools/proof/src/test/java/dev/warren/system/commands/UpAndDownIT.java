@@ -47,7 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The real broker, database and mail sink with stand-ins for the services, in a project folder of their own. */
 @NeedsNoSystem
-@Order(NeedsNoSystem.LATE)
+@Order(Order.DEFAULT)
 @Tag("slow")
 class UpAndDownIT {
     private static final List<Integer> PORTS = List.of(5672, 15672, 8080, 8081, 8082, 8083, 8084, 1025, 8025);
