@@ -90,7 +90,7 @@ class LargeSagasIT {
                     .isEqualTo(401);
             Sql.transact(database, it -> Sql.update(it, """
                     update warren_sagas set deadline = now(), progress = regexp_replace(progress::text, '"due":\\d+', '"due":1')::json"""));
-            await().atMost(LIMIT).until(() -> warren.sagas().waiting().isEmpty());
+            await().atMost(Await.LIMIT).until(() -> warren.sagas().waiting().isEmpty());
         }
     }
 }

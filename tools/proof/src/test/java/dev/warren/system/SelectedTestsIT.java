@@ -50,6 +50,9 @@ class SelectedTestsIT {
     @TempDir
     private Path project;
 
+    /** A build without a time limit takes only the CPU time that the last tests with a shop leave. */
+    private String niceness = "19";
+
     @BeforeEach
     void createProject() throws IOException {
         for (String file : BUILD_FILES) {
@@ -100,9 +103,10 @@ class SelectedTestsIT {
 
     @Test
     void neither_a_failure_nor_a_crash_hides_the_results_of_a_dependent_module() throws IOException {
+        niceness = "0";
         // It ends only after the test of "app", which therefore must not wait for it.
         writeTest("base", "BaseTest", """
-                assertTimeoutPreemptively(java.time.Duration.ofMinutes(15), () -> {
+                assertTimeoutPreemptively(java.time.Duration.ofMinutes(2), () -> {
                     while (!new java.io.File("../app/target/surefire-reports/AppTest.txt").exists()) Thread.sleep(100);
                 });
                 fail("1 < 2");""");
@@ -149,9 +153,8 @@ class SelectedTestsIT {
     }
 
     private String run(int exitCode, String name, String... options) {
-        // The builds take only the CPU time that the last tests with a shop leave.
         var words = new ArrayList<>(
-                List.of("nice", "-n", "19", project.resolve("warren").toString(), "test", name));
+                List.of("nice", "-n", niceness, project.resolve("warren").toString(), "test", name));
         words.addAll(List.of(options));
         var outcome = new Command(words, Map.of()).run();
         String output = String.join("\n", outcome.lines());
