@@ -1,5 +1,6 @@
 package dev.warren;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.requests.Request;
@@ -10,7 +11,6 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
 import javax.sql.DataSource;
-import org.postgresql.ds.PGSimpleDataSource;
 
 /**
  * A service whose handler fails twice for each event. Its {@code main} runs on the released library, so this class uses
@@ -65,15 +65,17 @@ final class ReleasedDepot {
 
     /** Prints the definitions, or with a database and a broker, publishes an event and runs until its input ends. */
     public static void main(String[] arguments) throws IOException, SQLException, InterruptedException {
-        var database = new PGSimpleDataSource();
+        var database = new HikariDataSource();
         if (arguments.length == 0) {
             System.out.print(depot(database, "released").definitions("VHOST"));
             return;
         }
-        database.setUrl(arguments[0]);
-        database.setUser(arguments[1]);
+        database.setJdbcUrl(arguments[0]);
+        database.setUsername(arguments[1]);
         database.setPassword(arguments[2]);
-        try (var warren = depot(database, "released").broker(arguments[3]).start()) {
+        database.setMinimumIdle(0);
+        try (database;
+                var warren = depot(database, "released").broker(arguments[3]).start()) {
             warren.awaitBroker(Duration.ofMinutes(2));
             Sql.transact(database, transaction -> {
                 warren.publish(transaction, new Crate("released"));
