@@ -52,17 +52,20 @@ public enum TestTool {
     private static final List<String> SERVERS = List.of("/usr/local/sbin", "/usr/sbin", "/sbin");
 
     private final List<String> names;
+    private final List<String> packages;
     private final String where;
     private final Supplier<Optional<String>> source;
 
     TestTool(List<String> names, String... packages) {
         this.names = names;
+        this.packages = List.of(packages);
         this.where = "Debian, Ubuntu: sudo apt-get install " + String.join(" ", packages);
-        this.source = () -> DebianPackage.install(List.of(packages), line -> {});
+        this.source = () -> DebianPackage.install(this.packages, line -> {});
     }
 
     TestTool(UnpackedProgram program, String where) {
         this.names = List.of(program.name());
+        this.packages = List.of();
         this.where = where;
         this.source = () -> program.into(UnpackedProgram.FOLDER);
     }
@@ -91,6 +94,11 @@ public enum TestTool {
 
     String program() {
         return names.getFirst();
+    }
+
+    /** Returns its Debian packages, or none if it comes from elsewhere. */
+    List<String> packages() {
+        return packages;
     }
 
     /** What to tell whose test was left out. */

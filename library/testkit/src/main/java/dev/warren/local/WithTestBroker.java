@@ -195,6 +195,7 @@ public final class WithTestBroker {
      * that need them are left out.
      */
     private static List<TestTool> missingTools(List<TestTool> needed) {
+        installTogether(needed);
         List<TestTool> missing = new ArrayList<>();
         Set<String> reasons = new LinkedHashSet<>();
         for (TestTool tool : needed) {
@@ -213,5 +214,18 @@ public final class WithTestBroker {
         }
         reasons.forEach(System.out::println);
         return missing;
+    }
+
+    /** Each call of apt-get reads the package lists and runs the triggers, so one call for all packages is faster. */
+    private static void installTogether(List<TestTool> needed) {
+        List<String> packages = needed.stream()
+                .filter(tool -> tool.find().isEmpty())
+                .flatMap(tool -> tool.packages().stream())
+                .toList();
+        if (packages.size() > 1 && DebianPackage.whyNotAllowed().isEmpty()) {
+            System.out.println("Installing packages that some tests need: " + String.join(" ", packages));
+            DebianPackage.install(packages, line -> {})
+                    .ifPresent(reason -> System.out.println(reason + "\nEach program is now installed separately."));
+        }
     }
 }
