@@ -2,6 +2,9 @@
 import { posix as path } from 'node:path';
 import { localLinks, pagePath, sitePath } from '../manual.js';
 
+// Each page is rendered for the server, the browser and the search, and highlighting takes most of that time.
+const highlighted = new Map();
+
 export function githubMarkdown(md) {
   const { rules } = md.renderer;
   const { escapeHtml } = md.utils;
@@ -30,6 +33,13 @@ export function githubMarkdown(md) {
     const html = tokens[at].content;
     if (html.startsWith('<!--')) return '';
     return /^<(?!br\s*\/?>)/.test(html) ? noInterpolation(escapeHtml(html)) : html;
+  };
+
+  const { highlight } = md.options;
+  md.options.highlight = (...args) => {
+    const key = JSON.stringify(args);
+    if (!highlighted.has(key)) highlighted.set(key, highlight(...args));
+    return highlighted.get(key);
   };
 
   const fence = rules.fence;
