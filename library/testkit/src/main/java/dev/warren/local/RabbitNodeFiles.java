@@ -155,7 +155,8 @@ record RabbitNodeFiles(Path folder) {
         Map<String, String> environment = environment(installation, state);
         environment.put("ERL_AFLAGS", "-eval 'file:eval(\"" + PRELOAD + "\")'");
         environment.put("ERL_CRASH_DUMP", crashDump().toString());
-        environment.merge("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", " -warren_preload", String::concat);
+        String ofTests = System.getenv().getOrDefault("WARREN_TEST_ERL_ARGS", "");
+        environment.merge("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", " -warren_preload " + ofTests, String::concat);
         return environment;
     }
 
