@@ -68,7 +68,7 @@ class ReleasedBrokerIT {
         "FORMAT_10, false",
         "FORMAT_10_WITH_ADDITIONS, true",
         "FORMAT_10_WITH_ADDITIONS, false",
-        // Format 11 has the same topology, consumers and outbox as format 12, which therefore stands for both.
+        // Formats 11 to 13 have the same topology, consumers and outbox, so the latest stands for all three.
         "LATEST, true",
         "LATEST, false"
     })

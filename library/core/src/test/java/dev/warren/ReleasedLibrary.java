@@ -23,9 +23,8 @@ enum ReleasedLibrary {
     FORMAT_10("10"),
     FORMAT_10_WITH_ADDITIONS("10-with-additions"),
     FORMAT_11("11"),
-
-    /** Its jar is the one that japicmp compares with. */
-    LATEST("12");
+    FORMAT_12("12"),
+    LATEST("13");
 
     private final Path folder;
 
@@ -34,9 +33,7 @@ enum ReleasedLibrary {
     }
 
     String jar() {
-        return this == LATEST
-                ? "src/released/api.jar"
-                : folder.resolve("warren-messaging.jar").toString();
+        return folder.resolve("warren-messaging.jar").toString();
     }
 
     /** Prepares a process that runs a test class with this release in place of the current code. */

@@ -59,7 +59,7 @@ class ReplyMatchingIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"FORMAT_10", "FORMAT_10_WITH_ADDITIONS", "FORMAT_11", "LATEST"})
+    @EnumSource(names = {"FORMAT_10", "FORMAT_10_WITH_ADDITIONS", "FORMAT_11", "FORMAT_12", "LATEST"})
     void the_option_applies_to_the_instances_that_a_release_has_left_in_flight(
             ReleasedLibrary release, @TempDir Path folder) throws Exception {
         Path output = folder.resolve("output");

@@ -57,7 +57,7 @@ class RollingReleaseIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"FORMAT_8", "FORMAT_10", "FORMAT_10_WITH_ADDITIONS", "FORMAT_11", "LATEST"})
+    @EnumSource(names = {"FORMAT_8", "FORMAT_10", "FORMAT_10_WITH_ADDITIONS", "FORMAT_11", "FORMAT_12", "LATEST"})
     void nothing_is_lost_or_reordered_and_no_gap_is_reported(ReleasedLibrary release) throws Exception {
         workshop.execute(
                 "create table lines (account text, number int, release text, position serial); create table filed (id text, key text)");
