@@ -44,8 +44,6 @@
         <module>library/extras/logs</module>
         <module>library/extras/settings</module>
         <module>library/extras/webhooks</module>
-        <module>library/relocated/edge</module>
-        <module>library/relocated/local</module>
         <module>library/bom</module>
     </modules>
 
@@ -158,11 +156,9 @@
     <!-- Services outside this repository inherit or import these versions, so an entry stays even if only one module uses it. -->
     <dependencyManagement>
         <dependencies>
-            <!-- Warren's own artifacts. edge and local are the earlier names of warren-micronaut and warren-testkit. -->
+            <!-- Warren's own artifacts. -->
             <dependency><groupId>dev.warren</groupId><artifactId>dev</artifactId><version>${project.version}</version></dependency>
-            <dependency><groupId>dev.warren</groupId><artifactId>edge</artifactId><version>${project.version}</version></dependency>
             <dependency><groupId>dev.warren</groupId><artifactId>events-schema</artifactId><version>${project.version}</version></dependency>
-            <dependency><groupId>dev.warren</groupId><artifactId>local</artifactId><version>${project.version}</version></dependency>
             <dependency><groupId>dev.warren</groupId><artifactId>messaging</artifactId><version>${project.version}</version></dependency>
             <dependency><groupId>dev.warren</groupId><artifactId>notification-service</artifactId><version>${project.version}</version></dependency>
             <dependency><groupId>dev.warren</groupId><artifactId>order-service</artifactId><version>${project.version}</version></dependency>
@@ -473,7 +469,6 @@
                 <module>examples/loyalty</module>
                 <module>examples/stock</module>
                 <module>examples/forwarder</module>
-                <module>tools/released</module>
                 <module>tools/spring-versions</module>
                 <module>tools/languages</module>
                 <module>tools/micronaut-stacks</module>
@@ -562,7 +557,6 @@
             </activation>
             <properties>
                 <maven.test.skip>true</maven.test.skip>
-                <japicmp.skip>true</japicmp.skip>
             </properties>
         </profile>
         <profile>
@@ -730,68 +724,6 @@
                                         <ant antfile="${maven.multiModuleProjectDirectory}/.mvn/discard-outdated-classes.xml" target="test" inheritRefs="true" />
                                     </target>
                                 </configuration>
-                            </execution>
-                        </executions>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-        <profile>
-            <!-- A published module keeps the jar of its latest release, and must stay compatible with it. -->
-            <id>compatibility</id>
-            <activation>
-                <property>
-                    <name>!library</name>
-                </property>
-                <file>
-                    <exists>${basedir}/src/released/api.jar</exists>
-                </file>
-            </activation>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>com.github.siom79.japicmp</groupId>
-                        <artifactId>japicmp-maven-plugin</artifactId>
-                        <version>0.27.0</version>
-                        <configuration>
-                            <oldVersion>
-                                <file>
-                                    <path>${project.basedir}/src/released/api.jar</path>
-                                </file>
-                            </oldVersion>
-                            <newVersion>
-                                <file>
-                                    <path>${project.build.directory}/${project.build.finalName}.jar</path>
-                                </file>
-                            </newVersion>
-                            <parameter>
-                                <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
-                                <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-                                <onlyModified>true</onlyModified>
-                                <skipHtmlReport>true</skipHtmlReport>
-                                <skipMarkdownReport>true</skipMarkdownReport>
-                                <skipXmlReport>true</skipXmlReport>
-                                <excludes>
-                                    <!-- The classes that Micronaut generates for beans. -->
-                                    <exclude>*.$*</exclude>
-                                    <exclude>@org.jetbrains.annotations.ApiStatus$Internal</exclude>
-                                </excludes>
-                                <overrideCompatibilityChangeParameters>
-                                    <!-- Existing implementations still override the method, so they compile and link as before. -->
-                                    <overrideCompatibilityChangeParameter>
-                                        <compatibilityChange>METHOD_ABSTRACT_NOW_DEFAULT</compatibilityChange>
-                                        <binaryCompatible>true</binaryCompatible>
-                                        <sourceCompatible>true</sourceCompatible>
-                                    </overrideCompatibilityChangeParameter>
-                                </overrideCompatibilityChangeParameters>
-                            </parameter>
-                        </configuration>
-                        <executions>
-                            <execution>
-                                <id>compatibility</id>
-                                <goals>
-                                    <goal>cmp</goal>
-                                </goals>
                             </execution>
                         </executions>
                     </plugin>

@@ -17,17 +17,7 @@
         <dependencies>
             <dependency>
                 <groupId>dev.warren</groupId>
-                <artifactId>edge</artifactId>
-                <version>${project.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>dev.warren</groupId>
                 <artifactId>events-schema</artifactId>
-                <version>${project.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>dev.warren</groupId>
-                <artifactId>local</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

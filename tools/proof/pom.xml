@@ -21,7 +21,6 @@
         <!-- Of its unit tests: the simulated world works for long, though not long enough for deep inlining. -->
         <test.compiler>-XX:MaxInlineLevel=5 -XX:FreqInlineSize=60 -XX:InlineSmallCode=700 -XX:Tier4InvocationThreshold=20000 -XX:Tier4CompileThreshold=60000</test.compiler>
         <test.examples>false</test.examples>
-        <points-service.sources>${project.basedir}/../released/points-service/src/main</points-service.sources>
     </properties>
 
     <dependencies>
@@ -134,39 +133,7 @@
     </dependencies>
 
     <build>
-        <testResources>
-            <testResource>
-                <directory>src/test/resources</directory>
-            </testResource>
-            <testResource>
-                <directory>${points-service.sources}/resources</directory>
-                <includes>
-                    <include>db/**</include>
-                </includes>
-            </testResource>
-        </testResources>
         <plugins>
-            <plugin>
-                <artifactId>maven-compiler-plugin</artifactId>
-                <executions>
-                    <execution>
-                        <!-- PointsIT runs the released points service, whose own module is built only with -Pexamples. -->
-                        <id>default-testCompile</id>
-                        <configuration>
-                            <compileSourceRoots>
-                                <root>${project.build.testSourceDirectory}</root>
-                                <root>${points-service.sources}/java</root>
-                            </compileSourceRoots>
-                            <annotationProcessorPaths>
-                                <path>
-                                    <groupId>io.micronaut</groupId>
-                                    <artifactId>micronaut-inject-java</artifactId>
-                                </path>
-                            </annotationProcessorPaths>
-                        </configuration>
-                    </execution>
-                </executions>
-            </plugin>
             <plugin>
                 <artifactId>maven-failsafe-plugin</artifactId>
                 <configuration>
@@ -260,8 +227,8 @@
                     </exclusions>
                 </dependency>
                 <dependency>
-                    <groupId>com.acme</groupId>
-                    <artifactId>points-service</artifactId>
+                    <groupId>com.example</groupId>
+                    <artifactId>loyalty</artifactId>
                     <version>1.0-SNAPSHOT</version>
                     <type>pom</type>
                     <scope>test</scope>
@@ -273,33 +240,6 @@
                     </exclusions>
                 </dependency>
             </dependencies>
-        </profile>
-        <profile>
-            <!-- Eclipse and VS Code ignore the compiler's compileSourceRoots. -->
-            <id>m2e</id>
-            <activation>
-                <property>
-                    <name>m2e.version</name>
-                </property>
-            </activation>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>org.codehaus.mojo</groupId>
-                        <artifactId>build-helper-maven-plugin</artifactId>
-                        <executions>
-                            <execution>
-                                <goals>
-                                    <goal>add-test-source</goal>
-                                </goals>
-                                <configuration>
-                                    <sources>${points-service.sources}/java</sources>
-                                </configuration>
-                            </execution>
-                        </executions>
-                    </plugin>
-                </plugins>
-            </build>
         </profile>
     </profiles>
 </project>

@@ -61,7 +61,7 @@ class ShippedBrokerTest {
         });
 
         assertThat(others)
-                .isSubsetOf(LAUNCHER, "docs/operations/upgrades.md", "docs/reference/changelog.md", PRODUCTION);
+                .isSubsetOf(LAUNCHER, "docs/operations/upgrades.md", "CHANGELOG.md", PRODUCTION);
     }
 
     @Test

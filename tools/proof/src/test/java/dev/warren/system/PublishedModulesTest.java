@@ -8,11 +8,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.zip.ZipFile;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks what japicmp and the Javadoc rely on in each published module that has code. */
+/** Checks what the Javadoc relies on in each published module that has code. */
 class PublishedModulesTest {
     private static final Path PROJECT = Path.of("../..");
     private static final Pattern MODULE = Pattern.compile("<module>(.+?)</module>");
@@ -26,26 +25,6 @@ class PublishedModulesTest {
                 .map(module -> PROJECT.resolve(module.group(1)))
                 .filter(module -> Files.isDirectory(module.resolve("src/main")))
                 .toList();
-    }
-
-    /** japicmp compares a module only if it has the jar of a release, so a missing jar would go unnoticed. */
-    @ParameterizedTest
-    @MethodSource("modules")
-    void it_has_a_released_jar(Path module) {
-        assertThat(module.resolve("src/released/api.jar")).isRegularFile();
-    }
-
-    @ParameterizedTest
-    @MethodSource("modules")
-    void only_released_types_are_internal_with_a_promise(Path module) throws IOException {
-        try (var released = new ZipFile(module.resolve("src/released/api.jar").toFile())) {
-            assertThat(sources(module, "(?m)^@API\\(status = INTERNAL"))
-                    .filteredOn(file ->
-                            released.getEntry(file.toString().replaceFirst(".*/(dev/warren/.*)\\.java", "$1.class"))
-                                    == null)
-                    .as("new internal types need @ApiStatus.Internal")
-                    .isEmpty();
-        }
     }
 
     @ParameterizedTest

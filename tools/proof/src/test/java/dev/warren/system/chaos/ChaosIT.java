@@ -53,7 +53,7 @@ class ChaosIT {
         }
         var guests = Guests.in(List.of(
                 site.project().resolve("examples/plain-java"),
-                site.project().resolve("tools/released/points-service")));
+                site.project().resolve("examples/loyalty")));
         return new Site(site.project(), site.folder(), site.programs(), site.environment(), guests);
     }
 }
