@@ -598,6 +598,68 @@ channels:
           vhost: warren
         bindingVersion: 0.3.0
     description: The routing key is the reply-to property of the request.
+  order.open.v1.question:
+    address: order.open.v1
+    messages:
+      order.open.v1.question:
+        $ref: "#/components/messages/order.open.v1.question"
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: requests
+          type: direct
+          durable: true
+          autoDelete: false
+          vhost: warren
+        bindingVersion: 0.3.0
+  order.open.v1.answer:
+    address: null
+    messages:
+      order.open.v1.answer:
+        $ref: "#/components/messages/order.open.v1.answer"
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: replies
+          type: direct
+          durable: true
+          autoDelete: false
+          vhost: warren
+        bindingVersion: 0.3.0
+    description: The routing key is the reply-to property of the request.
+  payment.open.v1.question:
+    address: payment.open.v1
+    messages:
+      payment.open.v1.question:
+        $ref: "#/components/messages/payment.open.v1.question"
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: requests
+          type: direct
+          durable: true
+          autoDelete: false
+          vhost: warren
+        bindingVersion: 0.3.0
+  payment.open.v1.answer:
+    address: null
+    messages:
+      payment.open.v1.answer:
+        $ref: "#/components/messages/payment.open.v1.answer"
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: replies
+          type: direct
+          durable: true
+          autoDelete: false
+          vhost: warren
+        bindingVersion: 0.3.0
+    description: The routing key is the reply-to property of the request.
 operations:
   order-service.says.order.placed.v1:
     action: send
@@ -2229,6 +2291,72 @@ components:
         - payload:
             ids:
               - 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+    order.open.v1.question:
+      name: order.open.v1.question
+      title: Open orders request
+      summary: Lists a user's orders that are not finished.
+      contentType: application/json
+      traits:
+        - $ref: "#/components/messageTraits/event"
+      payload:
+        $ref: "#/components/schemas/order.open.v1.question"
+      bindings:
+        amqp:
+          messageType: order.open.v1.question
+          bindingVersion: 0.3.0
+      examples:
+        - payload:
+            userId: 019a0b1c-2d3e-7f40-8a1b-2c3d4e5f6071
+    order.open.v1.answer:
+      name: order.open.v1.answer
+      title: Open orders reply
+      summary: The orders that were found.
+      contentType: application/json
+      traits:
+        - $ref: "#/components/messageTraits/event"
+      payload:
+        $ref: "#/components/schemas/order.open.v1.answer"
+      bindings:
+        amqp:
+          messageType: order.open.v1.answer
+          bindingVersion: 0.3.0
+      examples:
+        - payload:
+            ids:
+              - 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+    payment.open.v1.question:
+      name: payment.open.v1.question
+      title: Open payments request
+      summary: "Lists a user's orders whose payment, refund or dispute is open."
+      contentType: application/json
+      traits:
+        - $ref: "#/components/messageTraits/event"
+      payload:
+        $ref: "#/components/schemas/payment.open.v1.question"
+      bindings:
+        amqp:
+          messageType: payment.open.v1.question
+          bindingVersion: 0.3.0
+      examples:
+        - payload:
+            userId: 019a0b1c-2d3e-7f40-8a1b-2c3d4e5f6071
+    payment.open.v1.answer:
+      name: payment.open.v1.answer
+      title: Open payments reply
+      summary: The orders that were found.
+      contentType: application/json
+      traits:
+        - $ref: "#/components/messageTraits/event"
+      payload:
+        $ref: "#/components/schemas/payment.open.v1.answer"
+      bindings:
+        amqp:
+          messageType: payment.open.v1.answer
+          bindingVersion: 0.3.0
+      examples:
+        - payload:
+            ids:
+              - 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
   schemas:
     cloudEvent:
       title: Attributes of a CloudEvent
@@ -2895,7 +3023,7 @@ components:
         total:
           description: The total of the order.
           allOf:
-            - $ref: "#/components/schemas/positiveMoney"
+            - $ref: "#/components/schemas/money"
         items:
           type: array
           description: "The ordered items, whose sum is the total. Events of earlier releases do not have them."
@@ -2951,7 +3079,7 @@ components:
         total:
           description: The total of the order.
           allOf:
-            - $ref: "#/components/schemas/positiveMoney"
+            - $ref: "#/components/schemas/money"
         reason:
           description: Why the order was cancelled.
           enum:
@@ -2962,6 +3090,10 @@ components:
             - PAYMENT_TIMEOUT
             - PAYMENT_DECLINED
             - BY_CUSTOMER
+            - BY_STAFF
+            - APPROVAL_REFUSED
+            - APPROVAL_TIMEOUT
+            - PAYMENT_ABANDONED
         byStaff:
           type: boolean
           description: "True if support or an operator cancelled the order, and otherwise absent. The reason is then BY_CUSTOMER, because this version cannot gain a reason."
@@ -3774,6 +3906,54 @@ components:
         ids:
           type: array
           description: "The IDs of the matching orders. If there are 201, the list may be incomplete; narrow the search."
+          maxItems: 201
+          items:
+            $ref: "#/components/schemas/orderId"
+    order.open.v1.question:
+      title: Open orders request
+      description: Lists a user's orders that are not finished.
+      type: object
+      required:
+        - userId
+      properties:
+        userId:
+          description: "The ID of the user, as a lowercase UUID."
+          allOf:
+            - $ref: "#/components/schemas/userId"
+    order.open.v1.answer:
+      title: Open orders reply
+      description: The orders that were found.
+      type: object
+      required:
+        - ids
+      properties:
+        ids:
+          type: array
+          description: "The IDs of the orders. If there are 201, the list may be incomplete."
+          maxItems: 201
+          items:
+            $ref: "#/components/schemas/orderId"
+    payment.open.v1.question:
+      title: Open payments request
+      description: "Lists a user's orders whose payment, refund or dispute is open."
+      type: object
+      required:
+        - userId
+      properties:
+        userId:
+          description: "The ID of the user, as a lowercase UUID."
+          allOf:
+            - $ref: "#/components/schemas/userId"
+    payment.open.v1.answer:
+      title: Open payments reply
+      description: The orders that were found.
+      type: object
+      required:
+        - ids
+      properties:
+        ids:
+          type: array
+          description: "The IDs of the orders. If there are 201, the list may be incomplete."
           maxItems: 201
           items:
             $ref: "#/components/schemas/orderId"

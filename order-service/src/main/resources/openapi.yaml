@@ -3612,6 +3612,11 @@ components:
         - PAYMENT_TIMEOUT
         - PAYMENT_DECLINED
         - BY_CUSTOMER
+        - BY_STAFF
+        - APPROVAL_REFUSED
+        - APPROVAL_TIMEOUT
+        - PAYMENT_ABANDONED
+        - UNRECOGNIZED
     Channel:
       type: string
       description: "How a notification is delivered. With `record`, it is only stored in the database and not sent."

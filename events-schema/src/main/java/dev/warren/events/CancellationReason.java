@@ -17,6 +17,16 @@ public enum CancellationReason {
     CREDIT_TIMEOUT,
     PAYMENT_TIMEOUT,
     PAYMENT_DECLINED,
-    /** On request: of the customer, or of staff if the event has {@code byStaff}. */
-    BY_CUSTOMER
+    /** The customer asked for it. Events of format 13 or earlier also give it with {@code byStaff}, for staff. */
+    BY_CUSTOMER,
+    /** Support or an operator asked for it. */
+    BY_STAFF,
+    /** An approver refused the order. */
+    APPROVAL_REFUSED,
+    /** An approver did not answer in time. */
+    APPROVAL_TIMEOUT,
+    /** The customer did not complete a step of the payment, such as 3-D Secure, in time. */
+    PAYMENT_ABANDONED,
+    /** A reason that a later release has added. It is read, and never published. */
+    UNRECOGNIZED
 }

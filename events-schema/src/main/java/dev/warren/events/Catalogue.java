@@ -80,7 +80,16 @@ public final class Catalogue {
     public static final RequestType<Search, Search.Hits> PAYMENT_SEARCH =
             new RequestType<>("payment.search.v1", Search.class, Search.Hits.class);
 
-    private static final List<RequestType<?, ?>> REQUESTS = List.of(USER_LOOKUP, USER_SEARCH, PAYMENT_SEARCH);
+    /** Lists a user's orders that are not finished. order-service replies to it. */
+    public static final RequestType<UserLookup, Search.Hits> OPEN_ORDERS =
+            new RequestType<>("order.open.v1", UserLookup.class, Search.Hits.class);
+
+    /** Lists a user's orders whose payment, refund or dispute is open. payment-service replies to it. */
+    public static final RequestType<UserLookup, Search.Hits> OPEN_PAYMENTS =
+            new RequestType<>("payment.open.v1", UserLookup.class, Search.Hits.class);
+
+    private static final List<RequestType<?, ?>> REQUESTS =
+            List.of(USER_LOOKUP, USER_SEARCH, PAYMENT_SEARCH, OPEN_ORDERS, OPEN_PAYMENTS);
 
     private Catalogue() {}
 

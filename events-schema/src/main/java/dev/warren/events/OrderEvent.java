@@ -120,7 +120,7 @@ public sealed interface OrderEvent extends Event {
         public OrderConfirmed {
             Checks.present("orderId", orderId);
             Checks.present("userId", userId);
-            Checks.positive("total", total);
+            Checks.notNegative("total", total);
             if (items != null) {
                 Checks.sumOfItems(total, OrderItem.total(items));
                 items = List.copyOf(items);
@@ -148,7 +148,7 @@ public sealed interface OrderEvent extends Event {
         public OrderCancelled {
             Checks.present("orderId", orderId);
             Checks.present("userId", userId);
-            Checks.positive("total", total);
+            Checks.notNegative("total", total);
             Checks.present("reason", reason);
         }
 

@@ -48,6 +48,8 @@ enum Phrase {
             case PAYMENT_TIMEOUT -> PAYMENT_TIMEOUT;
             case PAYMENT_DECLINED -> PAYMENT_DECLINED;
             case BY_CUSTOMER -> byStaff ? BY_STAFF : BY_CUSTOMER;
+            case BY_STAFF, APPROVAL_REFUSED, APPROVAL_TIMEOUT, UNRECOGNIZED -> BY_STAFF;
+            case PAYMENT_ABANDONED -> PAYMENT_TIMEOUT;
         };
     }
 
@@ -56,7 +58,8 @@ enum Phrase {
         return switch (reason) {
             case UNKNOWN_USER, INSUFFICIENT_CREDIT, CURRENCY_MISMATCH, PAYMENT_DECLINED -> NOT_CHARGED;
             // After a restore of its database, order-service can wait for the credit of a paid order.
-            case CREDIT_TIMEOUT, PAYMENT_TIMEOUT, BY_CUSTOMER -> isFree ? NOT_CHARGED : REFUND;
+            case APPROVAL_REFUSED, APPROVAL_TIMEOUT, PAYMENT_ABANDONED -> NOT_CHARGED;
+            case CREDIT_TIMEOUT, PAYMENT_TIMEOUT, BY_CUSTOMER, BY_STAFF, UNRECOGNIZED -> isFree ? NOT_CHARGED : REFUND;
         };
     }
 }
