@@ -295,6 +295,21 @@ channels:
           autoDelete: false
           vhost: warren
         bindingVersion: 0.3.0
+  payment.charged-back.v1:
+    address: payment.charged-back.v1
+    messages:
+      payment.charged-back.v1:
+        $ref: "#/components/messages/payment.charged-back.v1"
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: payment.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: warren
+        bindingVersion: 0.3.0
   payment.action-required.v1:
     address: payment.action-required.v1
     messages:
@@ -660,6 +675,37 @@ channels:
           vhost: warren
         bindingVersion: 0.3.0
     description: The routing key is the reply-to property of the request.
+  payment.holds.v1.question:
+    address: payment.holds.v1
+    messages:
+      payment.holds.v1.question:
+        $ref: "#/components/messages/payment.holds.v1.question"
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: requests
+          type: direct
+          durable: true
+          autoDelete: false
+          vhost: warren
+        bindingVersion: 0.3.0
+  payment.holds.v1.answer:
+    address: null
+    messages:
+      payment.holds.v1.answer:
+        $ref: "#/components/messages/payment.holds.v1.answer"
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: replies
+          type: direct
+          durable: true
+          autoDelete: false
+          vhost: warren
+        bindingVersion: 0.3.0
+    description: The routing key is the reply-to property of the request.
 operations:
   order-service.says.order.placed.v1:
     action: send
@@ -791,6 +837,15 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/payment.captured.v1"
+    summary: order-service consumes this event from the queue order-service.events.
+    bindings:
+      amqp:
+        ack: true
+        bindingVersion: 0.3.0
+  order-service.hears.payment.charged-back.v1:
+    action: receive
+    channel:
+      $ref: "#/channels/payment.charged-back.v1"
     summary: order-service consumes this event from the queue order-service.events.
     bindings:
       amqp:
@@ -1105,6 +1160,17 @@ operations:
     action: send
     channel:
       $ref: "#/channels/payment.refunded.v1"
+    summary: payment-service publishes this event.
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        timestamp: true
+        bindingVersion: 0.3.0
+  payment-service.says.payment.charged-back.v1:
+    action: send
+    channel:
+      $ref: "#/channels/payment.charged-back.v1"
     summary: payment-service publishes this event.
     bindings:
       amqp:
@@ -1454,6 +1520,30 @@ operations:
     reply:
       channel:
         $ref: "#/channels/payment.search.v1.answer"
+  order-service.answers.order.open.v1:
+    action: receive
+    summary: order-service replies to this request.
+    channel:
+      $ref: "#/channels/order.open.v1.question"
+    reply:
+      channel:
+        $ref: "#/channels/order.open.v1.answer"
+  payment-service.answers.payment.open.v1:
+    action: receive
+    summary: payment-service replies to this request.
+    channel:
+      $ref: "#/channels/payment.open.v1.question"
+    reply:
+      channel:
+        $ref: "#/channels/payment.open.v1.answer"
+  payment-service.answers.payment.holds.v1:
+    action: receive
+    summary: payment-service replies to this request.
+    channel:
+      $ref: "#/channels/payment.holds.v1.question"
+    reply:
+      channel:
+        $ref: "#/channels/payment.holds.v1.answer"
 components:
   securitySchemes:
     user:
@@ -1692,7 +1782,7 @@ components:
     order.confirmed.v1:
       name: order.confirmed.v1
       title: Order confirmed
-      summary: The order was confirmed because its payment was captured.
+      summary: "The order was confirmed because its payment was captured, or because its total is zero."
       contentType: application/json
       traits:
         - $ref: "#/components/messageTraits/event"
@@ -1712,7 +1802,7 @@ components:
     order.cancelled.v1:
       name: order.cancelled.v1
       title: Order cancelled
-      summary: "The order was cancelled. Any reserved credit will be released, and any captured payment refunded."
+      summary: "The order was cancelled. Any reserved credit will be released, and whatever remains of its payment refunded."
       contentType: application/json
       traits:
         - $ref: "#/components/messageTraits/event"
@@ -1750,7 +1840,7 @@ components:
     order.free-confirmed.v1:
       name: order.free-confirmed.v1
       title: Free order confirmed
-      summary: "An order with a total of zero was accepted and confirmed in one step, without credit or a payment."
+      summary: "An order with a total of zero was accepted and confirmed in one step, without credit or a payment. Only earlier releases publish this event, instead of order.confirmed.v1."
       contentType: application/json
       traits:
         - $ref: "#/components/messageTraits/event"
@@ -1778,7 +1868,7 @@ components:
     order.free-cancelled.v1:
       name: order.free-cancelled.v1
       title: Free order cancelled
-      summary: An order with a total of zero was cancelled. There is nothing to release or refund.
+      summary: "An order with a total of zero was cancelled. There is nothing to release or refund. Only earlier releases publish this event, instead of order.cancelled.v1."
       contentType: application/json
       traits:
         - $ref: "#/components/messageTraits/event"
@@ -1862,6 +1952,28 @@ components:
               amount: "64.40"
               currency: EUR
             providerReference: ref_019b2f510b2d7a94
+    payment.charged-back.v1:
+      name: payment.charged-back.v1
+      title: Payment charged back
+      summary: "Nothing remains of a cancelled order's payment, and lost disputes have taken all or part of it. This event is published instead of payment.refunded.v1."
+      contentType: application/json
+      traits:
+        - $ref: "#/components/messageTraits/event"
+      payload:
+        $ref: "#/components/schemas/payment.charged-back.v1"
+      bindings:
+        amqp:
+          messageType: payment.charged-back.v1
+          bindingVersion: 0.3.0
+      examples:
+        - payload:
+            paymentId: 019b2f51-0b2d-7a94-8e16-3d70c5f1b9ea
+            orderId: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+            userId: 019b2f4e-6a10-7c3d-9f21-0b5e8d4c7a62
+            amount:
+              amount: "64.40"
+              currency: EUR
+            providerReference: du_019b2f510b2d7a94
     payment.action-required.v1:
       name: payment.action-required.v1
       title: Action required
@@ -2357,6 +2469,41 @@ components:
         - payload:
             ids:
               - 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+    payment.holds.v1.question:
+      name: payment.holds.v1.question
+      title: Payment holds request
+      summary: "Asks which of these orders must not be shipped, because their money has gone back or is contested."
+      contentType: application/json
+      traits:
+        - $ref: "#/components/messageTraits/event"
+      payload:
+        $ref: "#/components/schemas/payment.holds.v1.question"
+      bindings:
+        amqp:
+          messageType: payment.holds.v1.question
+          bindingVersion: 0.3.0
+      examples:
+        - payload:
+            orderIds:
+              - 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+    payment.holds.v1.answer:
+      name: payment.holds.v1.answer
+      title: Payment holds reply
+      summary: The orders that must not be shipped. An order is in at most one of the lists.
+      contentType: application/json
+      traits:
+        - $ref: "#/components/messageTraits/event"
+      payload:
+        $ref: "#/components/schemas/payment.holds.v1.answer"
+      bindings:
+        amqp:
+          messageType: payment.holds.v1.answer
+          bindingVersion: 0.3.0
+      examples:
+        - payload:
+            refunded:
+              - 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+            disputed: []
   schemas:
     cloudEvent:
       title: Attributes of a CloudEvent
@@ -3005,7 +3152,7 @@ components:
           pattern: "^[!-~]{1,2000}$"
     order.confirmed.v1:
       title: Order confirmed
-      description: The order was confirmed because its payment was captured.
+      description: "The order was confirmed because its payment was captured, or because its total is zero."
       type: object
       required:
         - orderId
@@ -3021,7 +3168,7 @@ components:
           allOf:
             - $ref: "#/components/schemas/userId"
         total:
-          description: The total of the order.
+          description: "The total of the order, which may be zero."
           allOf:
             - $ref: "#/components/schemas/money"
         items:
@@ -3058,9 +3205,13 @@ components:
                 type: string
                 description: "The tax rate, as a decimal such as 0.19. It is for information only, and is 0 if there is no tax or the rate is unknown."
                 pattern: "^0(\\.[0-9]{1,4})?$"
+        deliveryCountry:
+          type: string
+          description: "The delivery country, as an ISO 3166-1 alpha-2 code such as DE, or ZZ if it is unknown. Events of earlier releases do not have it."
+          pattern: "^[A-Z]{2}$"
     order.cancelled.v1:
       title: Order cancelled
-      description: "The order was cancelled. Any reserved credit will be released, and any captured payment refunded."
+      description: "The order was cancelled. Any reserved credit will be released, and whatever remains of its payment refunded."
       type: object
       required:
         - orderId
@@ -3077,7 +3228,7 @@ components:
           allOf:
             - $ref: "#/components/schemas/userId"
         total:
-          description: The total of the order.
+          description: "The total of the order, which may be zero."
           allOf:
             - $ref: "#/components/schemas/money"
         reason:
@@ -3096,7 +3247,7 @@ components:
             - PAYMENT_ABANDONED
         byStaff:
           type: boolean
-          description: "True if support or an operator cancelled the order, and otherwise absent. The reason is then BY_CUSTOMER, because this version cannot gain a reason."
+          description: "True if support or an operator cancelled the order, an approver refused it or its approval timed out, and otherwise absent. In events of earlier releases, the reason is then BY_CUSTOMER."
     order.fulfilled.v1:
       title: Order fulfilled
       description: The shop has shipped or otherwise delivered a confirmed order. The customer can no longer cancel it.
@@ -3115,7 +3266,7 @@ components:
             - $ref: "#/components/schemas/userId"
     order.free-confirmed.v1:
       title: Free order confirmed
-      description: "An order with a total of zero was accepted and confirmed in one step, without credit or a payment."
+      description: "An order with a total of zero was accepted and confirmed in one step, without credit or a payment. Only earlier releases publish this event, instead of order.confirmed.v1."
       type: object
       required:
         - orderId
@@ -3182,7 +3333,7 @@ components:
           pattern: "^[A-Z]{2}$"
     order.free-cancelled.v1:
       title: Free order cancelled
-      description: An order with a total of zero was cancelled. There is nothing to release or refund.
+      description: "An order with a total of zero was cancelled. There is nothing to release or refund. Only earlier releases publish this event, instead of order.cancelled.v1."
       type: object
       required:
         - orderId
@@ -3284,6 +3435,9 @@ components:
           enum:
             - DECLINED_BY_PROVIDER
             - ORDER_CANCELLED
+        abandoned:
+          type: boolean
+          description: "True if the customer did not complete a step such as 3-D Secure in time, and otherwise absent."
     payment.refunded.v1:
       title: Payment refunded
       description: The payment provider refunded the payment of a cancelled order.
@@ -3313,6 +3467,37 @@ components:
             - $ref: "#/components/schemas/positiveMoney"
         providerReference:
           description: The payment provider's ID for the refund.
+          allOf:
+            - $ref: "#/components/schemas/providerReference"
+    payment.charged-back.v1:
+      title: Payment charged back
+      description: "Nothing remains of a cancelled order's payment, and lost disputes have taken all or part of it. This event is published instead of payment.refunded.v1."
+      type: object
+      required:
+        - paymentId
+        - orderId
+        - userId
+        - amount
+        - providerReference
+      properties:
+        paymentId:
+          description: "The ID of the payment, as a lowercase UUID. An order has at most one payment."
+          allOf:
+            - $ref: "#/components/schemas/paymentId"
+        orderId:
+          description: "The ID of the order, as a lowercase UUID."
+          allOf:
+            - $ref: "#/components/schemas/orderId"
+        userId:
+          description: "The ID of the user who placed the order, as a lowercase UUID."
+          allOf:
+            - $ref: "#/components/schemas/userId"
+        amount:
+          description: The amount that lost disputes have taken. The rest of the payment has been refunded.
+          allOf:
+            - $ref: "#/components/schemas/positiveMoney"
+        providerReference:
+          description: The payment provider's ID for the last lost dispute.
           allOf:
             - $ref: "#/components/schemas/providerReference"
     payment.action-required.v1:
@@ -3955,5 +4140,37 @@ components:
           type: array
           description: "The IDs of the orders. If there are 201, the list may be incomplete."
           maxItems: 201
+          items:
+            $ref: "#/components/schemas/orderId"
+    payment.holds.v1.question:
+      title: Payment holds request
+      description: "Asks which of these orders must not be shipped, because their money has gone back or is contested."
+      type: object
+      required:
+        - orderIds
+      properties:
+        orderIds:
+          type: array
+          description: The IDs of the orders.
+          minItems: 1
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/orderId"
+    payment.holds.v1.answer:
+      title: Payment holds reply
+      description: The orders that must not be shipped. An order is in at most one of the lists.
+      type: object
+      required:
+        - refunded
+        - disputed
+      properties:
+        refunded:
+          type: array
+          description: "The orders whose whole payment has been refunded, or is being refunded."
+          items:
+            $ref: "#/components/schemas/orderId"
+        disputed:
+          type: array
+          description: "The orders that have an open dispute, or of whose payment nothing remains after a lost one."
           items:
             $ref: "#/components/schemas/orderId"

@@ -33,8 +33,7 @@ public interface ApprovalEvent {
     String REFUSAL_CODE_HEADER = "order-refusal-code";
 
     /**
-     * The header of a cancellation that says whether the order had been fulfilled, as {@code true} or {@code false}. It
-     * is set if the shop has approvers.
+     * The header of a cancellation that says whether the order had been fulfilled, as {@code true} or {@code false}.
      */
     String FULFILLED_HEADER = "order-fulfilled";
 

@@ -17,7 +17,7 @@ public enum CancellationReason {
     CREDIT_TIMEOUT,
     PAYMENT_TIMEOUT,
     PAYMENT_DECLINED,
-    /** The customer asked for it. Events of format 13 or earlier also give it with {@code byStaff}, for staff. */
+    /** The customer asked for it. With {@code byStaff}, which stored events can have, the shop did. */
     BY_CUSTOMER,
     /** Support or an operator asked for it. */
     BY_STAFF,

@@ -58,6 +58,7 @@ public final class Catalogue {
             event("payment.captured.v1", PaymentCaptured.class),
             event("payment.declined.v1", PaymentDeclined.class),
             event("payment.refunded.v1", PaymentRefunded.class),
+            event("payment.charged-back.v1", PaymentEvent.PaymentChargedBack.class),
             event("payment.action-required.v1", PaymentStep.ActionRequired.class),
             event("payment.settling.v1", PaymentStep.PaymentSettling.class),
             event("payment.refund-succeeded.v1", PaymentStep.RefundSucceeded.class),
@@ -88,8 +89,12 @@ public final class Catalogue {
     public static final RequestType<UserLookup, Search.Hits> OPEN_PAYMENTS =
             new RequestType<>("payment.open.v1", UserLookup.class, Search.Hits.class);
 
+    /** Finds the orders that must not be shipped because of a refund or a dispute. payment-service replies to it. */
+    public static final RequestType<PaymentHolds, PaymentHolds.Found> PAYMENT_HOLDS =
+            new RequestType<>("payment.holds.v1", PaymentHolds.class, PaymentHolds.Found.class);
+
     private static final List<RequestType<?, ?>> REQUESTS =
-            List.of(USER_LOOKUP, USER_SEARCH, PAYMENT_SEARCH, OPEN_ORDERS, OPEN_PAYMENTS);
+            List.of(USER_LOOKUP, USER_SEARCH, PAYMENT_SEARCH, OPEN_ORDERS, OPEN_PAYMENTS, PAYMENT_HOLDS);
 
     private Catalogue() {}
 
@@ -165,9 +170,9 @@ public final class Catalogue {
 
     /**
      * Parses and validates the JSON data of an event. Parsing is strict: values are not coerced, and duplicate keys,
-     * trailing content and nesting deeper than 32 levels are rejected. Unknown properties are ignored, because optional
-     * fields may be added to a version. An older version is upcast to the newest record, with placeholder values for
-     * the fields that it lacks.
+     * trailing content and nesting deeper than 32 levels are rejected. Unknown properties are ignored, and an unknown
+     * enum value becomes {@code UNRECOGNIZED}, because a version may gain both. An older version is upcast to the
+     * newest record, with placeholder values for the fields that it lacks.
      *
      * @throws UnknownEventTypeException if the type or its version is unknown; a consumer dead-letters the message
      * @throws InvalidEventException if the data is not valid JSON or fails validation; a consumer dead-letters the

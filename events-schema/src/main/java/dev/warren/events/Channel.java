@@ -14,7 +14,9 @@ import org.apiguardian.api.API;
 public enum Channel {
     EMAIL,
     /** The notification is only recorded in the database and is not sent. */
-    RECORD;
+    RECORD,
+    /** A value that a later release has added. It is read, and never published. */
+    UNRECOGNIZED;
 
     @Override
     public String toString() {

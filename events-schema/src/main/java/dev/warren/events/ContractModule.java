@@ -15,10 +15,7 @@ import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.Arrays;
-import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 import org.joda.money.Money;
 
@@ -33,29 +30,29 @@ import org.joda.money.Money;
 @API(status = STABLE)
 public final class ContractModule extends SimpleModule {
 
-    private ContractModule(String name, boolean exactDecimals) {
+    private ContractModule(String name, boolean isForEvents) {
         super(name);
         addSerializer(Money.class, new MoneySerializer());
-        addDeserializer(Money.class, new MoneyDeserializer(exactDecimals));
+        addDeserializer(Money.class, new MoneyDeserializer(isForEvents));
         addText(UserId.class, UserId::parse);
         addText(OrderId.class, OrderId::parse);
         addText(PaymentId.class, PaymentId::parse);
         addText(NotificationId.class, NotificationId::parse);
         addText(TaxRate.class, TaxRate::parse);
-        addEnum(PaymentMethod.Kind.class);
-        addEnum(CreditRefusal.class);
-        addEnum(CancellationReason.class);
-        addEnum(PaymentRefusal.class);
-        addEnum(NotificationFailure.class);
-        addEnum(Channel.class);
-        addEnum(Template.class);
-        addEnum(PaymentStep.Action.class);
-        addEnum(PaymentStep.Outcome.class);
+        addEnum(PaymentMethod.Kind.class, isForEvents);
+        addEnum(CreditRefusal.class, isForEvents);
+        addEnum(CancellationReason.class, isForEvents);
+        addEnum(PaymentRefusal.class, isForEvents);
+        addEnum(NotificationFailure.class, isForEvents);
+        addEnum(Channel.class, isForEvents);
+        addEnum(Template.class, isForEvents);
+        addEnum(PaymentStep.Action.class, isForEvents);
+        addEnum(PaymentStep.Outcome.class, isForEvents);
     }
 
     /**
      * Creates the module for events. An amount must have exactly as many decimals as its currency, so that it is
-     * written back unchanged.
+     * written back unchanged. An unknown enum value is read as {@code UNRECOGNIZED}, which cannot be written.
      */
     public static ContractModule forEvents() {
         var module = new ContractModule("warren-events", true);
@@ -76,8 +73,29 @@ public final class ContractModule extends SimpleModule {
         addDeserializer(type, new TextDeserializer<>(type, parse));
     }
 
-    private <E extends Enum<E>> void addEnum(Class<E> type) {
-        addText(type, TextDeserializer.oneOf(type));
+    private <E extends Enum<E>> void addEnum(Class<E> type, boolean isForEvents) {
+        var values = EnumValues.of(type);
+        addDeserializer(
+                type, new TextDeserializer<>(type, isForEvents ? values::readTolerantly : values::readStrictly));
+        if (isForEvents) {
+            addSerializer(type, new EnumSerializer<>(values));
+        } else {
+            addSerializer(type, ToStringSerializer.instance);
+        }
+    }
+
+    private static final class EnumSerializer<E extends Enum<E>> extends StdSerializer<E> {
+        private final EnumValues<E> values;
+
+        EnumSerializer(EnumValues<E> values) {
+            super(values.type());
+            this.values = values;
+        }
+
+        @Override
+        public void serialize(E value, JsonGenerator json, SerializerProvider provider) throws IOException {
+            json.writeString(values.write(value));
+        }
     }
 
     /** Writes {@code {"amount":"12.50","currency":"EUR"}}; joda keeps the currency's decimals. */
@@ -153,20 +171,6 @@ public final class ContractModule extends SimpleModule {
         TextDeserializer(Class<T> type, Function<String, T> parse) {
             super(type);
             this.parse = parse;
-        }
-
-        static <E extends Enum<E>> Function<String, E> oneOf(Class<E> type) {
-            Map<String, E> values =
-                    Arrays.stream(type.getEnumConstants()).collect(Collectors.toMap(E::toString, Function.identity()));
-            String known = Arrays.toString(type.getEnumConstants());
-            return text -> {
-                E value = values.get(text);
-                if (value == null) {
-                    throw new InvalidFieldException(
-                            type.getSimpleName(), "must be one of " + known + " but was " + Checks.shown(text));
-                }
-                return value;
-            };
         }
 
         @Override

@@ -13,5 +13,7 @@ import org.apiguardian.api.API;
 public enum CreditRefusal {
     UNKNOWN_USER,
     INSUFFICIENT_CREDIT,
-    CURRENCY_MISMATCH
+    CURRENCY_MISMATCH,
+    /** A value that a later release has added. It is read, and never published. */
+    UNRECOGNIZED
 }

@@ -9,7 +9,7 @@ import org.apiguardian.api.API;
 /**
  * An event that one of the shop's services publishes. Events are immutable and thread-safe. Each record validates its
  * fields in its constructor and throws {@link InvalidFieldException} for an invalid value, so every instance can be
- * serialized and read back.
+ * serialized and read back, unless it contains the enum value {@code UNRECOGNIZED}.
  *
  * @since 0.1.0
  */

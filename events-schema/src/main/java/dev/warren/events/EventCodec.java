@@ -112,8 +112,11 @@ final class EventCodec<E> {
     byte[] write(E event) {
         try {
             return writer.writeValueAsBytes(downcast.apply(event));
-        } catch (JsonProcessingException impossible) {
-            throw new IllegalStateException(type.name() + " could not be serialized as JSON", impossible);
+        } catch (JsonProcessingException failure) {
+            if (failure.getCause() instanceof InvalidFieldException unrecognized) {
+                throw unrecognized;
+            }
+            throw new IllegalStateException(type.name() + " could not be serialized as JSON", failure);
         }
     }
 

@@ -32,8 +32,7 @@ public sealed interface OrderEvent extends Event {
     }
 
     /**
-     * The event that lists what was ordered. It is the first event of an order, except for a free order that needs
-     * approval: that order publishes it after the last grant, and never if it is cancelled before.
+     * What was ordered. An order that is not free publishes it as its first event.
      */
     sealed interface Placement extends OrderEvent {
 
@@ -108,15 +107,18 @@ public sealed interface OrderEvent extends Event {
     }
 
     /**
-     * The order was confirmed because its payment was captured.
+     * The order was confirmed because its payment was captured, or because its total is zero.
      *
      * @param items the ordered items, whose sum is the total; null in events of earlier releases
+     * @param deliveryCountry as in {@link OrderPlaced}; null in events of earlier releases
      */
     record OrderConfirmed(
             OrderId orderId,
             UserId userId,
             Money total,
-            @Nullable List<OrderItem> items) implements OrderEvent {
+            @Nullable List<OrderItem> items,
+            @Nullable String deliveryCountry)
+            implements OrderEvent {
         public OrderConfirmed {
             Checks.present("orderId", orderId);
             Checks.present("userId", userId);
@@ -125,6 +127,13 @@ public sealed interface OrderEvent extends Event {
                 Checks.sumOfItems(total, OrderItem.total(items));
                 items = List.copyOf(items);
             }
+            if (deliveryCountry != null) {
+                Checks.country("deliveryCountry", deliveryCountry);
+            }
+        }
+
+        public OrderConfirmed(OrderId orderId, UserId userId, Money total, @Nullable List<OrderItem> items) {
+            this(orderId, userId, total, items, null);
         }
 
         public OrderConfirmed(OrderId orderId, UserId userId, Money total) {
@@ -133,11 +142,10 @@ public sealed interface OrderEvent extends Event {
     }
 
     /**
-     * The order was cancelled. Any reserved credit will be released, and any captured payment refunded.
+     * The order was cancelled. Any reserved credit will be released, and whatever remains of its payment refunded.
      *
      * @param byStaff true if support or an operator cancelled it, an approver refused it or its approval timed out;
-     *     otherwise null. The reason is then {@link CancellationReason#BY_CUSTOMER}, because this version of the event
-     *     cannot gain a reason.
+     *     otherwise null
      */
     record OrderCancelled(
             OrderId orderId,
@@ -167,8 +175,8 @@ public sealed interface OrderEvent extends Event {
     }
 
     /**
-     * An order with a total of zero was accepted and confirmed in one step, without credit or a payment. Such orders
-     * have their own events because the schemas of the other order events promise a positive total.
+     * An order with a total of zero. Queues and the journal can contain this event, but order-service publishes
+     * {@link OrderConfirmed} for such an order.
      *
      * @param deliveryCountry an ISO 3166-1 alpha-2 code, or {@link OrderPlaced#UNKNOWN_COUNTRY}
      */
@@ -188,7 +196,8 @@ public sealed interface OrderEvent extends Event {
     }
 
     /**
-     * An order with a total of zero was cancelled. There is nothing to release or refund.
+     * An order with a total of zero was cancelled. Queues and the journal can contain this event, but order-service
+     * publishes {@link OrderCancelled} for such an order.
      *
      * @param byStaff as in {@link OrderCancelled}
      */

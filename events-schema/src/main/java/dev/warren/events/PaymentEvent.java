@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.apiguardian.api.API;
 import org.joda.money.Money;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The events that payment-service publishes.
@@ -14,7 +15,11 @@ import org.joda.money.Money;
  */
 @API(status = STABLE)
 public sealed interface PaymentEvent extends Event
-        permits PaymentEvent.PaymentCaptured, PaymentEvent.PaymentDeclined, PaymentEvent.PaymentRefunded, PaymentStep {
+        permits PaymentEvent.PaymentCaptured,
+                PaymentEvent.PaymentDeclined,
+                PaymentEvent.PaymentRefunded,
+                PaymentEvent.PaymentChargedBack,
+                PaymentStep {
 
     PaymentId paymentId();
 
@@ -46,8 +51,18 @@ public sealed interface PaymentEvent extends Event
         }
     }
 
-    /** The payment was declined. No money was captured for the order, and none will be. */
-    record PaymentDeclined(PaymentId paymentId, OrderId orderId, UserId userId, Money amount, PaymentRefusal reason)
+    /**
+     * The payment was declined. No money was captured for the order, and none will be.
+     *
+     * @param abandoned true if the customer did not complete a step such as 3-D Secure in time; otherwise null
+     */
+    record PaymentDeclined(
+            PaymentId paymentId,
+            OrderId orderId,
+            UserId userId,
+            Money amount,
+            PaymentRefusal reason,
+            @Nullable Boolean abandoned)
             implements PaymentEvent {
         public PaymentDeclined {
             Checks.present("paymentId", paymentId);
@@ -56,12 +71,33 @@ public sealed interface PaymentEvent extends Event
             Checks.positive("amount", amount);
             Checks.present("reason", reason);
         }
+
+        public PaymentDeclined(
+                PaymentId paymentId, OrderId orderId, UserId userId, Money amount, PaymentRefusal reason) {
+            this(paymentId, orderId, userId, amount, reason, null);
+        }
     }
 
     /** The captured payment was refunded in full because the order was cancelled. */
     record PaymentRefunded(PaymentId paymentId, OrderId orderId, UserId userId, Money amount, String providerReference)
             implements PaymentEvent {
         public PaymentRefunded {
+            Checks.present("paymentId", paymentId);
+            Checks.present("orderId", orderId);
+            Checks.present("userId", userId);
+            Checks.positive("amount", amount);
+            Checks.text("providerReference", providerReference, 200);
+        }
+    }
+
+    /**
+     * Nothing remains of a cancelled order's payment, of which lost disputes have taken {@code amount}. It is published
+     * instead of {@link PaymentRefunded}. The rest of the payment, if any, has been refunded.
+     */
+    record PaymentChargedBack(
+            PaymentId paymentId, OrderId orderId, UserId userId, Money amount, String providerReference)
+            implements PaymentEvent {
+        public PaymentChargedBack {
             Checks.present("paymentId", paymentId);
             Checks.present("orderId", orderId);
             Checks.present("userId", userId);

@@ -23,7 +23,9 @@ public record PaymentMethod(
 
     /** The kind of payment method that a token represents. */
     public enum Kind {
-        CARD
+        CARD,
+        /** A value that a later release has added. It is read, and never published. */
+        UNRECOGNIZED
     }
 
     public PaymentMethod {

@@ -13,5 +13,7 @@ import org.apiguardian.api.API;
 public enum PaymentRefusal {
     DECLINED_BY_PROVIDER,
     /** The order's cancellation arrived before its payment request. */
-    ORDER_CANCELLED
+    ORDER_CANCELLED,
+    /** A value that a later release has added. It is read, and never published. */
+    UNRECOGNIZED
 }

@@ -17,13 +17,17 @@ public sealed interface PaymentStep extends PaymentEvent {
     /** What the customer must do to complete the payment. */
     enum Action {
         AUTHENTICATE,
-        CHOOSE_ANOTHER_METHOD
+        CHOOSE_ANOTHER_METHOD,
+        /** A value that a later release has added. It is read, and never published. */
+        UNRECOGNIZED
     }
 
     /** The outcome of a dispute, from the shop's point of view. */
     enum Outcome {
         WON,
-        LOST
+        LOST,
+        /** A value that a later release has added. It is read, and never published. */
+        UNRECOGNIZED
     }
 
     /** The payment needs an action by the customer. It is declined if they have not acted by {@code until}. */
@@ -47,8 +51,8 @@ public sealed interface PaymentStep extends PaymentEvent {
     }
 
     /**
-     * A manually requested refund of {@code amount} succeeded. The refund of a cancelled order is published as
-     * {@link PaymentRefunded} instead.
+     * A refund of {@code amount} succeeded. The first refund of a cancelled order is published as
+     * {@link PaymentRefunded} instead, unless a lost dispute has taken a part of the payment.
      */
     record RefundSucceeded(PaymentId paymentId, OrderId orderId, UserId userId, Money amount, String providerReference)
             implements PaymentStep {

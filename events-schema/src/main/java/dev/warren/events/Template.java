@@ -13,7 +13,9 @@ import org.apiguardian.api.API;
 @API(status = STABLE)
 public enum Template {
     ORDER_CONFIRMED,
-    ORDER_CANCELLED;
+    ORDER_CANCELLED,
+    /** A value that a later release has added. It is read, and never published. */
+    UNRECOGNIZED;
 
     @Override
     public String toString() {

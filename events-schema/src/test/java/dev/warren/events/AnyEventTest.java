@@ -69,7 +69,8 @@ class AnyEventTest {
                 Arbitraries.strings().withCharRange('A', 'Z').ofLength(2);
 
         /** Whose money may be nothing. */
-        private static final Set<Class<?>> MAY_BE_ZERO = Set.of(CreditLimitChanged.class, CreditReleased.class);
+        private static final Set<Class<?>> MAY_BE_ZERO =
+                Set.of(CreditLimitChanged.class, CreditReleased.class, OrderEvent.OrderCancelled.class);
 
         private static final Map<EventType, Arbitrary<? extends Event>> BY_TYPE =
                 Catalogue.types().stream().collect(Collectors.toMap(type -> type, AnyEvent::any));
@@ -130,7 +131,8 @@ class AnyEventTest {
                 case "name", "providerReference" -> texts(200).asGeneric();
                 case "until" -> Arbitraries.longs().between(0, 1L << 42).map(Instant::ofEpochMilli);
                 case "email" -> emails().asGeneric();
-                case "waived", "byStaff" -> Arbitraries.<Object>just(true).injectNull(0.5);
+                case "waived", "byStaff", "abandoned", "unlimited" ->
+                    Arbitraries.<Object>just(true).injectNull(0.5);
                 case String name
                 when name.equals("total") && component.getDeclaringRecord() == OrderEvent.FreeOrderCancelled.class ->
                     CURRENCY.map(Money::zero);
@@ -140,7 +142,8 @@ class AnyEventTest {
                     yield component.getType() == Money.class
                             ? CURRENCY.flatMap(currency -> money(currency, least))
                                     .asGeneric()
-                            : Arbitraries.<Object>of(component.getType().getEnumConstants());
+                            : Arbitraries.<Object>of(component.getType().getEnumConstants())
+                                    .filter(it -> !((Enum<?>) it).name().equals("UNRECOGNIZED"));
                 }
             };
         }

@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * A schema refuses what its record refuses, so that other languages may rely on the schema alone. Three things a schema
  * cannot say, and only the record refuses: a total that is not the sum of its items, a second currency within one
- * order, and an integer spelt with a decimal point ({@code 3.0} is an integer to JSON Schema).
+ * order, and an integer spelt with a decimal point ({@code 3.0} is an integer to JSON Schema). Only the schema
+ * refuses an unknown enum value, because it describes what this release publishes.
  */
 @Tag("slow")
 class BrokenDocumentsTest {

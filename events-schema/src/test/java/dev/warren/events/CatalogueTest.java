@@ -41,6 +41,7 @@ class CatalogueTest {
                         "payment.captured.v1",
                         "payment.declined.v1",
                         "payment.refunded.v1",
+                        "payment.charged-back.v1",
                         "payment.action-required.v1",
                         "payment.settling.v1",
                         "payment.refund-succeeded.v1",

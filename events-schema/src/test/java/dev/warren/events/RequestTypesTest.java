@@ -39,7 +39,13 @@ class RequestTypesTest {
     void the_catalogue_holds_the_requests_of_the_contract() {
         assertThat(Catalogue.requests())
                 .extracting(RequestType::name)
-                .containsExactly("user.lookup.v1", "user.search.v1", "payment.search.v1");
+                .containsExactly(
+                        "user.lookup.v1",
+                        "user.search.v1",
+                        "payment.search.v1",
+                        "order.open.v1",
+                        "payment.open.v1",
+                        "payment.holds.v1");
     }
 
     @ParameterizedTest

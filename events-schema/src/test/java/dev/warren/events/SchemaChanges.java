@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a changed schema breaks. Only an optional field may be added: hearers pass over what they do not know. It knows the keywords that
- * the schemas use; any other is refused, as nobody has thought about what a change of it would break.
+ * What a changed schema breaks. Only optional fields and enum values may be added, which consumers tolerate. It knows
+ * the keywords that the schemas use; any other is refused, as nobody has thought about what a change of it would break.
  *
  * <p>Libraries that compare JSON Schemas do so for values of any origin, and refuse an optional field in an object that allows others.
  */
@@ -146,13 +146,9 @@ final class SchemaChanges {
         }
         Set<String> removed = texts(was);
         removed.removeAll(texts(is));
-        Set<String> added = texts(is);
-        added.removeAll(texts(was));
+
         if (!removed.isEmpty()) {
             change(path, "no longer allows %s".formatted(String.join(", ", removed)), TODAYS_HEARERS);
-        }
-        if (!added.isEmpty()) {
-            change(path, "now also allows %s".formatted(String.join(", ", added)), YESTERDAYS_HEARERS);
         }
     }
 

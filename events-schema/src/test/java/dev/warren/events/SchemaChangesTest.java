@@ -26,7 +26,6 @@ class SchemaChangesTest {
             {'type':'string'}                      | {}                                     | $ YESTERDAYS_HEARERS
             {}                                     | {'type':'string'}                      | $ TODAYS_HEARERS
             {'enum':['A','B']}                     | {'enum':['A']}                         | $ TODAYS_HEARERS
-            {'enum':['A']}                         | {'enum':['A','B']}                     | $ YESTERDAYS_HEARERS
             {'enum':['A']}                         | {}                                     | $ YESTERDAYS_HEARERS
             {}                                     | {'enum':['A']}                         | $ TODAYS_HEARERS
             {'pattern':'a'}                        | {'pattern':'b'}                        | $ BOTH
@@ -66,6 +65,7 @@ class SchemaChangesTest {
             {}                                     | {'properties':{'a':{'type':'string','minLength':1}}}
             {'properties':{'a':{}}}                | {'properties':{'a':{},'b':{'items':{'enum':['A']}}}}
             {'enum':['A','B']}                     | {'enum':['B','A']}
+            {'enum':['A']}                         | {'enum':['A','B']}
             {'title':'a'}                          | {'title':'b','description':'c'}
             {'$ref':'#/short'}                     | {'type':'string','maxLength':9}
             {'required':['a','b']}                 | {'required':['b','a']}

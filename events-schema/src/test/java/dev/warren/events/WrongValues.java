@@ -24,6 +24,8 @@ final class WrongValues {
             "order.approval-requested.v1 $.items[0].unitPrice",
             "order.approval-requested.v1 $.items[1].unitPrice",
             "order.free-cancelled.v1 $.total",
+            "order.cancelled.v1 $.total",
+            "order.confirmed.v1 $.total",
             "order.placed.v1 $.items[0].unitPrice",
             "order.placed.v1 $.items[1].unitPrice",
             "order.placed.v2 $.items[0].unitPrice",
@@ -83,7 +85,7 @@ final class WrongValues {
             case "quantity" -> IntStream.of(0, -1, 10_001, Integer.MIN_VALUE).mapToObj(JSON::numberNode);
             case "until" -> texts("", "tomorrow", "2026-02-14", "2026-02-14T12:15:00");
             case "action", "outcome", "reason", "channel", "template", "kind" ->
-                texts("", "NOPE", "0", " " + text, text + "\n", otherCase(text));
+                texts("", "0", " " + text, text + "\n", otherCase(text));
             case "items" -> Stream.of(JSON.arrayNode(), repeated(example.get(0), 101));
             case "total", "creditLimit", "unitPrice" -> Stream.empty();
             default -> throw new AssertionError("say which values of " + field + " are wrong");

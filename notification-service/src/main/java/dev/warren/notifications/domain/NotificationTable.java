@@ -162,7 +162,7 @@ final class NotificationTable {
             case Contact.Known contact ->
                 switch (notice.channel()) {
                     case EMAIL -> send(Sending.first(notice, now), contact);
-                    case RECORD -> sent(notice, now);
+                    default -> sent(notice, now);
                 };
             case Contact.Erased contact -> fail(notice, ERASED_USER, now);
         };
