@@ -44,7 +44,7 @@ public final class PaymentService {
             "payment-service",
             "payment",
             Set.of("order.payment-requested.v1", "order.cancelled.v1"),
-            Set.of("payment.search.v1"));
+            Set.of(Catalogue.PAYMENT_SEARCH.name(), Catalogue.OPEN_PAYMENTS.name(), Catalogue.PAYMENT_HOLDS.name()));
 
     public static void main(String[] arguments) {
         Micronaut.run(PaymentService.class, arguments);
@@ -62,8 +62,17 @@ public final class PaymentService {
         simulated.checkAtStartup();
         return Warren.service(PARTICIPANT, EventContract.IMPERSONAL, messaging)
                 .requestFormats(new Formats(ContractModule.forEvents()))
-                .answers(List.of(new Answer<>(
-                        EventContract.request(Catalogue.PAYMENT_SEARCH), search -> orders(payments, search.text()))))
+                .answers(List.of(
+                        new Answer<>(
+                                EventContract.request(Catalogue.PAYMENT_SEARCH),
+                                search -> orders(payments, search.text())),
+                        new Answer<>(
+                                EventContract.request(Catalogue.OPEN_PAYMENTS),
+                                user -> new Search.Hits(
+                                        payments.openOrders(user.userId().value(), Search.MOST_HITS + 1))),
+                        new Answer<>(
+                                EventContract.request(Catalogue.PAYMENT_HOLDS),
+                                asked -> payments.holds(asked.orderIds()))))
                 .start(new PaymentDecider(terms), states, new ProviderCalls(provider, clock))
                 .commands();
     }

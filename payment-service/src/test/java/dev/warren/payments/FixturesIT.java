@@ -96,7 +96,9 @@ class FixturesIT extends FixtureTest {
                 scene.client()
                         .post(
                                 "/payments/%s/refunds".formatted(scene.actual(event.subject())),
-                                "{\"amount\":%s}".formatted(event.data().get("amount")))
+                                "{\"amount\":%s}".formatted(event.data().get("amount")),
+                                "Idempotency-Key",
+                                event.id())
                         .json(202);
             }
         }

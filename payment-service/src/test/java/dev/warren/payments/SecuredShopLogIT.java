@@ -25,14 +25,14 @@ class SecuredShopLogIT {
     private static final Logger LOGGER = (Logger) LoggerFactory.getLogger("dev.warren.payments");
 
     @Test
-    void the_log_warns_once_about_simulated_payments_and_names_the_author_of_an_accepted_refund() throws Exception {
+    void the_log_names_the_author_of_an_accepted_refund() throws Exception {
         var log = new ListAppender<ILoggingEvent>();
         log.list = new CopyOnWriteArrayList<>();
         log.start();
         LOGGER.addAppender(log);
         LOGGER.setLevel(Level.INFO);
         try (var surroundings = new Surroundings()) {
-            RunningService service = surroundings.startService(RunningService.SECURED);
+            RunningService service = surroundings.startSecuredService();
             OrderId order = Surroundings.newOrder();
             surroundings.requestPayment(order, "pm_card_visa");
             await().until(() -> surroundings.heardOf(order).count() == 1);
@@ -42,20 +42,18 @@ class SecuredShopLogIT {
                             .orElseThrow()
                             .id());
             String refund = "{\"amount\":{\"amount\":\"%s\",\"currency\":\"EUR\"}}";
-            String[] operator = {"Authorization", "Bearer " + TestTokens.operator("night shift")};
+            String[] operator = {
+                "Authorization", "Bearer " + TestTokens.operator("night shift"), "Idempotency-Key", "once"
+            };
 
             service.client().post(path, refund.formatted("999.00"), operator).problem(409, "CONFLICT");
-            var accepted = service.client().post(path, refund.formatted("1.50"), operator);
-
-            assertThat(accepted.json(202).toString()).doesNotContain("night shift");
+            service.client().post(path, refund.formatted("1.50"), operator).json(202);
             assertThat(log.list)
                     .map(ILoggingEvent::getFormattedMessage)
-                    .filteredOn(it -> it.matches("(Staff action|Payments are simulated).*"))
-                    .satisfiesExactly(
-                            it -> assertThat(it).startsWith("Payments are simulated"),
-                            it -> assertThat(it)
-                                    .startsWith("Staff action by night shift: a refund of EUR 1.50 (request ")
-                                    .endsWith(" for order " + order));
+                    .filteredOn(it -> it.startsWith("Staff action"))
+                    .satisfiesExactly(it -> assertThat(it)
+                            .startsWith("Staff action by night shift: a refund of EUR 1.50 (request ")
+                            .endsWith(" for order " + order));
         } finally {
             LOGGER.setLevel(null);
             LOGGER.detachAppender(log);

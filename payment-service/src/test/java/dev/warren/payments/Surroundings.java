@@ -8,6 +8,7 @@ import dev.warren.events.EventContract;
 import dev.warren.events.OrderEvent;
 import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
+import dev.warren.local.RunningService;
 import dev.warren.local.TestSurroundings;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.PublishedEvent;
@@ -18,6 +19,7 @@ import io.opentelemetry.api.trace.SpanContext;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -36,6 +38,13 @@ public final class Surroundings extends TestSurroundings {
 
     public Surroundings() {
         super(vhost -> Definitions.of(vhost, List.of(ORDERS, PaymentService.PARTICIPANT), ORDERS.consumes(), Set.of()));
+    }
+
+    /** Starts a service that needs tokens, and simulates its payments. */
+    public RunningService startSecuredService() {
+        var settings = new HashMap<>(RunningService.SECURED);
+        settings.put("payments.provider", "simulated");
+        return startService(settings);
     }
 
     public static OrderId newOrder() {

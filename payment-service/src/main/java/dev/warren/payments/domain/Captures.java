@@ -90,7 +90,11 @@ record Captures(ProviderTerms terms) {
         var reason = it.isCancelled() && it.reference() != null
                 ? PaymentRefusal.ORDER_CANCELLED
                 : PaymentRefusal.DECLINED_BY_PROVIDER;
-        return answer(new Declined(it.bill(), it.reference(), reason, new Answer(it.sequence() + 1, now)));
+        // A customer who chooses no other method has had one declined.
+        boolean isAbandoned = !it.isCancelled()
+                && it.attempt().isAbandoned(now)
+                && it.attempt().stage() != Stage.ANOTHER_METHOD;
+        return answer(new Declined(it.bill(), it.reference(), reason, new Answer(it.sequence() + 1, now), isAbandoned));
     }
 
     /** Also again: what was stored has the sequence and the time with which it was published first. */

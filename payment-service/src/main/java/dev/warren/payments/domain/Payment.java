@@ -3,11 +3,12 @@ package dev.warren.payments.domain;
 import dev.warren.events.OrderId;
 import dev.warren.events.PaymentEvent;
 import dev.warren.events.PaymentRefusal;
-import dev.warren.payments.provider.Refund;
 import dev.warren.payments.provider.Returns;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
@@ -75,8 +76,16 @@ public sealed interface Payment {
         }
     }
 
-    /** @param reference what the provider had opened for it, if anything */
-    record Declined(Bill bill, @Nullable String reference, PaymentRefusal reason, Answer answer) implements Billed {
+    /**
+     * @param reference what the provider had opened for it, if anything
+     * @param isAbandoned whether the customer did not complete a step such as 3-D Secure in time
+     */
+    record Declined(Bill bill, @Nullable String reference, PaymentRefusal reason, Answer answer, boolean isAbandoned)
+            implements Billed {
+        public Declined(Bill bill, @Nullable String reference, PaymentRefusal reason, Answer answer) {
+            this(bill, reference, reason, answer, false);
+        }
+
         @Override
         public Instant since() {
             return answer.at();
@@ -84,7 +93,12 @@ public sealed interface Payment {
 
         public PaymentEvent event() {
             return new PaymentEvent.PaymentDeclined(
-                    bill.paymentId(), bill.orderId(), bill.userId(), bill.amount(), reason);
+                    bill.paymentId(),
+                    bill.orderId(),
+                    bill.userId(),
+                    bill.amount(),
+                    reason,
+                    isAbandoned ? Boolean.TRUE : null);
         }
     }
 
@@ -92,6 +106,7 @@ public sealed interface Payment {
      * The money was taken; some or all of it may have gone back since.
      *
      * @param requests by the key of their refund. Earlier releases recorded none
+     * @param authors the operators who requested refunds, by the key of the refund
      */
     record Captured(
             Bill bill,
@@ -101,7 +116,8 @@ public sealed interface Payment {
             long sequence,
             @Nullable Asking asking,
             Instant since,
-            Map<String, RefundRequest> requests)
+            Map<String, RefundRequest> requests,
+            Map<String, String> authors)
             implements Active {
 
         public Captured(
@@ -112,11 +128,18 @@ public sealed interface Payment {
                 long sequence,
                 @Nullable Asking asking,
                 Instant since) {
-            this(bill, receipt, returns, isCancelled, sequence, asking, since, Map.of());
+            this(bill, receipt, returns, isCancelled, sequence, asking, since, Map.of(), Map.of());
         }
 
         public Captured(Bill bill, String reference, Answer answer) {
-            this(bill, new Receipt(reference, null, answer), Returns.NONE, false, answer.sequence(), null, answer.at());
+            this(
+                    bill,
+                    new Receipt(reference, null, answer, null),
+                    Returns.NONE,
+                    false,
+                    answer.sequence(),
+                    null,
+                    answer.at());
         }
 
         /** What can still be given back. */
@@ -129,40 +152,55 @@ public sealed interface Payment {
          * an operator refunds it.
          */
         public Money withheld() {
-            return Money.zero(bill.amount().getCurrencyUnit())
-                    .plus(returns.refunds(Refund.RefundStatus.CANCELLED).stream()
-                            .filter(it -> isCancelled && bill.isOfCancellation(it))
-                            .map(Refund::amount)
-                            .toList());
+            return Withholding.of(bill, isCancelled ? returns.refunds() : List.of());
         }
 
         public Captured asking(@Nullable Asking next) {
-            return new Captured(bill, receipt, returns, isCancelled, sequence, next, since, requests);
+            return new Captured(bill, receipt, returns, isCancelled, sequence, next, since, requests, authors);
         }
 
         public Captured with(Returns news, Instant now) {
             var all = returns.with(news);
             boolean isSame = all.readAt(null).equals(returns.readAt(null));
-            return new Captured(bill, receipt, all, isCancelled, sequence, asking, isSame ? since : now, requests);
+            return new Captured(
+                    bill, receipt, all, isCancelled, sequence, asking, isSame ? since : now, requests, authors);
         }
 
         Captured with(String refundKey, RefundRequest request) {
             var all = new HashMap<>(requests);
             all.put(refundKey, request);
-            return new Captured(bill, receipt, returns, isCancelled, sequence, asking, since, Map.copyOf(all));
+            return new Captured(bill, receipt, returns, isCancelled, sequence, asking, since, Map.copyOf(all), authors);
+        }
+
+        Captured withAuthor(String refundKey, @Nullable String author) {
+            if (author == null) {
+                return this;
+            }
+            var all = new HashMap<>(authors);
+            all.put(refundKey, author);
+            return new Captured(
+                    bill, receipt, returns, isCancelled, sequence, asking, since, requests, Map.copyOf(all));
         }
 
         @Override
         public Captured cancelled() {
-            return new Captured(bill, receipt, returns, true, sequence, asking, since, requests);
+            return new Captured(bill, receipt, returns, true, sequence, asking, since, requests, authors);
         }
 
         Captured published(Receipt newest, long last) {
-            return new Captured(bill, newest, returns, isCancelled, last, asking, since, requests);
+            return new Captured(bill, newest, returns, isCancelled, last, asking, since, requests, authors);
         }
 
         /** Its last answer to the order. */
         public PaymentEvent event() {
+            if (receipt.chargedBack() != null) {
+                return new PaymentEvent.PaymentChargedBack(
+                        bill.paymentId(),
+                        bill.orderId(),
+                        bill.userId(),
+                        receipt.chargedBack(),
+                        Objects.requireNonNull(receipt.refund()));
+            }
             return receipt.refund() == null
                     ? new PaymentEvent.PaymentCaptured(
                             bill.paymentId(), bill.orderId(), bill.userId(), bill.amount(), receipt.capture())
@@ -174,9 +212,14 @@ public sealed interface Payment {
     /**
      * What the order was told, by the provider's references.
      *
-     * @param refund null until a cancellation is answered
+     * @param refund the last refund or lost dispute; null until a cancellation is answered
+     * @param chargedBack what lost disputes had taken when the cancellation was answered; null if nothing
      */
-    record Receipt(String capture, @Nullable String refund, Answer answer) {}
+    record Receipt(
+            String capture,
+            @Nullable String refund,
+            Answer answer,
+            @Nullable Money chargedBack) {}
 
     /**
      * The provider gave no certain answer for as long as it knows our key: asking again might move the money twice. Somebody

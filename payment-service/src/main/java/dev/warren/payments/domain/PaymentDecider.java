@@ -87,6 +87,8 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
             case null ->
                 switch (input) {
                     case PaymentRequested order -> captures.begin(Bill.of(order, now), now);
+                    // A free order never requests a payment.
+                    case OrderCancelled order when order.amount().isZero() -> ignore();
                     case OrderCancelled order -> Decision.become(new Tombstone(order.orderId(), now));
                     case CallResult result -> impossible(result, "the order has no payment");
                     case DeadlinePassed late -> ignore();
@@ -152,11 +154,11 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
                     case DeadlinePassed due -> refunds.askAgain(it, now);
                     case Signalled news -> news.isAboutReturns() ? refunds.look(it, now) : ignore();
                     case RetryAsked wish
-                    when PaymentStatus.of(it) == PaymentStatus.REFUND_FAILED -> refunds.retry(it, now);
+                    when PaymentStatus.of(it) == PaymentStatus.REFUND_FAILED -> refunds.retry(it, wish.author(), now);
                     case RetryAsked wish -> it.returns().has(RefundStatus.ASKED) ? ignore() : refused(it, wish);
                     case MethodChosen wish -> refused(it, wish);
                     case RefundAsked wish -> refunds.giveBack(it, wish, now);
-                    case RepaymentRecorded wish when Refunds.canBeRepaid(it) -> refunds.repaid(it, now);
+                    case RepaymentRecorded wish when Refunds.canBeRepaid(it) -> refunds.repaid(it, wish.author(), now);
                     case RepaymentRecorded wish -> it.returns().has(RefundStatus.REPAID) ? ignore() : refused(it, wish);
                 };
             case Unresolved it ->

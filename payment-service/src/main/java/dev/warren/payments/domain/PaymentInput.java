@@ -45,10 +45,18 @@ public sealed interface PaymentInput {
     sealed interface Wish extends PaymentInput {}
 
     /** Somebody has looked at the provider's books and wants it asked again. */
-    record RetryAsked(OrderId orderId) implements Wish {}
+    record RetryAsked(OrderId orderId, @Nullable String author) implements Wish {
+        public RetryAsked(OrderId orderId) {
+            this(orderId, null);
+        }
+    }
 
     /** An operator records that the customer received the money of a failed refund another way. */
-    record RepaymentRecorded(OrderId orderId) implements Wish {}
+    record RepaymentRecorded(OrderId orderId, @Nullable String author) implements Wish {
+        public RepaymentRecorded(OrderId orderId) {
+            this(orderId, null);
+        }
+    }
 
     /** The customer has another method, because the last one failed or they did not complete its authentication. */
     record MethodChosen(OrderId orderId, String method) implements Wish {}
@@ -58,16 +66,24 @@ public sealed interface PaymentInput {
      * @param amount null for all that is left
      * @param requestId differs between a request and its repetition
      * @param idempotencyKey the caller's own, from which {@code key} is derived
+     * @param expectedRemaining what the caller saw as not yet refunded; null if the refund does not depend on that
+     * @param author the name in the operator's token; null in an unsecured shop
      */
     record RefundAsked(
             OrderId orderId,
             UUID key,
             @Nullable Money amount,
             UUID requestId,
-            @Nullable String idempotencyKey) implements Wish {
+            @Nullable String idempotencyKey,
+            @Nullable Money expectedRemaining,
+            @Nullable String author)
+            implements Wish {
+
+        /** Begins the reason of the rejection if another amount remains than was expected. */
+        public static final String CHANGED = "the payment has changed";
 
         public RefundAsked(OrderId orderId, UUID key, @Nullable Money amount) {
-            this(orderId, key, amount, key, null);
+            this(orderId, key, amount, key, null, null, null);
         }
 
         String refundKey(Bill bill) {

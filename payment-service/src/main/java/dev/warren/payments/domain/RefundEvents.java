@@ -16,20 +16,22 @@ final class RefundEvents {
 
     static List<PaymentStep> between(Captured before, Captured after) {
         Bill bill = after.bill();
+        boolean isChargedBack = after.receipt().chargedBack() != null
+                || after.returns().chargedBack(bill.amount()).isPositive();
         var refunds = after.returns().refunds().stream()
                 .filter(it -> !before.returns().refunds().contains(it))
-                .map(it -> event(bill, it));
+                .map(it -> event(bill, it, isChargedBack));
         var disputes = after.returns().disputes().stream()
                 .filter(it -> before.returns().disputes().stream().noneMatch(it::isPublishedAs))
                 .map(it -> event(bill, it));
         return Stream.concat(refunds, disputes).filter(Objects::nonNull).toList();
     }
 
-    private static @Nullable PaymentStep event(Bill bill, Refund it) {
+    private static @Nullable PaymentStep event(Bill bill, Refund it, boolean isChargedBack) {
         return switch (it.status()) {
-            // The first refund of a cancellation is published as PaymentRefunded.
+            // The first refund of a cancellation is published as PaymentRefunded, which a chargeback rules out.
             case SUCCEEDED ->
-                it.key().equals(bill.refundKey())
+                it.key().equals(bill.refundKey()) && !isChargedBack
                         ? null
                         : new PaymentStep.RefundSucceeded(
                                 bill.paymentId(),

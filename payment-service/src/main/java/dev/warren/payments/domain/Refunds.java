@@ -20,12 +20,16 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.joda.money.Money;
+import org.joda.money.MoneyUtils;
 import org.jspecify.annotations.Nullable;
 
 /** The steps of the payment table once the money is taken. Each changes what is wanted or known; {@link #follow} draws the consequences. */
 record Refunds(ProviderTerms terms) {
     /** They are stored, and shown, with their payment. */
     private static final int MOST = 50;
+
+    /** Marks the key of a refund that replaces failed ones. */
+    static final String RETRY = "retry-";
 
     Decision<Payment, ProviderCall> captured(Capturing was, String reference, Instant now) {
         var it = new Captured(was.bill(), reference, new Answer(was.sequence() + 1, now));
@@ -58,12 +62,17 @@ record Refunds(ProviderTerms terms) {
                             "the idempotency key was already used for a refund of %s; use a new key for a new refund"
                                     .formatted(earlier.get()));
         }
+        Money remaining = MoneyUtils.max(it.left(), Money.zero(it.left().getCurrencyUnit()));
+        if (wish.expectedRemaining() != null && !wish.expectedRemaining().equals(remaining)) {
+            return Decision.reject("%s: %s remains, not %s. Read it again before you refund"
+                    .formatted(RefundAsked.CHANGED, remaining, wish.expectedRemaining()));
+        }
         Money amount = Objects.requireNonNullElse(wish.amount(), it.left());
         String obstacle = obstacle(it, amount);
         if (obstacle != null) {
             return Decision.reject("%s of order %s cannot be refunded: %s".formatted(amount, it.orderId(), obstacle));
         }
-        Captured next = asked(it, key, amount, now);
+        Captured next = asked(it, key, amount, now).withAuthor(key, wish.author());
         if (wish.idempotencyKey() != null) {
             next = next.with(
                     key, new RefundRequest(wish.requestId(), wish.idempotencyKey(), amount.isLessThan(it.left())));
@@ -90,15 +99,20 @@ record Refunds(ProviderTerms terms) {
     }
 
     /** A new refund: the key of one that has failed stays failed. */
-    Decision<Payment, ProviderCall> retry(Captured it, Instant now) {
+    Decision<Payment, ProviderCall> retry(Captured it, @Nullable String author, Instant now) {
         Money failed = Money.total(it.returns().refunds(RefundStatus.FAILED).stream()
                 .map(Refund::amount)
                 .toList());
         Captured next = withoutFailures(it, now);
         if (it.isCancelled() && it.withheld().isZero()) {
-            return follow(it, next, now);
+            return follow(it, next.withAuthor(cancellationKey(it), author), now);
         }
-        return follow(it, asked(next, nextKey(it, "retry-"), Collections.min(List.of(failed, it.left())), now), now);
+        String key = nextKey(it, RETRY);
+        return follow(
+                it,
+                asked(next, key, Collections.min(List.of(failed, it.left())), now)
+                        .withAuthor(key, author),
+                now);
     }
 
     static boolean canBeRepaid(Captured it) {
@@ -106,11 +120,13 @@ record Refunds(ProviderTerms terms) {
                 || it.withheld().isPositive() && PaymentStatus.of(it) == PaymentStatus.CAPTURED;
     }
 
-    Decision<Payment, ProviderCall> repaid(Captured it, Instant now) {
-        Captured next = it.returns().has(RefundStatus.FAILED)
-                ? marking(it, it.returns().refunds(RefundStatus.FAILED).stream(), RefundStatus.REPAID, now)
-                : it.with(Returns.of(new Refund(nextKey(it, "repaid-"), it.left(), RefundStatus.REPAID, null)), now);
-        return follow(it, next, now);
+    Decision<Payment, ProviderCall> repaid(Captured it, @Nullable String author, Instant now) {
+        if (it.returns().has(RefundStatus.FAILED)) {
+            return follow(
+                    it, marking(it, it.returns().refunds(RefundStatus.FAILED).stream(), RefundStatus.REPAID, now), now);
+        }
+        var refund = new Refund(nextKey(it, "repaid-"), it.left(), RefundStatus.REPAID, null);
+        return follow(it, it.with(Returns.of(refund), now).withAuthor(refund.key(), author), now);
     }
 
     Decision<Payment, ProviderCall> learn(Captured it, Returns news, Instant now) {
@@ -134,8 +150,7 @@ record Refunds(ProviderTerms terms) {
                 && owed.isPositive()
                 && !it.returns().has(RefundStatus.FAILED)
                 && !it.returns().hasOpenDispute()) {
-            String first = it.bill().refundKey();
-            it = asked(it, it.returns().refund(first).isEmpty() ? first : nextKey(it, ""), owed, now);
+            it = asked(it, cancellationKey(it), owed, now);
         }
         var said = new ArrayList<PublishedEvent>();
         for (PaymentStep step : RefundEvents.between(before, known)) {
@@ -144,7 +159,7 @@ record Refunds(ProviderTerms terms) {
         }
         if (it.isCancelled() && it.receipt().refund() == null && PaymentStatus.of(it) == PaymentStatus.REFUNDED) {
             var answer = new Answer(it.sequence() + 1, now);
-            it = it.published(new Receipt(it.receipt().capture(), lastReference(it), answer), answer.sequence());
+            it = it.published(finalReceipt(it, answer), answer.sequence());
             said.add(new PublishedEvent(it.event(), it.sequence(), now));
         }
         var next = carryOn(before, it, now);
@@ -165,17 +180,29 @@ record Refunds(ProviderTerms terms) {
     }
 
     /** A payment that was repaid outside the provider has only the reference of its capture. */
-    private static String lastReference(Captured it) {
-        var refunds = it.returns().refunds(RefundStatus.SUCCEEDED);
-        if (!refunds.isEmpty()) {
-            return Objects.requireNonNull(refunds.getLast().reference());
+    private static Receipt finalReceipt(Captured it, Answer answer) {
+        String capture = it.receipt().capture();
+        Money chargedBack = it.returns().chargedBack(it.bill().amount());
+        if (chargedBack.isPositive()) {
+            var lost = it.returns().disputes().stream()
+                    .filter(dispute -> dispute.outcome() == PaymentStep.Outcome.LOST)
+                    .toList();
+            return new Receipt(capture, lost.getLast().reference(), answer, chargedBack);
         }
-        var disputes = it.returns().disputes();
-        return disputes.isEmpty() ? it.receipt().capture() : disputes.getLast().reference();
+        var refunds = it.returns().refunds(RefundStatus.SUCCEEDED);
+        String reference = refunds.isEmpty()
+                ? capture
+                : Objects.requireNonNull(refunds.getLast().reference());
+        return new Receipt(capture, reference, answer, null);
     }
 
     private static Captured asked(Captured it, String key, Money amount, Instant now) {
         return it.with(Returns.of(new Refund(key, amount, RefundStatus.ASKED, null)), now);
+    }
+
+    private static String cancellationKey(Captured it) {
+        String first = it.bill().refundKey();
+        return it.returns().refund(first).isEmpty() ? first : nextKey(it, "");
     }
 
     private static String nextKey(Captured it, String kind) {

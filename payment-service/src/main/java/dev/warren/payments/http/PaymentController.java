@@ -6,6 +6,7 @@ import dev.warren.edge.idempotency.IdempotencyKeys;
 import dev.warren.edge.idempotency.KeyedOnce;
 import dev.warren.edge.paging.Page;
 import dev.warren.edge.paging.PageRequest;
+import dev.warren.edge.problem.Codes;
 import dev.warren.edge.problem.Ids;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Caller;
@@ -14,6 +15,7 @@ import dev.warren.events.OrderId;
 import dev.warren.events.PaymentStep;
 import dev.warren.events.Provider;
 import dev.warren.messaging.Commands;
+import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.UnavailableException;
 import dev.warren.payments.ProviderCalls;
 import dev.warren.payments.domain.Payment;
@@ -33,6 +35,7 @@ import dev.warren.payments.storage.Payments;
 import io.micronaut.core.annotation.Introspected;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
+import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Body;
 import io.micronaut.http.annotation.Consumes;
@@ -59,6 +62,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
@@ -95,7 +99,7 @@ class PaymentController {
         this.calls = new ProviderCalls(provider, clock);
         this.clock = clock;
         this.provider = provider;
-        this.chosen = choice.provider();
+        this.chosen = choice.orSimulated();
         this.payments = payments;
         this.commands = commands;
     }
@@ -105,7 +109,7 @@ class PaymentController {
     @Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR, Roles.READER})
     @UnlessKnown
     HttpResponse<PaymentSummary> payment(HttpRequest<?> http, String id, Caller caller) throws SQLException {
-        PaymentSummary payment = payment(id, caller);
+        PaymentSummary payment = visible(payment(id, caller), http);
         if (maySeeSecrets(http, caller) && payment.action() == PaymentStep.Action.AUTHENTICATE) {
             try {
                 payment = provider.authentication(Objects.requireNonNull(payment.providerReference()))
@@ -117,6 +121,10 @@ class PaymentController {
             }
         }
         return Conditional.answer(http, payment.version(), payment);
+    }
+
+    private static PaymentSummary visible(PaymentSummary payment, HttpRequest<?> http) {
+        return Staff.isCalling(http) ? payment : payment.withoutAuthors();
     }
 
     /** The owner may, and so may the shop's backend, which has the operator role. Support and readers may not. */
@@ -173,7 +181,11 @@ class PaymentController {
     @ApiResponse(responseCode = "409", description = "The payment is not UNRESOLVED or REFUND_FAILED.")
     CompletionStage<HttpResponse<?>> retryPayment(String id, Caller caller) throws SQLException {
         var payment = payment(id, caller);
-        return submitForStaff(caller, "a retry of the payment", payment, new RetryAsked(new OrderId(payment.orderId())))
+        return submitForStaff(
+                        caller,
+                        "a retry of the payment",
+                        payment,
+                        new RetryAsked(new OrderId(payment.orderId()), Staff.name(caller)))
                 .thenApply(asked -> HttpResponse.accepted(URI.create("/payments/" + id)));
     }
 
@@ -186,10 +198,16 @@ class PaymentController {
     @Secured(Roles.OPERATOR)
     @ApiResponse(responseCode = "202", description = "The repayment is recorded.", useReturnTypeSchema = true)
     @ApiResponse(responseCode = "409", description = "The payment owes the customer no failed or cancelled refund.")
-    CompletionStage<HttpResponse<PaymentSummary>> recordRepayment(String id, Caller caller) throws SQLException {
+    CompletionStage<HttpResponse<PaymentSummary>> recordRepayment(HttpRequest<?> http, String id, Caller caller)
+            throws SQLException {
         var payment = payment(id, caller);
         return accepted(
-                submitForStaff(caller, "a repayment", payment, new RepaymentRecorded(new OrderId(payment.orderId()))));
+                http,
+                submitForStaff(
+                        caller,
+                        "a repayment",
+                        payment,
+                        new RepaymentRecorded(new OrderId(payment.orderId()), Staff.name(caller))));
     }
 
     /** @param paymentMethod the provider's token for the payment method */
@@ -207,20 +225,24 @@ class PaymentController {
     @Secured({Roles.CUSTOMER, Roles.OPERATOR})
     @ApiResponse(responseCode = "202", description = "The method will be charged.", useReturnTypeSchema = true)
     @ApiResponse(responseCode = "409", description = "The payment is not waiting for another method.")
-    CompletionStage<HttpResponse<PaymentSummary>> chooseMethod(String id, @Body @Valid OtherMethod body, Caller caller)
-            throws SQLException {
+    CompletionStage<HttpResponse<PaymentSummary>> chooseMethod(
+            HttpRequest<?> http, String id, @Body @Valid OtherMethod body, Caller caller) throws SQLException {
         ProblemException.requireNoCardNumber("paymentMethod", body.paymentMethod());
         return accepted(
+                http,
                 commands.submit(new MethodChosen(new OrderId(payment(id, caller).orderId()), body.paymentMethod())));
     }
 
-    /** @param amount the amount to refund; if omitted, the whole remaining amount */
+    /**
+     * @param amount the amount to refund, which needs an {@code Idempotency-Key}; if omitted, the whole remaining amount
+     * @param expectedRemaining the amount that you saw as not yet refunded. If another amount remains, nothing is refunded
+     */
     @Introspected
-    record NewRefund(@Nullable Money amount) {}
+    record NewRefund(@Nullable Money amount, @Nullable Money expectedRemaining) {}
 
     /**
-     * Refunds all or part of a payment. Requests with the same idempotency key create at most one refund. The order and
-     * its reserved credit do not change.
+     * Refunds all or part of a payment. Requests with the same idempotency key create at most one refund. The order is
+     * not cancelled, but it cannot be fulfilled while nothing remains of its payment.
      */
     @Post("/{id}/refunds")
     @Secured(Roles.OPERATOR)
@@ -232,27 +254,54 @@ class PaymentController {
             useReturnTypeSchema = true)
     @ApiResponse(
             responseCode = "409",
-            description = "The amount exceeds what remains, the payment cannot be refunded in its current status"
-                    + " (for example, it is disputed), or the idempotency key was used for a different amount.")
+            description =
+                    "The amount exceeds what remains, the payment cannot be refunded in its current status"
+                            + " (for example, it is disputed), the idempotency key was used for a different amount, or another amount remains than `expectedRemaining` (`PAYMENT_CHANGED`).")
     CompletionStage<HttpResponse<PaymentSummary>> refundPayment(
             HttpRequest<?> http, String id, @Body NewRefund body, Caller caller) throws SQLException {
         Optional.ofNullable(body.amount()).flatMap(chosen::refuses).ifPresent(rule -> {
             throw ProblemException.invalid("amount", null, rule);
         });
         String key = IdempotencyKeys.of(http);
+        if (key == null && body.amount() != null) {
+            throw new ProblemException(
+                            HttpStatus.BAD_REQUEST,
+                            Codes.MISSING_FIELD,
+                            "Idempotency-Key must be present for a refund with an amount, so that repeating the request does not refund twice. Send a new key for each refund")
+                    .at("Idempotency-Key", null);
+        }
         UUID once = key == null ? UUID.randomUUID() : UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8));
         var payment = payment(id, caller);
         String refund = "a refund of %s (request %s)"
                 .formatted(body.amount() == null ? "the remaining amount" : body.amount(), once);
-        var command = new RefundAsked(new OrderId(payment.orderId()), once, body.amount(), UUID.randomUUID(), key);
-        return submitForStaff(caller, refund, payment, command).thenApply(after -> {
-            var response = HttpResponse.<PaymentSummary>accepted().body(PaymentSummary.of(after));
-            return command.isRepeatIn(after) ? response.header("Idempotent-Replayed", "true") : response;
-        });
+        var command = new RefundAsked(
+                new OrderId(payment.orderId()),
+                once,
+                body.amount(),
+                UUID.randomUUID(),
+                key,
+                body.expectedRemaining(),
+                Staff.name(caller));
+        return submitForStaff(caller, refund, payment, command)
+                .exceptionallyCompose(PaymentController::withCode)
+                .thenApply(after -> {
+                    var response = HttpResponse.<PaymentSummary>accepted().body(PaymentSummary.of(after));
+                    return command.isRepeatIn(after) ? response.header("Idempotent-Replayed", "true") : response;
+                });
     }
 
-    private static CompletionStage<HttpResponse<PaymentSummary>> accepted(CompletionStage<Payment> result) {
-        return result.thenApply(payment -> HttpResponse.accepted().body(PaymentSummary.of(payment)));
+    private static CompletionStage<Payment> withCode(Throwable failure) {
+        return CompletableFuture.failedStage(
+                failure.getCause() instanceof NonRetryableException it
+                                && it.getMessage() instanceof String reason
+                                && reason.startsWith(RefundAsked.CHANGED)
+                        ? new ProblemException(HttpStatus.CONFLICT, "PAYMENT_CHANGED", reason)
+                        : failure);
+    }
+
+    private static CompletionStage<HttpResponse<PaymentSummary>> accepted(
+            HttpRequest<?> http, CompletionStage<Payment> result) {
+        return result.thenApply(payment -> HttpResponse.accepted().body(visible(PaymentSummary.of(payment), http)));
     }
 
     /**
@@ -265,6 +314,7 @@ class PaymentController {
     @Get
     @Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR, Roles.READER})
     Page<PaymentSummary> payments(
+            HttpRequest<?> http,
             @Nullable @QueryValue String orderId,
             @QueryValue(defaultValue = "false") boolean needsSomebody,
             PageRequest page,
@@ -272,12 +322,15 @@ class PaymentController {
             throws SQLException {
         if (needsSomebody && orderId == null) {
             return Page.of(
-                    payments.needingSomebody(caller.only(), page.after(), page.limit() + 1), page, PaymentSummary::id);
+                            payments.needingSomebody(caller.only(), page.after(), page.limit() + 1),
+                            page,
+                            PaymentSummary::id)
+                    .map(it -> visible(it, http));
         }
         var rows = orderId == null
                 ? payments.page(caller.only(), page.after(), page.limit() + 1)
                 : payments.ofOrder(Ids.parse("orderId", orderId), caller.only()).stream()
                         .toList();
-        return Page.of(rows, page, PaymentSummary::id);
+        return Page.of(rows, page, PaymentSummary::id).map(it -> visible(it, http));
     }
 }

@@ -7,6 +7,7 @@ import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Roles;
 import dev.warren.payments.storage.RefundList;
 import dev.warren.payments.storage.RefundSummary;
+import io.micronaut.http.HttpRequest;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.QueryValue;
@@ -40,6 +41,7 @@ class RefundsController {
      */
     @Get
     Page<RefundSummary> refunds(
+            HttpRequest<?> http,
             @Nullable @QueryValue @Schema(format = "date") String from,
             @Nullable @QueryValue @Schema(format = "date") String to,
             @Nullable @QueryValue String zone,
@@ -50,6 +52,7 @@ class RefundsController {
         if (undated && (from != null || to != null)) {
             throw ProblemException.invalid("undated", true, "cannot be combined with from or to. Omit one of them");
         }
-        return undated ? refunds.undated(page) : refunds.createdOn(days, page);
+        var found = undated ? refunds.undated(page) : refunds.createdOn(days, page);
+        return Staff.isCalling(http) ? found : found.map(RefundSummary::withoutAuthor);
     }
 }

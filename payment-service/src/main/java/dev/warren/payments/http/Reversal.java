@@ -10,15 +10,15 @@ import org.joda.money.Money;
 enum Reversal {
     REFUNDED,
     CHARGED_BACK,
-    DISPUTED;
+    DISPUTED,
+    REFUND_FAILED;
 
-    /** Returns empty if the shop keeps a part. A failed refund counts, because the shop still owes it. */
+    /** Returns empty if the shop keeps a part, and owes nothing. */
     static Optional<Reversal> of(Money captured, Returns returns) {
-        Money kept = returns.left(captured)
-                .minus(returns.refunds(Refund.RefundStatus.FAILED).stream()
-                        .map(Refund::amount)
-                        .toList());
-        if (kept.isPositive()) {
+        if (returns.has(Refund.RefundStatus.FAILED)) {
+            return Optional.of(REFUND_FAILED);
+        }
+        if (returns.left(captured).isPositive()) {
             return returns.hasOpenDispute() ? Optional.of(DISPUTED) : Optional.empty();
         }
         boolean isLost = returns.disputes().stream().anyMatch(it -> it.outcome() == PaymentStep.Outcome.LOST);

@@ -3,7 +3,6 @@ package dev.warren.payments.http;
 import dev.warren.edge.problem.Ids;
 import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
-import dev.warren.payments.provider.Returns;
 import dev.warren.payments.storage.PaymentSummary;
 import dev.warren.payments.storage.Payments;
 import io.micronaut.http.annotation.Controller;
@@ -41,8 +40,7 @@ class ReversalsController {
                 .toList();
         var byOrder = new HashMap<UUID, Reversal>();
         for (PaymentSummary payment : payments.ofOrders(ids, caller.only())) {
-            Reversal.of(payment.amount(), new Returns(payment.refunds(), payment.disputes()))
-                    .ifPresent(it -> byOrder.put(payment.orderId(), it));
+            Reversal.of(payment.amount(), payment.returns()).ifPresent(it -> byOrder.put(payment.orderId(), it));
         }
         return byOrder;
     }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.joda.money.Money;
+import org.joda.money.MoneyUtils;
 import org.jspecify.annotations.Nullable;
 
 /** The ways by which the money of a capture goes back, oldest first. Immutable. */
@@ -61,6 +62,13 @@ public record Returns(List<Refund> refunds, List<Dispute> disputes) {
 
     public boolean hasOpenDispute() {
         return disputes.stream().anyMatch(it -> it.outcome() == null);
+    }
+
+    /** Returns what lost disputes have taken of a capture, as far as refunds have not given it back. */
+    public Money chargedBack(Money captured) {
+        Money zero = Money.zero(captured.getCurrencyUnit());
+        Money unrefunded = new Returns(refunds, List.of()).left(captured);
+        return MoneyUtils.max(zero, unrefunded.minus(MoneyUtils.max(zero, left(captured))));
     }
 
     /** What the shop keeps of a capture; less than nothing if a refunded one was disputed all the same. */

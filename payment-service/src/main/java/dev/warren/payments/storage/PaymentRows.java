@@ -57,6 +57,14 @@ final class PaymentRows {
                     column("refund_reference", "text", PaymentRows::refundReference),
                     column("details", "text", PaymentRows::details),
                     column("refund_requests", "text", PaymentRows::refundRequests),
+                    column(
+                            "refund_authors",
+                            "text",
+                            it -> known(it) instanceof Captured captured
+                                    ? RefundRequests.write(captured.authors())
+                                    : null),
+                    of("charged_back_minor", "bigint", PaymentRows::chargedBack, Money::getAmountMinorLong),
+                    column("is_abandoned", "boolean", it -> it instanceof Declined declined && declined.isAbandoned()),
                     of("sequence", "bigint", PaymentRows::answer, Answer::sequence),
                     of("said_at", "timestamptz", PaymentRows::answer, Answer::at))
             .withSteps();
@@ -83,7 +91,8 @@ final class PaymentRows {
                         bill(row),
                         row.text("capture_reference"),
                         row.constant(PaymentRefusal.class, "reason"),
-                        answer(row));
+                        answer(row),
+                        row.flag("is_abandoned"));
             case CAPTURED, REFUNDING, REFUND_PENDING, REFUNDED, REFUND_FAILED, DISPUTED -> captured(row);
             case UNRESOLVED ->
                 new Unresolved(
@@ -105,7 +114,11 @@ final class PaymentRows {
 
     private static Captured captured(Row row) throws SQLException {
         Bill bill = bill(row);
-        var receipt = new Receipt(row.text("capture_reference"), row.text("refund_reference"), answer(row));
+        Money chargedBack = row.text("charged_back_minor") == null
+                ? null
+                : Money.ofMinor(bill.amount().getCurrencyUnit(), row.number("charged_back_minor"));
+        var receipt =
+                new Receipt(row.text("capture_reference"), row.text("refund_reference"), answer(row), chargedBack);
         var status = row.constant(PaymentStatus.class, "status");
         var details = Details.read(row.text("details"), Details.OfCaptured.usual(bill, receipt, status));
         return new Captured(
@@ -116,7 +129,8 @@ final class PaymentRows {
                 details.sequence(),
                 row.time("deadline") == null ? null : asking(row),
                 row.time(status == PaymentStatus.UNRESOLVED ? "asking_since" : "updated_at"),
-                RefundRequests.read(row.text("refund_requests")));
+                RefundRequests.read(row),
+                RefundRequests.authors(row));
     }
 
     private static Bill bill(Row row) throws SQLException {
@@ -179,6 +193,10 @@ final class PaymentRows {
 
     static @Nullable String refundReference(Payment payment) {
         return known(payment) instanceof Captured it ? it.receipt().refund() : null;
+    }
+
+    private static @Nullable Money chargedBack(Payment payment) {
+        return known(payment) instanceof Captured it ? it.receipt().chargedBack() : null;
     }
 
     private static @Nullable String refundRequests(Payment payment) {

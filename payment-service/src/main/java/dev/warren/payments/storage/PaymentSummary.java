@@ -11,13 +11,13 @@ import dev.warren.payments.domain.PaymentStatus;
 import dev.warren.payments.provider.DeclineReason;
 import dev.warren.payments.provider.Dispute;
 import dev.warren.payments.provider.NextAction;
-import dev.warren.payments.provider.Refund;
 import dev.warren.payments.provider.Returns;
 import io.micronaut.core.annotation.Introspected;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The payment for an order.
  *
- * @param reason why the payment was declined ({@code DECLINED_BY_PROVIDER}, {@code ORDER_CANCELLED}) or needs an
- *     operator ({@code REFUND_REFUSED}, {@code CAPTURE_UNKNOWN}, {@code REFUND_UNKNOWN}); otherwise null
+ * @param reason why the payment was declined ({@code DECLINED_BY_PROVIDER}, {@code ORDER_CANCELLED}, or
+ *     {@code ABANDONED} if the customer did not complete a step such as 3-D Secure) or needs an operator
+ *     ({@code REFUND_REFUSED}, {@code CAPTURE_UNKNOWN}, {@code REFUND_UNKNOWN}); otherwise null
  * @param providerReference the provider's id for the refund of a cancelled order, or else for the capture; null if
  *     there is neither
  * @param updatedAt when the status of the payment, or of one of its refunds or disputes, last changed
@@ -54,7 +55,7 @@ public record PaymentSummary(
         PaymentStep.@Nullable Action action,
         @Nullable String actionUrl,
         @Nullable Instant until,
-        List<Refund> refunds,
+        List<RefundView> refunds,
         List<Dispute> disputes,
         @Nullable String captureReference,
         @Nullable DeclineReason declineReason,
@@ -65,6 +66,7 @@ public record PaymentSummary(
         Bill bill = ((Billed) payment).bill();
         Attempt attempt = payment instanceof Capturing it ? it.attempt() : Attempt.first(bill);
         Returns returns = PaymentRows.known(payment) instanceof Captured it ? it.returns() : Returns.NONE;
+        Map<String, String> authors = PaymentRows.known(payment) instanceof Captured it ? it.authors() : Map.of();
         String refund = PaymentRows.refundReference(payment);
         return new PaymentSummary(
                 bill.paymentId().value(),
@@ -72,14 +74,16 @@ public record PaymentSummary(
                 bill.userId().value(),
                 bill.amount(),
                 PaymentStatus.of(payment),
-                PaymentRows.reason(payment),
+                payment instanceof Payment.Declined it && it.isAbandoned() ? "ABANDONED" : PaymentRows.reason(payment),
                 refund == null ? PaymentRows.captureReference(payment) : refund,
                 bill.requestedAt(),
                 payment.since(),
                 attempt.stage().action(),
                 null,
                 attempt.until(),
-                returns.refunds(),
+                returns.refunds().stream()
+                        .map(it -> RefundView.of(it, authors.get(it.key())))
+                        .toList(),
                 returns.disputes(),
                 PaymentRows.captureReference(payment),
                 attempt.declineReason(),
@@ -107,6 +111,34 @@ public record PaymentSummary(
                 declineReason,
                 next.type(),
                 next.clientSecret());
+    }
+
+    public PaymentSummary withoutAuthors() {
+        var anonymous =
+                refunds.stream().map(it -> RefundView.of(it.refund(), null)).toList();
+        return new PaymentSummary(
+                id,
+                orderId,
+                userId,
+                amount,
+                status,
+                reason,
+                providerReference,
+                requestedAt,
+                updatedAt,
+                action,
+                actionUrl,
+                until,
+                anonymous,
+                disputes,
+                captureReference,
+                declineReason,
+                actionType,
+                clientSecret);
+    }
+
+    public Returns returns() {
+        return new Returns(refunds.stream().map(RefundView::refund).toList(), disputes);
     }
 
     /** Several refunds can change within a millisecond. */

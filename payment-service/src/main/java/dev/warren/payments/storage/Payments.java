@@ -1,6 +1,8 @@
 package dev.warren.payments.storage;
 
+import dev.warren.events.PaymentHolds;
 import dev.warren.messaging.database.Sql;
+import dev.warren.payments.provider.Returns;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -23,6 +25,8 @@ public final class Payments {
 
     private static final String NEEDS_SOMEBODY =
             "(status in ('REFUND_FAILED', 'UNRESOLVED') or status = 'DISPUTED' and deadline is not null) and ";
+    private static final String OPEN =
+            "payment_id is not null and status not in ('CAPTURED', 'REFUNDED', 'DECLINED') order by payment_id desc limit ?";
     private static final UUID ABOVE_ALL = new UUID(-1, -1);
 
     private final DataSource database;
@@ -44,6 +48,28 @@ public final class Payments {
     /** Returns the payments that these orders have, if they are the owner's. */
     public List<PaymentSummary> ofOrders(List<UUID> orderIds, Optional<UUID> owner) throws SQLException {
         return query(owner, "order_id = any(?) and payment_id is not null", Sql.ids(orderIds));
+    }
+
+    /** Returns the ids of the user's orders whose payment, refund or dispute is not finished. */
+    public List<UUID> openOrders(UUID user, int limit) throws SQLException {
+        return query(Optional.of(user), OPEN, limit).stream()
+                .map(PaymentSummary::orderId)
+                .toList();
+    }
+
+    /** Returns those of the orders whose payment is disputed, or of whose payment nothing remains. */
+    public PaymentHolds.Found holds(List<UUID> orderIds) throws SQLException {
+        var refunded = new ArrayList<UUID>();
+        var disputed = new ArrayList<UUID>();
+        for (PaymentSummary payment : ofOrders(orderIds, Optional.empty())) {
+            Returns returns = payment.returns();
+            if (returns.hasOpenDispute()) {
+                disputed.add(payment.orderId());
+            } else if (!returns.left(payment.amount()).isPositive()) {
+                (returns.chargedBack(payment.amount()).isPositive() ? disputed : refunded).add(payment.orderId());
+            }
+        }
+        return new PaymentHolds.Found(refunded, disputed);
     }
 
     /** @param below the last id of the page before, if any */

@@ -28,7 +28,7 @@ public final class RefundList {
     private static final UUID ABOVE_ALL = new UUID(-1, -1);
 
     private static final String PAGE = """
-            select page.*, payment_id, amount_minor, currency, refund_requests
+            select page.*, payment_id, amount_minor, currency, refund_requests, refund_authors
             from (select * from refunds where id >= ? and id < least(?, ?) order by id desc limit ?) as page
             join payments using (order_id)
             order by id desc""";
@@ -65,7 +65,7 @@ public final class RefundList {
     }
 
     private static RefundSummary read(Row row) throws SQLException {
-        RefundRequest request = RefundRequests.read(row.text("refund_requests")).get(row.text("key"));
+        RefundRequest request = RefundRequests.read(row).get(row.text("key"));
         var currency = CurrencyUnit.of(row.text("currency"));
         BigDecimal amount = row.columns().getBigDecimal("amount");
         return new RefundSummary(
@@ -77,6 +77,7 @@ public final class RefundList {
                 row.text("reference"),
                 request == null ? null : request.idempotencyKey(),
                 row.time("created_at"),
-                row.time("updated_at"));
+                row.time("updated_at"),
+                RefundRequests.authors(row).get(row.text("key")));
     }
 }

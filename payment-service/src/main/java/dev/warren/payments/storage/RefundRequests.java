@@ -4,11 +4,16 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.warren.messaging.database.Row;
 import dev.warren.payments.domain.RefundRequest;
+import java.sql.SQLException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The column {@code refund_requests}. It is not a part of {@code details}, because an earlier release would drop it. */
+/**
+ * The columns {@code refund_requests} and {@code refund_authors}. They are not a part of {@code details}, because an
+ * earlier release would drop them.
+ */
 final class RefundRequests {
 
     private static final JsonMapper JSON = JsonMapper.builder()
@@ -17,16 +22,27 @@ final class RefundRequests {
 
     private RefundRequests() {}
 
-    static @Nullable String write(Map<String, RefundRequest> requests) {
+    static @Nullable String write(Map<String, ?> requests) {
         return requests.isEmpty() ? null : JSON.valueToTree(requests).toString();
     }
 
-    static Map<String, RefundRequest> read(@Nullable String column) {
+    static Map<String, RefundRequest> read(Row row) throws SQLException {
+        return read(row, "refund_requests", new TypeReference<>() {});
+    }
+
+    static Map<String, String> authors(Row row) throws SQLException {
+        return read(row, "refund_authors", new TypeReference<>() {});
+    }
+
+    private static <T> Map<String, T> read(Row row, String column, TypeReference<Map<String, T>> type)
+            throws SQLException {
+        String json = row.text(column);
         try {
-            return column == null ? Map.of() : JSON.readValue(column, new TypeReference<>() {});
+            return json == null ? Map.of() : JSON.readValue(json, type);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException(
-                    "The column payments.refund_requests cannot be parsed; it may have been modified outside the service",
+                    "The column payments.%s cannot be parsed; it may have been modified outside the service"
+                            .formatted(column),
                     e);
         }
     }

@@ -1,5 +1,6 @@
 package dev.warren.payments.storage;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.warren.payments.provider.Refund.RefundStatus;
 import io.micronaut.core.annotation.Introspected;
 import java.time.Instant;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param createdAt when the shop requested the refund, or learned of one that was made at the provider; null if that
  *     was before the shop recorded such times
  * @param updatedAt when the refund entered its status; null if that was before the shop recorded such times
+ * @param requestedBy the operator who requested the refund, if that is known; returned only to support and operators
  */
 @Introspected
 public record RefundSummary(
@@ -28,4 +30,11 @@ public record RefundSummary(
         @Nullable String reference,
         @Nullable String idempotencyKey,
         @Nullable Instant createdAt,
-        @Nullable Instant updatedAt) {}
+        @Nullable Instant updatedAt,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String requestedBy) {
+
+    public RefundSummary withoutAuthor() {
+        return new RefundSummary(
+                key, paymentId, orderId, amount, status, reference, idempotencyKey, createdAt, updatedAt, null);
+    }
+}

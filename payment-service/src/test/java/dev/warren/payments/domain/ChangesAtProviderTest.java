@@ -11,6 +11,8 @@ import static dev.warren.payments.Fixtures.given;
 import static dev.warren.payments.domain.PaymentTableTest.outcome;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.events.PaymentEvent;
+import dev.warren.events.PaymentStep;
 import dev.warren.payments.Fixtures;
 import dev.warren.payments.domain.Payment.Captured;
 import dev.warren.payments.domain.PaymentInput.RefundAnswered;
@@ -93,6 +95,57 @@ class ChangesAtProviderTest {
                 .containsExactly(PART);
         assertThat(outcome(given(withheld).when(new RepaymentRecorded(ORDER))))
                 .isEqualTo("REFUNDED, says PaymentRefunded 3");
+    }
+
+    private static Payment withheldAfterAPartialRefund() {
+        return after(
+                aCapturedPayment(),
+                shown(part(RefundStatus.SUCCEEDED)),
+                CANCELLED,
+                shown(new Refund("refund-" + ORDER, REST, RefundStatus.CANCELLED, "re_rest")));
+    }
+
+    @Test
+    void what_an_operator_has_paid_again_is_no_longer_withheld() {
+        var paidAgain = after(
+                withheldAfterAPartialRefund(), shown(new Refund("re_again", REST, RefundStatus.SUCCEEDED, "re_again")));
+
+        assertThat(asked(after(paidAgain, shown(part(RefundStatus.CANCELLED))))).containsExactly(PART);
+    }
+
+    @Test
+    void the_replacement_of_a_failed_refund_pays_nothing_of_what_is_withheld() {
+        var failed = after(withheldAfterAPartialRefund(), shown(part(RefundStatus.FAILED)));
+
+        assertThat(asked(after(failed, new RetryAsked(ORDER)))).containsExactly(PART);
+        assertThat(asked(after(failed, shown(new Refund("re_again", PART, RefundStatus.SUCCEEDED, "re_again")))))
+                .isEmpty();
+    }
+
+    @Test
+    void a_cancellation_after_a_lost_dispute_is_answered_with_a_chargeback_also_when_it_is_resent() {
+        var lost = after(aCapturedPayment(), Fixtures.dispute(PaymentStep.Outcome.LOST));
+        var event = chargedBack(TOTAL, "dispute-reference");
+
+        given(lost).when(CANCELLED).expectEvents(event).when(Fixtures.REQUESTED).expectEvents(event);
+    }
+
+    @Test
+    void after_a_lost_dispute_about_a_part_only_the_rest_is_published_as_refunded() {
+        var dispute = new Dispute("du_1", PART, LATER, PaymentStep.Outcome.LOST, null, null);
+        var refunding = after(
+                aCapturedPayment(), new RefundAnswered(ORDER, new Returns(List.of(), List.of(dispute))), CANCELLED);
+
+        given(refunding)
+                .when(shown(new Refund("refund-" + ORDER, REST, RefundStatus.SUCCEEDED, "re_rest")))
+                .expectEvents(
+                        new PaymentStep.RefundSucceeded(
+                                Fixtures.aBill().paymentId(), ORDER, Fixtures.USER, REST, "re_rest"),
+                        chargedBack(PART, "du_1"));
+    }
+
+    private static PaymentEvent chargedBack(Money amount, String dispute) {
+        return new PaymentEvent.PaymentChargedBack(Fixtures.aBill().paymentId(), ORDER, Fixtures.USER, amount, dispute);
     }
 
     @Test

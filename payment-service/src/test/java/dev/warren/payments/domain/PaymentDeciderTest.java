@@ -24,8 +24,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.events.CancellationReason;
 import dev.warren.events.OrderEvent;
+import dev.warren.events.PaymentEvent;
 import dev.warren.events.PaymentEvent.PaymentCaptured;
 import dev.warren.events.PaymentId;
+import dev.warren.events.PaymentRefusal;
 import dev.warren.events.PaymentStep;
 import dev.warren.events.UserId;
 import dev.warren.messaging.PublishedEvent;
@@ -188,6 +190,27 @@ class PaymentDeciderTest {
                     .when(DEADLINE)
                     .expectEffects(new ProviderCall.Cancel(ORDER, "capture-reference", 1));
         }
+    }
+
+    @Test
+    void only_a_step_that_the_customer_left_undone_is_abandoned_and_a_declined_card_is_not() {
+        for (var stage : List.of(Stage.AUTHENTICATION, Stage.INSTRUCTIONS, Stage.ANOTHER_METHOD)) {
+            given(Fixtures.aPaymentWaitingFor(stage))
+                    .at(START.plus(TERMS.bankWait()))
+                    .when(Fixtures.capture(new CaptureAnswer.Refused()))
+                    .expectEvents(new PaymentEvent.PaymentDeclined(
+                            PAYMENT,
+                            ORDER,
+                            USER,
+                            TOTAL,
+                            PaymentRefusal.DECLINED_BY_PROVIDER,
+                            stage == Stage.ANOTHER_METHOD ? null : true));
+        }
+    }
+
+    @Test
+    void the_cancellation_of_a_free_order_stores_nothing() {
+        given(null).when(new OrderCancelled(ORDER, USER, Money.parse("EUR 0"))).expectIgnored();
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.warren.payments.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.events.OrderId;
@@ -19,6 +20,7 @@ import dev.warren.payments.storage.Payments;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
@@ -36,7 +38,7 @@ class AccessIT {
     @AutoClose
     private final Surroundings surroundings = new Surroundings();
 
-    private final RunningService service = surroundings.startService(RunningService.SECURED);
+    private final RunningService service = surroundings.startSecuredService();
 
     @Test
     void a_card_number_is_refused_as_another_method() throws Exception {
@@ -115,6 +117,33 @@ class AccessIT {
                                         + TestTokens.customer(UUID.randomUUID().toString()))
                         .text())
                 .isEqualTo("{}");
+    }
+
+    @Test
+    void only_staff_see_who_refunded() throws Exception {
+        var ada = new UserId(UUID.randomUUID());
+        String payment = "/payments/" + paymentOf(Surroundings.newOrder(), ada);
+        service.client()
+                .post(payment + "/refunds", "{}", "Authorization", "Bearer " + TestTokens.operator("olga"))
+                .json(202);
+        BiFunction<String, String, String> read = (path, token) ->
+                service.client().get(path, "Authorization", "Bearer " + token).text();
+
+        for (String path : List.of(payment, "/payments", "/payments/refunds")) {
+            assertThat(read.apply(path, TestTokens.support())).contains("\"requestedBy\":\"olga\"");
+            assertThat(read.apply(path, TestTokens.reader()))
+                    .contains("refund-")
+                    .doesNotContain("olga");
+            assertThat(read.apply(path, TestTokens.customer(ada.toString()))).doesNotContain("olga");
+        }
+    }
+
+    @Test
+    void a_secured_service_does_not_start_with_an_empty_provider() {
+        var settings = new HashMap<>(RunningService.SECURED);
+        settings.put("payments.provider", "");
+
+        assertThatThrownBy(() -> surroundings.startService(settings)).hasStackTraceContaining("PROVIDER_NOT_CHOSEN");
     }
 
     @Test

@@ -114,6 +114,37 @@ class RefundsHttpIT {
         client.get("/payments/refunds?" + query).problem(400, "INVALID_VALUE");
     }
 
+    @Test
+    void a_refund_with_an_amount_needs_a_key() {
+        OrderId order = paidOrder();
+        String path = "/payments/" + payment(order).get("id").asText() + "/refunds";
+
+        assertThat(client.post(path, "{\"amount\":{\"amount\":\"1.00\",\"currency\":\"EUR\"}}")
+                        .problem(400, "MISSING_FIELD")
+                        .get("field")
+                        .asText())
+                .isEqualTo("Idempotency-Key");
+        assertThat(payment(order).get("refunds")).isEmpty();
+        client.post(path, "{}").json(202);
+    }
+
+    @Test
+    void a_second_operator_learns_of_the_first_refund_and_a_repetition_still_succeeds() {
+        OrderId order = paidOrder();
+        String path = "/payments/" + payment(order).get("id").asText() + "/refunds";
+        String body = """
+                {"amount":{"amount":"30.00","currency":"EUR"},"expectedRemaining":{"amount":"42.50","currency":"EUR"}}""";
+        client.post(path, body, "Idempotency-Key", "first").json(202);
+
+        assertThat(client.post(path, body, "Idempotency-Key", "second")
+                        .problem(409, "PAYMENT_CHANGED")
+                        .toString())
+                .contains("EUR 12.50 remains");
+        assertThat(client.post(path, body, "Idempotency-Key", "first").header(REPLAYED))
+                .isEqualTo("true");
+        assertThat(payment(order).get("refunds")).hasSize(1);
+    }
+
     private List<JsonNode> listed(String query, OrderId... orders) {
         var all = new ArrayList<JsonNode>();
         String cursor = "";

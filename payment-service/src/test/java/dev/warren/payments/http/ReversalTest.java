@@ -20,7 +20,8 @@ class ReversalTest {
     @CsvSource(textBlock = """
             SUCCEEDED, 20,    REFUNDED
             PENDING,   20,    REFUNDED
-            FAILED,    20,    REFUNDED
+            FAILED,    20,    REFUND_FAILED
+            FAILED,    5,     REFUND_FAILED
             REPAID,    20,    REFUNDED
             SUCCEEDED, 19.99,
             CANCELLED, 20,

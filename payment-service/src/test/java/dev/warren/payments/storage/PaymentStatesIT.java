@@ -7,10 +7,14 @@ import static dev.warren.payments.Fixtures.aBill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.events.OrderId;
+import dev.warren.events.PaymentHolds;
+import dev.warren.events.PaymentRefusal;
+import dev.warren.events.PaymentStep;
 import dev.warren.local.MigratedDatabase;
 import dev.warren.messaging.States.Change;
 import dev.warren.messaging.database.Sql;
 import dev.warren.payments.Fixtures;
+import dev.warren.payments.domain.Answer;
 import dev.warren.payments.domain.Asking;
 import dev.warren.payments.domain.Payment;
 import dev.warren.payments.domain.Payment.Capturing;
@@ -28,11 +32,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.joda.money.Money;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("slow")
@@ -71,6 +77,11 @@ class PaymentStatesIT {
                         Fixtures.capture(new CaptureAnswer.Opened("pi_1")),
                         Fixtures.capture(new CaptureAnswer.Waiting(Stage.ANOTHER_METHOD, DeclineReason.EXPIRED_CARD))),
                 Fixtures.aDeclinedPayment(),
+                new Payment.Declined(
+                        Fixtures.aBill(), "pi_1", PaymentRefusal.DECLINED_BY_PROVIDER, Answer.first(START), true),
+                Fixtures.after(
+                        Fixtures.aDisputedPayment(), Fixtures.CANCELLED, Fixtures.dispute(PaymentStep.Outcome.LOST)),
+                Fixtures.after(Fixtures.aPaymentThatCouldNotBeRefunded(), new RetryAsked(ORDER, "olga")),
                 Fixtures.aPaymentBeingRefunded(),
                 Fixtures.aRefundedPayment(),
                 Fixtures.aPaymentThatCouldNotBeRefunded(),
@@ -125,6 +136,44 @@ class PaymentStatesIT {
             assertThat(Sql.select(connection, "select details from payments", row -> row.text("details")))
                     .containsOnlyNulls();
         }
+    }
+
+    static Stream<Arguments> holdsAndOpenPayments() {
+        var captured = Fixtures.aCapturedPayment();
+        var key = new UUID(0, 1);
+        return Stream.of(
+                Arguments.of(Fixtures.aPaymentWaitingFor(Stage.BANK), "none", true),
+                Arguments.of(Fixtures.aDeclinedPayment(), "none", false),
+                Arguments.of(captured, "none", false),
+                Arguments.of(
+                        Fixtures.after(captured, new PaymentInput.RefundAsked(ORDER, key, Money.parse("EUR 42.49"))),
+                        "none",
+                        true),
+                Arguments.of(
+                        Fixtures.after(captured, new PaymentInput.RefundAsked(ORDER, key, null)), "refunded", true),
+                Arguments.of(Fixtures.after(captured, Fixtures.refund(RefundStatus.PENDING)), "refunded", true),
+                Arguments.of(Fixtures.after(captured, Fixtures.refund(RefundStatus.SUCCEEDED)), "refunded", false),
+                Arguments.of(Fixtures.after(captured, Fixtures.refund(RefundStatus.FAILED)), "none", true),
+                Arguments.of(Fixtures.after(captured, Fixtures.refund(RefundStatus.CANCELLED)), "none", false),
+                Arguments.of(Fixtures.aRefundThatNobodyAnswered(), "refunded", true),
+                Arguments.of(Fixtures.aDisputedPayment(), "disputed", true),
+                Arguments.of(Fixtures.after(captured, Fixtures.dispute(PaymentStep.Outcome.LOST)), "disputed", false),
+                Arguments.of(Fixtures.after(captured, Fixtures.dispute(PaymentStep.Outcome.WON)), "none", false));
+    }
+
+    @ParameterizedTest
+    @MethodSource("holdsAndOpenPayments")
+    void a_payment_holds_its_order_while_its_money_is_gone_and_is_open_while_money_may_move(
+            Payment payment, String hold, boolean isOpen) throws SQLException {
+        save(new Change<>(null, payment));
+        var payments = new Payments(DATABASE);
+        List<UUID> order = List.of(ORDER.value());
+
+        assertThat(payments.holds(order))
+                .isEqualTo(new PaymentHolds.Found(
+                        hold.equals("refunded") ? order : List.of(), hold.equals("disputed") ? order : List.of()));
+        assertThat(payments.openOrders(Fixtures.USER.value(), 10)).isEqualTo(isOpen ? order : List.of());
+        assertThat(payments.openOrders(UUID.randomUUID(), 10)).isEmpty();
     }
 
     private static Capturing capturingUntil(Instant deadline, OrderId order) {

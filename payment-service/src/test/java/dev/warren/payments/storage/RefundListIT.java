@@ -127,7 +127,9 @@ class RefundListIT {
     }
 
     private static List<Refund> refundsOf(Payment payment) {
-        return payment instanceof Payment.Billed ? PaymentSummary.of(payment).refunds() : List.of();
+        return payment instanceof Payment.Billed
+                ? PaymentSummary.of(payment).returns().refunds()
+                : List.of();
     }
 
     private static Refund asRefund(RefundSummary listed) {

@@ -7,48 +7,45 @@ import io.micronaut.context.annotation.Value;
 import io.micronaut.context.exceptions.ConfigurationException;
 import jakarta.inject.Singleton;
 import java.util.Locale;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.jspecify.annotations.Nullable;
 
 /** Keeps a shop from confirming unpaid orders by mistake. The provider's bean decides, because the setting may select none. */
 @Singleton
 public final class SimulatedPayments {
 
-    private static final Logger log = LoggerFactory.getLogger(SimulatedPayments.class);
-
     private final boolean areInUse;
-    private final Provider chosen;
+    private final @Nullable Provider chosen;
     private final boolean isSecured;
+    private final boolean hasStripeKey;
 
     SimulatedPayments(
             PaymentProvider provider,
             ProviderChoice choice,
-            @Value("${micronaut.security.enabled:false}") boolean isSecured) {
+            @Value("${micronaut.security.enabled:false}") boolean isSecured,
+            @Value("${payments.stripe.key:}") String stripeKey) {
         this.areInUse = provider instanceof SimulatedProvider;
         this.chosen = choice.provider();
         this.isSecured = isSecured;
+        this.hasStripeKey = !stripeKey.isBlank();
     }
 
     public boolean areInUse() {
         return areInUse;
     }
 
-    /**
-     * Warns if a secured shop simulates its payments.
-     *
-     * @throws ConfigurationException if the simulated provider would take the place of the chosen one
-     */
+    /** @throws ConfigurationException if payments would be simulated in a shop that may be meant to take money */
     public void checkAtStartup() {
-        if (areInUse && chosen != Provider.SIMULATED) {
+        if (areInUse && chosen != null && chosen != Provider.SIMULATED) {
             throw new ConfigurationException(
                     ("PROVIDER_MISSING: payments.provider is %s, but the PaymentProvider bean in use is the simulated"
                                     + " one, which takes no money. Add a @Primary bean for that provider; see"
                                     + " docs/shop/payments.md#add-another-provider")
                             .formatted(chosen.name().toLowerCase(Locale.ROOT)));
         }
-        if (areInUse && isSecured) {
-            log.warn("Payments are simulated, so orders are confirmed without any money. Set payments.provider before"
-                    + " you go live; see docs/operations/go-live.md");
+        if (areInUse && chosen == null && (isSecured || hasStripeKey)) {
+            throw new ConfigurationException(("PROVIDER_NOT_CHOSEN: payments.provider is not set, although %s. Set"
+                            + " PAYMENTS_PROVIDER=stripe to take payments, or PAYMENTS_PROVIDER=simulated to confirm orders without any money")
+                    .formatted(hasStripeKey ? "payments.stripe.key is" : "security is on"));
         }
     }
 }

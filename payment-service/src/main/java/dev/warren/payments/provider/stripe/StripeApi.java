@@ -57,7 +57,7 @@ public final class StripeApi {
     }
 
     public StripeApi(StripeSettings settings, Duration timeout) {
-        this(settings, timeout, new Paced(settings.rate()));
+        this(settings, timeout, new Paced(settings.requestsPerSecond()));
     }
 
     V1Services v1() {

@@ -5,7 +5,6 @@ import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.context.exceptions.ConfigurationException;
 import io.micronaut.core.bind.annotation.Bindable;
 import java.time.Duration;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param live whether to use live mode, which moves real money; the key must belong to the same mode
  * @param returnUrl the URL of the shop page to which customers return after they authenticate a payment
  * @param url the base URL of the Stripe API
- * @param requestsPerSecond the maximum request rate of one instance, 1 to 10,000; if unset, 100 in live mode and 25 in
- *     test mode, which are Stripe's limits for an account. Stripe also allows only 25 a second for each endpoint
+ * @param requestsPerSecond the maximum request rate of one instance, 1 to 10,000. The default is Stripe's limit for
+ *     one endpoint, so divide it by the number of instances
  * @param sweepInterval how often the service polls Stripe for events in case a webhook was lost, 1 s to 1 h
  */
 @ConfigurationProperties("payments.stripe")
@@ -28,7 +27,7 @@ public record StripeSettings(
         @Bindable(defaultValue = "false") boolean live,
         @Nullable String returnUrl,
         @Bindable(defaultValue = "https://api.stripe.com") String url,
-        @Nullable Integer requestsPerSecond,
+        @Bindable(defaultValue = "25") int requestsPerSecond,
         @Bindable(defaultValue = "5m") Duration sweepInterval) {
 
     public StripeSettings {
@@ -46,9 +45,7 @@ public record StripeSettings(
         require(
                 url.matches("https://[^/\\s]+") || !live && url.matches("http://[^/\\s]+"),
                 "url must be https://HOST, or in test mode http://HOST, but was " + url);
-        if (requestsPerSecond != null) {
-            Settings.between("payments.stripe.requests-per-second", requestsPerSecond, 1, 10_000);
-        }
+        Settings.between("payments.stripe.requests-per-second", requestsPerSecond, 1, 10_000);
         Settings.between("payments.stripe.sweep-interval", sweepInterval, Duration.ofSeconds(1), Duration.ofHours(1));
     }
 
@@ -56,10 +53,6 @@ public record StripeSettings(
         if (!isSo) {
             throw new ConfigurationException("STRIPE_SETTINGS: payments.stripe." + rule);
         }
-    }
-
-    int rate() {
-        return Objects.requireNonNullElse(requestsPerSecond, live ? 100 : 25);
     }
 
     @Override

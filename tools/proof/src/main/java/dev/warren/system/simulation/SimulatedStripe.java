@@ -45,7 +45,7 @@ final class SimulatedStripe extends HttpClient implements Acquirer {
 
     @Override
     public PaymentProvider client() {
-        var settings = new StripeSettings(StripeGate.KEY, null, false, NOWHERE, NOWHERE, null, Duration.ofMinutes(5));
+        var settings = new StripeSettings(StripeGate.KEY, null, false, NOWHERE, NOWHERE, 25, Duration.ofMinutes(5));
         return new StripeProvider(new StripeApi(settings, Duration.ofSeconds(1), this), settings);
     }
 

@@ -1,0 +1,34 @@
+package dev.warren.payments.storage;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.warren.payments.provider.Refund;
+import dev.warren.payments.provider.Refund.RefundStatus;
+import io.micronaut.core.annotation.Introspected;
+import io.swagger.v3.oas.annotations.media.Schema;
+import org.joda.money.Money;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A refund of all or part of a payment.
+ *
+ * @param key the idempotency key of the refund, or its reference if it was created directly at the provider
+ * @param reference the provider's id for the refund; null until the provider has assigned one
+ * @param requestedBy the operator who requested the refund, if that is known; returned only to support and operators
+ */
+@Introspected
+@Schema(name = "Refund")
+public record RefundView(
+        String key,
+        Money amount,
+        RefundStatus status,
+        @Nullable String reference,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String requestedBy) {
+
+    static RefundView of(Refund refund, @Nullable String requestedBy) {
+        return new RefundView(refund.key(), refund.amount(), refund.status(), refund.reference(), requestedBy);
+    }
+
+    Refund refund() {
+        return new Refund(key, amount, status, reference);
+    }
+}
