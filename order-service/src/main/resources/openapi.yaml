@@ -1158,7 +1158,7 @@ paths:
             format: date
         - name: fulfilled
           in: query
-          description: "only orders that have a `fulfilledAt`, or only those without. The orders that are still to be shipped are `status=CONFIRMED&fulfilled=false`"
+          description: "only orders that have a `fulfilledAt`, or only those without. The orders that are still to be shipped are `status=CONFIRMED&fulfilled=false`, which leaves out those with a `shippingHold`"
           schema:
             type: boolean
         - name: reference
@@ -1607,8 +1607,8 @@ paths:
         - Orders
   /orders/{id}/cancel:
     post:
-      summary: Cancels an order.
-      description: "Cancels an order. A body is ignored, and repeating the request has no further effect. Once the order is fulfilled or the cancellation window has ended, only support and operators can cancel it."
+      summary: Cancels a whole order.
+      description: "Cancels a whole order. Repeating the request has no further effect. A customer can cancel a confirmed order only until its `cancellableUntil`, and support and operators at any time."
       operationId: cancelOrder
       parameters:
         - $ref: "#/components/parameters/id"
@@ -1659,6 +1659,7 @@ paths:
   /orders/{id}/events:
     get:
       summary: "Lists the events that an order has consumed and published (its timeline), oldest first."
+      description: "Lists the events that an order has consumed and published (its timeline), oldest first. A customer does not get the answers of approvers."
       operationId: orderEvents
       parameters:
         - $ref: "#/components/parameters/id"
@@ -1707,7 +1708,7 @@ paths:
   /orders/{id}/fulfill:
     post:
       summary: "Marks a confirmed order as fulfilled, which ends the customer's right to cancel it."
-      description: "Marks a confirmed order as fulfilled, which ends the customer's right to cancel it. A body is ignored, and repeating the request has no further effect."
+      description: "Marks a confirmed order as fulfilled, which ends the customer's right to cancel it. Ship the goods only after this request has succeeded. Repeating it has no further effect."
       operationId: fulfillOrder
       parameters:
         - $ref: "#/components/parameters/id"
@@ -1729,7 +1730,7 @@ paths:
         "406":
           $ref: "#/components/responses/NotAcceptable"
         "409":
-          description: The order is not confirmed.
+          description: "The order is not confirmed, or its payment has gone back or is disputed (`SHIPPING_HOLD`)."
           content:
             application/problem+json:
               schema:
@@ -2036,7 +2037,7 @@ paths:
   /payments/{id}/refunds:
     post:
       summary: Refunds all or part of a payment.
-      description: Refunds all or part of a payment. Requests with the same idempotency key create at most one refund. The order and its reserved credit do not change.
+      description: "Refunds all or part of a payment. Requests with the same idempotency key create at most one refund. The order is not cancelled, but it cannot be fulfilled while nothing remains of its payment."
       operationId: refundPayment
       parameters:
         - $ref: "#/components/parameters/Idempotency-Key"
@@ -2068,7 +2069,7 @@ paths:
         "406":
           $ref: "#/components/responses/NotAcceptable"
         "409":
-          description: "The amount exceeds what remains, the payment cannot be refunded in its current status (for example, it is disputed), or the idempotency key was used for a different amount."
+          description: "The amount exceeds what remains, the payment cannot be refunded in its current status (for example, it is disputed), the idempotency key was used for a different amount, or another amount remains than `expectedRemaining` (`PAYMENT_CHANGED`)."
           content:
             application/problem+json:
               schema:
@@ -4465,6 +4466,10 @@ components:
         - placedAt
         - updatedAt
         - fulfilledAt
+        - confirmedAt
+        - cancellableUntil
+        - shippingHold
+        - cancelledBy
       type: object
       properties:
         id:
@@ -4495,7 +4500,7 @@ components:
             - type: "null"
         cancelledByStaff:
           type: boolean
-          description: "whether support, an operator or a refusal cancelled the order; the reason is then `BY_CUSTOMER`"
+          description: "whether support, an operator, an approver or the approval deadline cancelled the order"
         settled:
           type: boolean
           description: whether the order is confirmed or cancelled and no credit release or refund is pending
@@ -4528,6 +4533,27 @@ components:
         refusalCode:
           type: string
           description: "why an approver refused the order, such as `out-of-stock`, or `timeout` if it was not approved in time; otherwise omitted"
+        confirmedAt:
+          type:
+            - string
+            - "null"
+          description: "when the order was confirmed, also if it was cancelled later; omitted if it was not, or if the time was not recorded"
+          format: date-time
+        cancellableUntil:
+          type:
+            - string
+            - "null"
+          description: "the time until which the customer can cancel the confirmed order; omitted if the order is not confirmed, is fulfilled, or the shop has no cancellation window"
+          format: date-time
+        shippingHold:
+          oneOf:
+            - $ref: "#/components/schemas/ShippingHold"
+            - type: "null"
+        cancelledBy:
+          type:
+            - string
+            - "null"
+          description: the member of staff who cancelled the order; returned only to support and operators
       description: An order.
       examples:
         - id: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
@@ -4958,6 +4984,8 @@ components:
       properties:
         amount:
           $ref: "#/components/schemas/Money"
+        expectedRemaining:
+          $ref: "#/components/schemas/Money"
       additionalProperties: false
       examples:
         - amount:
@@ -4996,11 +5024,13 @@ components:
       enum:
         - AUTHENTICATE
         - CHOOSE_ANOTHER_METHOD
+        - UNRECOGNIZED
     PaymentStep.Outcome:
       type: string
       enum:
         - WON
         - LOST
+        - UNRECOGNIZED
     PaymentSummary:
       required:
         - id
@@ -5043,7 +5073,7 @@ components:
           type:
             - string
             - "null"
-          description: "why the payment was declined (`DECLINED_BY_PROVIDER`, `ORDER_CANCELLED`) or needs an operator (`REFUND_REFUSED`, `CAPTURE_UNKNOWN`, `REFUND_UNKNOWN`); otherwise null"
+          description: "why the payment was declined (`DECLINED_BY_PROVIDER`, `ORDER_CANCELLED`, or `ABANDONED` if the customer did not complete a step such as 3-D Secure) or needs an operator (`REFUND_REFUSED`, `CAPTURE_UNKNOWN`, `REFUND_UNKNOWN`); otherwise null"
         providerReference:
           type:
             - string
@@ -5303,6 +5333,7 @@ components:
         - amount
         - status
         - reference
+        - requestedBy
       type: object
       properties:
         key:
@@ -5317,6 +5348,11 @@ components:
             - string
             - "null"
           description: the provider's id for the refund; null until the provider has assigned one
+        requestedBy:
+          type:
+            - string
+            - "null"
+          description: "the operator who requested the refund, if that is known; returned only to support and operators"
       description: A refund of all or part of a payment.
     Refund.RefundStatus:
       type: string
@@ -5341,6 +5377,7 @@ components:
         - idempotencyKey
         - createdAt
         - updatedAt
+        - requestedBy
       type: object
       properties:
         key:
@@ -5380,6 +5417,11 @@ components:
             - "null"
           description: when the refund entered its status; null if that was before the shop recorded such times
           format: date-time
+        requestedBy:
+          type:
+            - string
+            - "null"
+          description: "the operator who requested the refund, if that is known; returned only to support and operators"
       description: A refund with its order and its times.
       examples:
         - key: refund-019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80-5b0c8d1e-2f3a-3b4c-8d5e-6f7a8b9c0d1e
@@ -5603,6 +5645,13 @@ components:
           answers: []
           documents:
             openapi: /openapi
+    ShippingHold:
+      type: string
+      description: Why a confirmed order cannot be fulfilled now.
+      enum:
+        - REFUNDED
+        - DISPUTED
+        - UNKNOWN
     SimulatedProviderController.SwitchesBody:
       type: object
       properties:

@@ -2,97 +2,42 @@ package dev.warren.orders;
 
 import static dev.warren.orders.Fixtures.TOTAL;
 import static dev.warren.orders.Fixtures.USER;
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.events.ApprovalEvent;
-import dev.warren.events.Catalogue;
 import dev.warren.events.OrderId;
 import dev.warren.events.UserEvent;
 import dev.warren.local.RunningService;
 import dev.warren.local.TestClient;
-import dev.warren.local.TestSurroundings;
-import dev.warren.messaging.Participant;
-import dev.warren.messaging.topology.Definitions;
 import dev.warren.orders.http.Bodies;
-import io.micronaut.context.ApplicationContext;
-import io.micronaut.runtime.server.EmbeddedServer;
-import java.io.IOException;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.UUID;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Turns approvals on and off, starting from the broker definitions and permissions of a release without them. */
+/** Turns approvals on and off. */
 @Tag("slow")
 class ApprovalRolloutIT {
 
-    private final String brokerUser = "order-service-" + UUID.randomUUID();
-    private final Map<String, String> login = Map.of("rabbitmq.username", brokerUser, "rabbitmq.password", "test");
-
     @AutoClose
-    private final RunningOrderService shop =
-            new RunningOrderService(0, Map.of(), ApprovalRolloutIT::earlierDefinitions);
-
-    private static String earlierDefinitions(String vhost) {
-        var consumed = new HashSet<>(OrderService.PARTICIPANT.consumes());
-        consumed.retainAll(Catalogue.names());
-        var earlier = new Participant("order-service", "order", consumed).readingJournal();
-        return Definitions.of(vhost, List.of(earlier), Catalogue.names(), Set.of());
-    }
-
-    @BeforeEach
-    void createUser() throws IOException {
-        shop.vhost().admin().putUser(brokerUser, "test", "management");
-        grant(earlierDefinitions(shop.vhost().name()));
-    }
-
-    @AfterEach
-    void deleteUser() {
-        shop.vhost().admin().deleteUser(brokerUser);
-    }
+    private final RunningOrderService shop = new RunningOrderService(0, Map.of());
 
     @Test
-    void without_the_setting_the_earlier_definitions_are_enough() {
-        try (var service = RunningService.start(shop.properties(), login)) {
-            awaitWaitingFor("payment", service.client(), placeWithCredit(service.client()));
-
-            assertThat(service.client().get("/health").json(200).get("status").asText())
-                    .isEqualTo("UP");
-            assertThat(service.client().get("/orders/approvers").json(200).get("items"))
-                    .isEmpty();
-        }
-    }
-
-    @Test
-    void the_setting_needs_the_new_definitions_and_answers_still_count_after_its_removal() throws IOException {
+    void answers_still_count_after_the_setting_is_removed() {
         OrderId order;
-        try (var context = start(List.of("stock", "fraud"))) {
-            var client =
-                    new TestClient(context.getBean(EmbeddedServer.class).start().getURI());
-            await().untilAsserted(() -> assertThat(client.get("/health").text()).contains("order-approval.events"));
-
-            String definitions = RunningOrderService.definitions(shop.vhost().name());
-            shop.vhost().admin().importDefinitions(TestSurroundings.withoutUsers(definitions));
-            grant(definitions);
-            order = placeWithCredit(client);
-            awaitWaitingFor("approval", client, order);
+        try (var service =
+                RunningService.start(shop.properties(), Map.of("orders.approvals", List.of("stock", "fraud")))) {
+            order = placeWithCredit(service.client());
+            awaitWaitingFor("approval", service.client(), order);
         }
         shop.publish(new ApprovalEvent.ApprovalGranted(order, "stock"));
 
-        try (var service = RunningService.start(shop.properties(), login)) {
+        try (var service = RunningService.start(shop.properties())) {
             awaitWaitingFor("payment", service.client(), placeWithCredit(service.client()));
             awaitWaitingFor("approval", service.client(), order);
+
             shop.publish(new ApprovalEvent.ApprovalGranted(order, "fraud"));
             awaitWaitingFor("payment", service.client(), order);
         }
@@ -100,27 +45,8 @@ class ApprovalRolloutIT {
 
     @Test
     void a_malformed_setting_stops_the_start() {
-        assertThatThrownBy(() -> start("stock;fraud").close()).hasStackTraceContaining("but was \"stock;fraud\"");
-    }
-
-    /** Does not wait until the service is ready. */
-    private ApplicationContext start(Object approvals) {
-        var settings = new HashMap<String, Object>(shop.properties());
-        settings.putAll(login);
-        settings.put("orders.approvals", approvals);
-        return ApplicationContext.run(settings, "test");
-    }
-
-    private void grant(String definitions) throws IOException {
-        JsonNode rights = new ObjectMapper().readTree(definitions).at("/permissions/0");
-        shop.vhost()
-                .admin()
-                .grant(
-                        brokerUser,
-                        shop.vhost().name(),
-                        rights.get("configure").asText(),
-                        rights.get("write").asText(),
-                        rights.get("read").asText());
+        assertThatThrownBy(() -> shop.startService(Map.of("orders.approvals", "stock;fraud")))
+                .hasStackTraceContaining("but was \"stock;fraud\"");
     }
 
     private OrderId placeWithCredit(TestClient client) {

@@ -68,8 +68,7 @@ public final class Fixtures {
 
     public static Cancelled anUnapprovedOrder(String code, String... approvers) {
         var refusal = new Refusal(List.of(approvers), code);
-        return new Cancelled(
-                aPurchase(), after(3), CancellationReason.BY_CUSTOMER, Outstanding.RELEASE, true, null, refusal);
+        return new Cancelled(aPurchase(), after(3), refusal.reason(), Outstanding.RELEASE, null, null, refusal, null);
     }
 
     /** The n-th of many; ids ascend. */

@@ -13,6 +13,7 @@ import dev.warren.messaging.Commands;
 import dev.warren.messaging.topology.Definitions;
 import dev.warren.orders.saga.OrderInput;
 import dev.warren.orders.saga.Purchase;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +62,8 @@ final class OrderStage extends Stage {
             if (effect >= 0) {
                 return effect > index;
             }
-            boolean endsRefund = reply.isA("payment.refunded") || reply.isA("payment.declined");
+            boolean endsRefund =
+                    reply.isA("payment.refunded") || reply.isA("payment.charged-back") || reply.isA("payment.declined");
             return isCancelled && !(endsRefund && isResentWithoutPayment(index));
         };
     }
@@ -134,8 +136,8 @@ final class OrderStage extends Stage {
         for (String id : List.of("orderId", "userId")) {
             data.put(id, scene.actual(data.get(id).asText()));
         }
-        // Only a free order begins with its approval request, which has all fields of its confirmation.
-        String type = placed.isA("order.approval-requested") ? "order.free-confirmed.v1" : placed.type();
+        // Only a free order begins with another event, which has all fields of its placement.
+        String type = placed.isA("order.placed") ? placed.type() : "order.free-confirmed.v1";
         return (Placement) ShopEvents.read(type, data.toString().getBytes(UTF_8));
     }
 
@@ -147,7 +149,7 @@ final class OrderStage extends Stage {
         } else if (cancellation.data().path("byStaff").asBoolean()) {
             submit(new OrderInput.CancelOrder(order), scene);
         } else {
-            submit(new OrderInput.CancelOwnOrder(order, null), scene);
+            submit(new OrderInput.CancelOwnOrder(order, Duration.ofDays(1)), scene);
         }
     }
 
@@ -158,7 +160,7 @@ final class OrderStage extends Stage {
     }
 
     private static boolean isCancellation(FlowEvent event) {
-        return event.isA("order.cancelled") || event.isA("order.free-cancelled");
+        return event.isA("order.cancelled");
     }
 
     static Optional<FlowEvent> cancellation(Flow flow) {

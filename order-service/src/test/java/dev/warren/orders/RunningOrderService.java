@@ -3,6 +3,7 @@ package dev.warren.orders;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Delivery;
 import dev.warren.events.Catalogue;
+import dev.warren.events.PaymentHolds;
 import dev.warren.events.Search;
 import dev.warren.events.ShopEvents;
 import dev.warren.events.UserLookup;
@@ -26,7 +27,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The service in this process, on a real broker and a real database of its own, as its users and its neighbours see it. */
@@ -38,21 +38,20 @@ public final class RunningOrderService extends TestSurroundings {
     private final List<RunningService> instances;
     private final AtomicInteger requests = new AtomicInteger();
 
-    private RunningOrderService(int instances, Map<String, ?> configuration) {
-        this(instances, configuration, RunningOrderService::definitions);
-    }
-
-    RunningOrderService(int instances, Map<String, ?> configuration, UnaryOperator<String> definitions) {
-        super(definitions);
+    RunningOrderService(int instances, Map<String, ?> configuration) {
+        super(RunningOrderService::definitions);
         this.instances = Stream.generate(() -> startService(configuration))
                 .limit(instances)
                 .toList();
     }
 
-    static String definitions(String vhost) {
+    private static String definitions(String vhost) {
         return Definitions.of(
                 vhost,
-                List.of(OrderService.PARTICIPANT, Somebody.INSTEAD_OF_USER_SERVICE),
+                List.of(
+                        OrderService.PARTICIPANT,
+                        Somebody.INSTEAD_OF_USER_SERVICE,
+                        Somebody.INSTEAD_OF_PAYMENT_SERVICE),
                 ShopEvents.names(),
                 Set.of());
     }
@@ -108,6 +107,15 @@ public final class RunningOrderService extends TestSurroundings {
     /** From now on somebody says who users are, until closed. */
     public Somebody somebodyAnswers(Handler<UserLookup, UserLookup.Found> handler) {
         return Somebody.on(vhost(), Catalogue.USER_LOOKUP, handler);
+    }
+
+    public Somebody somebodyAnswersHolds(Handler<PaymentHolds, PaymentHolds.Found> handler) {
+        return Somebody.on(vhost(), Catalogue.PAYMENT_HOLDS, handler);
+    }
+
+    /** From now on no payment has a refund or a dispute, until closed. */
+    public Somebody nothingIsHeld() {
+        return somebodyAnswersHolds(asked -> new PaymentHolds.Found(List.of(), List.of()));
     }
 
     public Somebody somebodyAnswersSearches(Handler<Search, Search.Hits> handler) {

@@ -20,11 +20,14 @@ import dev.warren.messaging.tracing.Tracing;
 import java.util.List;
 import java.util.Set;
 
-/** Answers who users are as a test wants, on a real broker. */
+/** Answers another service's requests as a test wants, on a real broker. */
 public final class Somebody implements AutoCloseable {
 
     static final Participant INSTEAD_OF_USER_SERVICE = new Participant(
             "user-service", "user", Set.of(), Set.of(Catalogue.USER_LOOKUP.name(), Catalogue.USER_SEARCH.name()));
+
+    static final Participant INSTEAD_OF_PAYMENT_SERVICE =
+            new Participant("payment-service", "payment", Set.of(), Set.of(Catalogue.PAYMENT_HOLDS.name()));
 
     private final Links links;
     private final Answering answering;
@@ -39,8 +42,9 @@ public final class Somebody implements AutoCloseable {
         links.publishing().start();
         links.consuming().start();
         var answer = new Answer<>(new Request<>(type.name(), type.question(), type.answer()), handler);
+        String noun = type.name().substring(0, type.name().indexOf('.'));
         var answering = new Answering(
-                new Participant("user-service", "user", Set.of(), Set.of(type.name())),
+                new Participant(noun + "-service", noun, Set.of(), Set.of(type.name())),
                 links,
                 new Formats(ContractModule.forEvents()),
                 List.of(answer),

@@ -6,6 +6,7 @@ import dev.warren.edge.idempotency.IdempotencyKeys;
 import dev.warren.edge.idempotency.KeyedOnce;
 import dev.warren.edge.paging.Page;
 import dev.warren.edge.paging.PageRequest;
+import dev.warren.edge.problem.Codes;
 import dev.warren.edge.problem.Ids;
 import dev.warren.edge.problem.Mistakes;
 import dev.warren.edge.problem.Problem;
@@ -27,6 +28,8 @@ import dev.warren.orders.saga.OrderInput.CancelOrder;
 import dev.warren.orders.saga.OrderInput.CancelOwnOrder;
 import dev.warren.orders.saga.OrderInput.FulfillOrder;
 import dev.warren.orders.saga.OrderInput.ResendRequest;
+import dev.warren.orders.saga.OrderSaga;
+import dev.warren.orders.shipping.ShippingHolds;
 import dev.warren.orders.storage.OrderEvents;
 import dev.warren.orders.storage.Orders;
 import io.micronaut.http.HttpRequest;
@@ -72,6 +75,8 @@ class OrderController {
     private final CheckoutRules rules;
     private final WaitPreference waitPreference;
     private final Outcomes outcomes;
+    private final OrderViews views;
+    private final ShippingHolds holds;
 
     OrderController(
             Placing placing,
@@ -80,7 +85,9 @@ class OrderController {
             OrderEvents events,
             CheckoutRules rules,
             WaitPreference waitPreference,
-            Outcomes outcomes) {
+            Outcomes outcomes,
+            OrderViews views,
+            ShippingHolds holds) {
         this.placing = placing;
         this.commands = commands;
         this.orders = orders;
@@ -88,6 +95,8 @@ class OrderController {
         this.rules = rules;
         this.waitPreference = waitPreference;
         this.outcomes = outcomes;
+        this.views = views;
+        this.holds = holds;
     }
 
     /**
@@ -118,9 +127,9 @@ class OrderController {
                 .orElse(null);
         Duration wait = waitPreference.of(http.getHeaders());
         long began = System.nanoTime();
-        return placing.place(request, operator, () -> IdempotencyKeys.of(http))
+        return placing.place(request, operator, caller.only().isPresent(), () -> IdempotencyKeys.of(http))
                 .thenCompose(placed -> outcomes.await(placed.order(), wait.minusNanos(System.nanoTime() - began))
-                        .thenApply(order -> accepted(new Placed(order, placed.isReplay()))));
+                        .thenApply(order -> accepted(http, new Placed(order, placed.isReplay()))));
     }
 
     /** Adds the current price to the usual fields of a problem. */
@@ -147,15 +156,15 @@ class OrderController {
                         http.getPath()));
     }
 
-    private static HttpResponse<OrderView> accepted(Placed placed) {
-        var order = OrderView.of(placed.order());
+    private HttpResponse<OrderView> accepted(HttpRequest<?> http, Placed placed) {
+        var order = views.withoutHold(placed.order(), http);
         var answer = HttpResponse.accepted(URI.create("/orders/" + order.id())).body(order);
         return placed.isReplay() ? answer.header("Idempotent-Replayed", "true") : answer;
     }
 
     /**
-     * Cancels an order. A body is ignored, and repeating the request has no further effect. Once the order is fulfilled or the cancellation
-     * window has ended, only support and operators can cancel it.
+     * Cancels a whole order. Repeating the request has no further effect. A customer can cancel a confirmed order only
+     * until its {@code cancellableUntil}, and support and operators at any time.
      */
     @Post("/{id}/cancel")
     @Consumes(MediaType.ALL)
@@ -165,14 +174,16 @@ class OrderController {
             useReturnTypeSchema = true)
     @ApiResponse(responseCode = "409", description = "The customer can no longer cancel the order.")
     @ExecuteOn(TaskExecutors.BLOCKING)
-    CompletionStage<HttpResponse<OrderView>> cancelOrder(String id, Caller caller) throws SQLException {
+    CompletionStage<HttpResponse<OrderView>> cancelOrder(HttpRequest<?> http, String id, Caller caller)
+            throws SQLException {
         var order = new OrderId(Ids.parse("id", id));
         // The owner of an order never changes, so this check cannot race the command.
         if (caller.only().isPresent()) {
             own(order, caller);
-            return accepted(id, new CancelOwnOrder(order, rules.cancellationWindow()));
+            return accepted(http, id, new CancelOwnOrder(order, rules.cancellationWindow()));
         }
-        return accepted(id, new CancelOrder(order)).thenApply(response -> {
+        String author = caller.equals(Caller.ANYBODY) ? null : caller.name();
+        return accepted(http, id, new CancelOrder(order, author)).thenApply(response -> {
             // The request is also accepted if the customer, an approver or a deadline cancelled the order first.
             if (response.body().cancelledByStaff() && response.body().refusalCode() == null) {
                 log.info("Staff action by {}: a cancellation for order {}", caller.name(), order);
@@ -182,17 +193,27 @@ class OrderController {
     }
 
     /**
-     * Marks a confirmed order as fulfilled, which ends the customer's right to cancel it. A body is ignored, and
-     * repeating the request has no further effect.
+     * Marks a confirmed order as fulfilled, which ends the customer's right to cancel it. Ship the goods only after
+     * this request has succeeded. Repeating it has no further effect.
      */
     @Post("/{id}/fulfill")
     @Consumes(MediaType.ALL)
     @Secured(Roles.OPERATOR)
     @ApiResponse(responseCode = "202", description = "The order is marked as fulfilled.", useReturnTypeSchema = true)
-    @ApiResponse(responseCode = "409", description = "The order is not confirmed.")
-    CompletionStage<HttpResponse<OrderView>> fulfillOrder(String id, Caller caller) {
+    @ApiResponse(
+            responseCode = "409",
+            description = "The order is not confirmed, or its payment has gone back or is disputed (`SHIPPING_HOLD`).")
+    @ExecuteOn(TaskExecutors.BLOCKING)
+    CompletionStage<HttpResponse<OrderView>> fulfillOrder(HttpRequest<?> http, String id, Caller caller)
+            throws SQLException {
         var order = new OrderId(Ids.parse("id", id));
-        return accepted(id, new FulfillOrder(order)).thenApply(response -> {
+        Order checked = own(order, caller);
+        if (checked.status().isOpen()) {
+            // If it were confirmed before the command is handled, its payment would not have been checked.
+            throw new ProblemException(HttpStatus.CONFLICT, Codes.CONFLICT, OrderSaga.cannotBeFulfilled(checked));
+        }
+        holds.requireNone(checked);
+        return accepted(http, id, new FulfillOrder(order)).thenApply(response -> {
             log.info("Staff action by {}: a fulfillment for order {}", caller.name(), order);
             return response;
         });
@@ -204,8 +225,8 @@ class OrderController {
     @Secured({Roles.SUPPORT, Roles.OPERATOR})
     @ApiResponse(responseCode = "202", description = "The request will be published again.", useReturnTypeSchema = true)
     @ApiResponse(responseCode = "409", description = "The order is not waiting for a reply.")
-    CompletionStage<HttpResponse<OrderView>> resendRequest(String id) {
-        return accepted(id, new ResendRequest(new OrderId(Ids.parse("id", id))));
+    CompletionStage<HttpResponse<OrderView>> resendRequest(HttpRequest<?> http, String id) {
+        return accepted(http, id, new ResendRequest(new OrderId(Ids.parse("id", id))));
     }
 
     /** Returns the current state of an order. */
@@ -215,16 +236,20 @@ class OrderController {
     @ExecuteOn(TaskExecutors.BLOCKING)
     HttpResponse<OrderView> order(HttpRequest<?> http, String id, Caller caller) throws SQLException {
         Order order = own(new OrderId(Ids.parse("id", id)), caller);
-        return Conditional.answer(http, order.version(), OrderView.of(order));
+        OrderView view = views.of(order, http);
+        return Conditional.answer(http, view.version(order), view);
     }
 
-    /** Lists the events that an order has consumed and published (its timeline), oldest first. */
+    /**
+     * Lists the events that an order has consumed and published (its timeline), oldest first. A customer does not get
+     * the answers of approvers.
+     */
     @Get("/{id}/events")
     @Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR, Roles.READER})
     @ExecuteOn(TaskExecutors.BLOCKING)
     Page<OrderEventView> orderEvents(String id, PageRequest page, Caller caller) throws SQLException {
         OrderId order = own(new OrderId(Ids.parse("id", id)), caller).id();
-        var lines = events.of(order, page.after(), page.limit() + 1);
+        var lines = events.of(order, page.after(), caller.only().isEmpty(), page.limit() + 1);
         return Page.of(lines, page, OrderEvents.Line::position).map(OrderEventView::of);
     }
 
@@ -232,12 +257,12 @@ class OrderController {
         return orders.find(id, caller.only()).orElseThrow(() -> unknown(id.toString()));
     }
 
-    private CompletionStage<HttpResponse<OrderView>> accepted(String id, OrderInput command) {
+    private CompletionStage<HttpResponse<OrderView>> accepted(HttpRequest<?> http, String id, OrderInput command) {
         return commands.submit(command).thenApply(order -> {
             if (order == null) {
                 throw unknown(id);
             }
-            return HttpResponse.accepted().body(OrderView.of(order));
+            return HttpResponse.accepted().body(views.withoutHold(order, http));
         });
     }
 

@@ -18,6 +18,7 @@ import dev.warren.orders.saga.Order;
 import dev.warren.orders.saga.OrderInput;
 import dev.warren.orders.saga.OrderInput.ResendRequest;
 import dev.warren.orders.saga.OrderStatus;
+import dev.warren.orders.shipping.ShippingHolds;
 import dev.warren.orders.storage.Orders;
 import dev.warren.orders.support.Finding;
 import dev.warren.orders.support.Searches;
@@ -39,7 +40,6 @@ import io.micronaut.security.authentication.Authentication;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.sql.SQLException;
 import java.time.ZoneId;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -54,6 +54,8 @@ class OrderListsController {
     private static final int MOST_RESENT = 500;
 
     private final Orders orders;
+    private final OrderViews views;
+    private final ShippingHolds holds;
     private final Finding finding;
     private final Searches searches;
     private final WaitingOrders waitingOrders;
@@ -61,11 +63,15 @@ class OrderListsController {
 
     OrderListsController(
             Orders orders,
+            OrderViews views,
+            ShippingHolds holds,
             Finding finding,
             Searches searches,
             WaitingOrders waitingOrders,
             Commands<OrderInput, Order> commands) {
         this.orders = orders;
+        this.views = views;
+        this.holds = holds;
         this.finding = finding;
         this.searches = searches;
         this.waitingOrders = waitingOrders;
@@ -84,7 +90,7 @@ class OrderListsController {
      * @param from only orders that were placed on this day or later
      * @param to only orders that were placed on this day or earlier
      * @param fulfilled only orders that have a {@code fulfilledAt}, or only those without. The orders that are still to
-     *     be shipped are {@code status=CONFIRMED&fulfilled=false}
+     *     be shipped are {@code status=CONFIRMED&fulfilled=false}, which leaves out those with a {@code shippingHold}
      * @param waiting only orders that have been waiting longer than usual for this cause
      * @param reference only orders with exactly this reference
      */
@@ -120,20 +126,17 @@ class OrderListsController {
                 throw ProblemException.invalid(
                         "reference", reference, OrderRequest.REFERENCE_RULE + Shown.butWas("reference", reference));
             }
-            if (q == null) {
-                return view(orders.pageOfReference(reference, which, page.after(), page.limit() + 1), page);
-            }
-            which = which.and(Orders.Condition.of("reference = ?", reference));
         }
+        boolean isToShip = status == OrderStatus.CONFIRMED && Boolean.FALSE.equals(fulfilled);
         if (q == null) {
             // No single index has the unfulfilled orders of all statuses.
             boolean isByStatus = Boolean.FALSE.equals(fulfilled)
                     && status == null
-                    && user.or(() -> caller.only().map(UserId::new)).isEmpty();
-            var rows = isByStatus
-                    ? orders.pageOfEachStatus(which, page.after(), page.limit() + 1)
-                    : orders.page(which, page.after(), page.limit() + 1);
-            return view(rows, page);
+                    && user.isEmpty()
+                    && caller.only().isEmpty();
+            var source = source(which, reference, isByStatus);
+            var rows = isToShip ? holds.withoutHeld(source, page) : source.page(page.after(), page.limit() + 1);
+            return view(Page.of(rows, page, it -> it.id().value()), isToShip, http);
         }
         if (caller.only().isPresent() || isReader(http)) {
             throw new ProblemException(
@@ -142,7 +145,21 @@ class OrderListsController {
                     "the q parameter requires the support or operator role; omit it to list "
                             + (isReader(http) ? "all" : "your own") + " orders");
         }
-        return finding.find(q, timeZone, which, page, caller).map(OrderView::of);
+        if (reference != null) {
+            which = which.and(Orders.Condition.of("reference = ?", reference));
+        }
+        Page<Order> found = finding.find(q, timeZone, which, page, caller);
+        return view(
+                isToShip ? new Page<>(holds.withoutHeld(found.items()), found.nextCursor()) : found, isToShip, http);
+    }
+
+    private ShippingHolds.Source source(Orders.Condition which, @Nullable String reference, boolean isByStatus) {
+        if (reference != null) {
+            return (below, limit) -> orders.pageOfReference(reference, which, below, limit);
+        }
+        return isByStatus
+                ? (below, limit) -> orders.pageOfEachStatus(which, below, limit)
+                : (below, limit) -> orders.page(which, below, limit);
     }
 
     private static boolean isReader(HttpRequest<?> http) {
@@ -151,8 +168,8 @@ class OrderListsController {
                 .isPresent();
     }
 
-    private static Page<OrderView> view(List<Order> rows, PageRequest page) {
-        return Page.of(rows, page, it -> it.id().value()).map(OrderView::of);
+    private Page<OrderView> view(Page<Order> page, boolean isToShip, HttpRequest<?> http) {
+        return isToShip ? page.map(it -> views.withoutHold(it, http)) : views.of(page, http);
     }
 
     /** Lists the audit log of searches: who searched, and which orders were returned. */

@@ -34,10 +34,12 @@ class UserOrdersController {
 
     private final Customers customers;
     private final Orders orders;
+    private final OrderViews views;
 
-    UserOrdersController(Customers customers, Orders orders) {
+    UserOrdersController(Customers customers, Orders orders, OrderViews views) {
         this.customers = customers;
         this.orders = orders;
+        this.views = views;
     }
 
     /**
@@ -57,8 +59,7 @@ class UserOrdersController {
         var customer = customers.find(user, format);
         var rows = orders.page(
                 new Which(caller.only(), Optional.of(user), Optional.empty()), page.after(), page.limit() + 1);
-        var found = Page.of(
-                rows.stream().map(OrderView::of).toList(), page, it -> it.id().value());
+        var found = views.of(Page.of(rows, page, it -> it.id().value()), http);
         var answer = switch (customer.join()) {
             case Known known -> UserOrders.of(known.user(), found);
             case Unknown unknown -> throw unknown(user);

@@ -11,6 +11,7 @@ import io.micrometer.core.instrument.Timer;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -48,7 +49,7 @@ public final class OrderMeters {
             }
             before = status;
         }
-        for (CancellationReason reason : CancellationReason.values()) {
+        for (CancellationReason reason : EnumSet.complementOf(EnumSet.of(CancellationReason.UNRECOGNIZED))) {
             cancelled(reason);
         }
         refused("approver");

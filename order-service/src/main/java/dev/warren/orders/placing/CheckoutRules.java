@@ -5,6 +5,7 @@ import dev.warren.messaging.Settings;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.context.annotation.Context;
 import io.micronaut.context.exceptions.ConfigurationException;
+import io.micronaut.core.bind.annotation.Bindable;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
@@ -17,23 +18,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * What customers may do with their orders, under {@code orders}.
  *
- * @param cancellationWindow how long after its confirmation a customer may cancel an order, 0 s to 3650 d; if unset,
- *     until the order is fulfilled
+ * @param cancellationWindow how long after its confirmation a customer may cancel an order, 0 s to 3650 d. With
+ *     0 s, only staff can cancel a confirmed order
  * @param returnUrls the URLs that an order may name as its {@code returnUrl}, separated by commas. Each also allows
  *     the paths below it, and any query
  */
 @Context
 @ConfigurationProperties("orders")
 public record CheckoutRules(
-        @Nullable Duration cancellationWindow, @Nullable List<String> returnUrls) {
+        @Bindable(defaultValue = "0s") Duration cancellationWindow,
+        @Nullable List<String> returnUrls) {
 
     /** Browsers resolve these segments, also if they are encoded, and so would leave the allowed path. */
     private static final Pattern DOT_SEGMENT = Pattern.compile("(^|[/\\\\])\\.\\.?([/\\\\;]|$)");
 
     public CheckoutRules {
-        if (cancellationWindow != null) {
-            Settings.between("orders.cancellation-window", cancellationWindow, Duration.ZERO, Duration.ofDays(3650));
-        }
+        Settings.between("orders.cancellation-window", cancellationWindow, Duration.ZERO, Duration.ofDays(3650));
         for (String url : Objects.requireNonNullElse(returnUrls, List.<String>of())) {
             if (parse(url)
                     .filter(it -> it.getQuery() == null && it.getFragment() == null)

@@ -43,13 +43,16 @@ public final class IdempotentOrders {
             return commands.submit(command).thenApply(order -> new Placed(order, false));
         }
         return underWay.share(new Key(purchase.userId(), key), () -> commands.submit(command))
-                .thenApply(order -> {
-                    boolean isReplay = !order.id().equals(id);
-                    if (isReplay && !purchaseWithId.apply(order.id()).equals(order.purchase())) {
-                        throw IdempotencyKeys.reused(key, "order " + order.id());
-                    }
-                    return new Placed(order, isReplay);
-                });
+                .thenApply(
+                        order -> order.id().equals(id) ? new Placed(order, false) : replay(order, key, purchaseWithId));
+    }
+
+    /** @throws ProblemException 422 if the order that has the key is not the one that the request describes */
+    static Placed replay(Order earlier, String key, Function<OrderId, Purchase> purchaseWithId) {
+        if (!purchaseWithId.apply(earlier.id()).equals(earlier.purchase())) {
+            throw IdempotencyKeys.reused(key, "order " + earlier.id());
+        }
+        return new Placed(earlier, true);
     }
 
     /**

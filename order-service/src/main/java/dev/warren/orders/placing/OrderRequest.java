@@ -65,9 +65,10 @@ public record OrderRequest(
     static final int MOST_ITEMS = 100;
 
     /**
-     * @param unitPrice the price of one unit, which may be zero. If there is a price list, this is the price that the
-     *     customer expects, and it may be omitted
-     * @param taxRate the share of the price that is tax, for information only; 0 if omitted
+     * @param unitPrice the price of one unit, which may be zero. If there is a price list, and always with a
+     *     customer's token, this is only the price that the customer expects, and it may be omitted
+     * @param taxRate the share of the price that is tax, for information only; 0 if omitted. A customer's token
+     *     cannot set it
      * @param overridePrice whether {@code unitPrice} applies instead of the price list. It needs an operator's token,
      *     and is an unknown field unless {@code orders.price-overrides} is true
      */

@@ -5,9 +5,11 @@ import dev.warren.edge.problem.ProblemException;
 import dev.warren.events.OrderId;
 import dev.warren.orders.customers.Customers;
 import dev.warren.orders.placing.IdempotentOrders.Placed;
+import dev.warren.orders.saga.Order;
 import dev.warren.orders.saga.Purchase;
 import io.micronaut.core.propagation.PropagatedContext;
 import jakarta.inject.Singleton;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -47,12 +49,16 @@ public final class Placing {
      *
      * @param request a request whose fields satisfy their annotations
      * @param operator the name in the caller's token if that is an operator's, otherwise null
+     * @param isCustomer whether the caller has a customer's token
      * @param idempotencyKey returns the request's key or null, and throws if the key is malformed
      * @return completes once the order is committed
      * @throws ProblemException if the request is invalid; the checks that need prices fail the future instead
      */
     public CompletableFuture<Placed> place(
-            OrderRequest request, @Nullable String operator, Supplier<@Nullable String> idempotencyKey) {
+            OrderRequest request,
+            @Nullable String operator,
+            boolean isCustomer,
+            Supplier<@Nullable String> idempotencyKey) {
         overrides.requireAllowed(request, operator);
         ProblemException.requireNoCardNumber("paymentMethod", request.paymentMethod());
         rules.requireAllowed(request.returnUrl());
@@ -61,15 +67,24 @@ public final class Placing {
         request.requireSomeItems();
         // The prices may arrive on another thread, and the order belongs to this request's trace.
         var context = PropagatedContext.getOrEmpty();
-        return pricing.price(request, key)
-                .thenCompose(this::requireKnownUserIfFree)
-                .thenComposeAsync(
-                        priced -> submit(priced, key),
-                        next -> context.wrap(next).run())
+        return pricing.price(request, key, isCustomer)
+                .thenCompose(priced -> priced.earlier() == null
+                        ? requireKnownUserIfFree(priced.request())
+                                .thenComposeAsync(
+                                        known -> submit(known, key),
+                                        next -> context.wrap(next).run())
+                        : replay(priced.request(), priced.earlier()))
                 .thenApply(placed -> {
                     PriceOverrides.logAuthor(request, operator, placed.order().id());
                     return placed;
                 });
+    }
+
+    /** The request is not submitted, because its prices are unchecked, and its key could expire in between. */
+    private static CompletableFuture<Placed> replay(OrderRequest priced, Order earlier) {
+        String key = Objects.requireNonNull(earlier.purchase().idempotencyKey());
+        return CompletableFuture.completedFuture(
+                IdempotentOrders.replay(earlier, key, id -> priced.toPurchase(id, key)));
     }
 
     /** The credit step rejects unknown users, but a free order skips it. */

@@ -2,6 +2,7 @@ package dev.warren.orders.placing;
 
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.events.Provider;
+import dev.warren.events.TaxRate;
 import dev.warren.messaging.UnavailableException;
 import dev.warren.orders.prices.Price;
 import dev.warren.orders.prices.Prices;
@@ -59,10 +60,28 @@ public final class Pricing {
         T get() throws SQLException;
     }
 
-    CompletableFuture<OrderRequest> price(OrderRequest request, @Nullable String key) {
-        return hasList()
-                .thenCompose(exists ->
-                        exists ? read(() -> listed(request, key)) : CompletableFuture.completedFuture(request));
+    /** @param earlier the order that was already placed under the request's key, or null */
+    record Priced(OrderRequest request, @Nullable Order earlier) {}
+
+    /** A customer's order is always priced from the list. Other callers name their prices while the list is empty. */
+    CompletableFuture<Priced> price(OrderRequest request, @Nullable String key, boolean isCustomer) {
+        var usesList = isCustomer ? CompletableFuture.completedFuture(true) : hasList();
+        return usesList.thenCompose(isListed -> {
+            boolean lacksPrice = request.items().stream().anyMatch(it -> it.unitPrice() == null);
+            if (!isListed && !lacksPrice) {
+                return CompletableFuture.completedFuture(new Priced(request, null));
+            }
+            return read(() -> {
+                Optional<Order> earlier = key == null ? Optional.empty() : orders.placedUnder(request.userId(), key);
+                if (earlier.isPresent()) {
+                    return new Priced(repeated(request, earlier.get()), earlier.get());
+                }
+                if (isCustomer) {
+                    requireNoTaxRate(request);
+                }
+                return new Priced(isListed ? listed(request) : request, null);
+            });
+        });
     }
 
     /** @throws ProblemException 400 if the payment provider cannot charge this total */
@@ -101,16 +120,29 @@ public final class Pricing {
                 Thread::startVirtualThread);
     }
 
-    private OrderRequest listed(OrderRequest request, @Nullable String key) throws SQLException {
-        var items = request.items();
-        Optional<Order> placed = key == null ? Optional.empty() : orders.placedUnder(request.userId(), key);
-        if (placed.isPresent()) {
-            // A repeated request gets the prices of the first one, even if the list has changed since.
-            var then = placed.get().purchase().placed().items();
-            return request.priced(i -> Objects.requireNonNullElse(
-                    items.get(i).unitPrice(),
-                    then.get(Math.min(i, then.size() - 1)).unitPrice()));
+    /** A repeated request gets the prices of the first one, even if the list has changed since. */
+    private static OrderRequest repeated(OrderRequest request, Order earlier) {
+        var then = earlier.purchase().placed().items();
+        return request.priced(i -> Objects.requireNonNullElse(
+                request.items().get(i).unitPrice(),
+                then.get(Math.min(i, then.size() - 1)).unitPrice()));
+    }
+
+    private static void requireNoTaxRate(OrderRequest request) {
+        for (int i = 0; i < request.items().size(); i++) {
+            if (request.items().get(i).taxRate() instanceof TaxRate rate) {
+                String field = "items[%s].taxRate".formatted(i);
+                throw new ProblemException(
+                                HttpStatus.FORBIDDEN,
+                                "FORBIDDEN",
+                                field + " cannot be set with a customer's token. Omit it")
+                        .at(field, rate.toString());
+            }
         }
+    }
+
+    private OrderRequest listed(OrderRequest request) throws SQLException {
+        var items = request.items();
         var currency = items.stream()
                 .map(OrderRequest.Item::unitPrice)
                 .filter(Objects::nonNull)

@@ -22,6 +22,11 @@ public sealed interface Order {
         return purchase().id();
     }
 
+    /** Returns when the order was confirmed, also if it was cancelled later; null if it was not, or that is unknown. */
+    default @Nullable Instant confirmedAt() {
+        return null;
+    }
+
     /** Returns when the shop marked the order as fulfilled, also if it was cancelled later; otherwise null. */
     default @Nullable Instant fulfilledAt() {
         return null;
@@ -113,12 +118,23 @@ public sealed interface Order {
      */
     record Delay(String party, long sequence) {}
 
-    /** @param fulfilledAt null until the shop marks the order as fulfilled */
+    /**
+     * @param confirmedAt null only for a fulfilled order whose confirmation was not recorded
+     * @param fulfilledAt null until the shop marks the order as fulfilled
+     */
     record Confirmed(
-            Purchase purchase, Progress progress, @Nullable Instant fulfilledAt) implements Order {
-
+            Purchase purchase,
+            Progress progress,
+            @Nullable Instant confirmedAt,
+            @Nullable Instant fulfilledAt) implements Order {
+        /** Creates an order whose last change is its confirmation. */
         public Confirmed(Purchase purchase, Progress progress) {
-            this(purchase, progress, null);
+            this(purchase, progress, progress.updatedAt(), null);
+        }
+
+        /** Returns the end of the customer's right to cancel, or null if the order is fulfilled or has no window. */
+        public @Nullable Instant cancellableUntil(Duration window) {
+            return fulfilledAt != null || confirmedAt == null || window.isZero() ? null : confirmedAt.plus(window);
         }
     }
 
@@ -132,59 +148,40 @@ public sealed interface Order {
         public boolean isTimeout() {
             return code.equals(ApprovalEvent.TIMEOUT);
         }
+
+        public CancellationReason reason() {
+            return isTimeout() ? CancellationReason.APPROVAL_TIMEOUT : CancellationReason.APPROVAL_REFUSED;
+        }
     }
 
     /**
      * A cancelled order.
      *
-     * @param byStaff whether {@code BY_CUSTOMER} stands for the shop: support, an operator or a refusal
-     * @param hasHeaders whether the cancellation that is published with this state gets the headers for approvers; it is
-     *     not stored
+     * @param cancelledBy the member of staff who cancelled it; null for any other reason, or if the name is unknown
      */
     record Cancelled(
             Purchase purchase,
             Progress progress,
             CancellationReason reason,
             Outstanding outstanding,
-            boolean byStaff,
+            @Nullable Instant confirmedAt,
             @Nullable Instant fulfilledAt,
             @Nullable Refusal refusal,
-            boolean hasHeaders)
+            @Nullable String cancelledBy)
             implements Order, Envelopes {
-
-        public Cancelled(
-                Purchase purchase,
-                Progress progress,
-                CancellationReason reason,
-                Outstanding outstanding,
-                boolean byStaff,
-                @Nullable Instant fulfilledAt,
-                @Nullable Refusal refusal) {
-            this(purchase, progress, reason, outstanding, byStaff, fulfilledAt, refusal, false);
-        }
-
-        public Cancelled(
-                Purchase purchase,
-                Progress progress,
-                CancellationReason reason,
-                Outstanding outstanding,
-                boolean byStaff,
-                @Nullable Instant fulfilledAt) {
-            this(purchase, progress, reason, outstanding, byStaff, fulfilledAt, null);
-        }
-
         public Cancelled(Purchase purchase, Progress progress, CancellationReason reason, Outstanding outstanding) {
-            this(purchase, progress, reason, outstanding, false, null);
+            this(purchase, progress, reason, outstanding, null, null, null, null);
         }
 
-        Cancelled withHeaders() {
-            return new Cancelled(purchase, progress, reason, outstanding, byStaff, fulfilledAt, refusal, true);
+        /** Returns whether the shop cancelled the order: support, an operator, an approver or the approval deadline. */
+        public boolean byStaff() {
+            return reason == CancellationReason.BY_STAFF || refusal != null;
         }
 
         @Override
         public Message address(long sequence, Message message) {
             // A resend also repeats the payment request.
-            if (!hasHeaders || !message.properties().getType().contains("cancelled")) {
+            if (!message.properties().getType().contains("cancelled")) {
                 return message;
             }
             var marked =
@@ -195,11 +192,13 @@ public sealed interface Order {
         }
 
         Cancelled again(Instant now) {
-            return new Cancelled(purchase, progress.next(now), reason, outstanding, byStaff, fulfilledAt, refusal);
+            return new Cancelled(
+                    purchase, progress.next(now), reason, outstanding, confirmedAt, fulfilledAt, refusal, cancelledBy);
         }
 
         Cancelled noted(Outstanding left, Instant now) {
-            return new Cancelled(purchase, progress.noted(now), reason, left, byStaff, fulfilledAt, refusal);
+            return new Cancelled(
+                    purchase, progress.noted(now), reason, left, confirmedAt, fulfilledAt, refusal, cancelledBy);
         }
     }
 

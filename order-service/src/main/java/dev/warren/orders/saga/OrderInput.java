@@ -24,15 +24,23 @@ public sealed interface OrderInput {
         }
     }
 
-    /** Support or an operator cancels the order, which is always allowed. */
-    record CancelOrder(OrderId orderId) implements OrderInput {}
+    /**
+     * Support or an operator cancels the order, which is always allowed.
+     *
+     * @param author the name in their token; null in an unsecured shop
+     */
+    record CancelOrder(OrderId orderId, @Nullable String author) implements OrderInput {
+        public CancelOrder(OrderId orderId) {
+            this(orderId, null);
+        }
+    }
 
     /**
      * The customer cancels the order.
      *
-     * @param window for how long after the confirmation that is allowed; null for no limit
+     * @param window for how long after the confirmation that is allowed
      */
-    record CancelOwnOrder(OrderId orderId, @Nullable Duration window) implements OrderInput {}
+    record CancelOwnOrder(OrderId orderId, Duration window) implements OrderInput {}
 
     record FulfillOrder(OrderId orderId) implements OrderInput {}
 
@@ -72,9 +80,18 @@ public sealed interface OrderInput {
 
     record PaymentCaptured(OrderId orderId, UserId userId, Money amount) implements AnswerAboutMoney {}
 
-    record PaymentDeclined(OrderId orderId, UserId userId, Money amount) implements AnswerAboutMoney {}
+    /** @param isAbandoned whether the customer did not complete a step such as 3-D Secure */
+    record PaymentDeclined(OrderId orderId, UserId userId, Money amount, boolean isAbandoned)
+            implements AnswerAboutMoney {
+        public PaymentDeclined(OrderId orderId, UserId userId, Money amount) {
+            this(orderId, userId, amount, false);
+        }
+    }
 
     record PaymentRefunded(OrderId orderId, UserId userId, Money amount) implements AnswerAboutMoney {}
+
+    /** Nothing is left to refund for the cancelled order, because of a lost dispute. */
+    record PaymentChargedBack(OrderId orderId, UserId userId) implements Answer {}
 
     /** The payment waits for the customer or the bank, {@code until} then at most. */
     record PaymentDelayed(OrderId orderId, UserId userId, Money amount, Order.Delay delay, Instant until)
@@ -90,7 +107,9 @@ public sealed interface OrderInput {
             case UserEvent.CreditRefused it -> new CreditRefused(it.orderId(), it.userId(), it.reason());
             case UserEvent.CreditReleased it -> new CreditReleased(it.orderId(), it.userId(), it.amount());
             case PaymentEvent.PaymentCaptured it -> new PaymentCaptured(it.orderId(), it.userId(), it.amount());
-            case PaymentEvent.PaymentDeclined it -> new PaymentDeclined(it.orderId(), it.userId(), it.amount());
+            case PaymentEvent.PaymentDeclined it ->
+                new PaymentDeclined(it.orderId(), it.userId(), it.amount(), Boolean.TRUE.equals(it.abandoned()));
+            case PaymentEvent.PaymentChargedBack it -> new PaymentChargedBack(it.orderId(), it.userId());
             case PaymentEvent.PaymentRefunded it -> new PaymentRefunded(it.orderId(), it.userId(), it.amount());
             case PaymentStep.ActionRequired it ->
                 new PaymentDelayed(

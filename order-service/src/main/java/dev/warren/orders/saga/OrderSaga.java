@@ -2,7 +2,9 @@ package dev.warren.orders.saga;
 
 import static dev.warren.events.ApprovalEvent.TIMEOUT;
 import static dev.warren.events.CancellationReason.BY_CUSTOMER;
+import static dev.warren.events.CancellationReason.BY_STAFF;
 import static dev.warren.events.CancellationReason.CREDIT_TIMEOUT;
+import static dev.warren.events.CancellationReason.PAYMENT_ABANDONED;
 import static dev.warren.events.CancellationReason.PAYMENT_DECLINED;
 import static dev.warren.events.CancellationReason.PAYMENT_TIMEOUT;
 import static dev.warren.messaging.Decision.ignore;
@@ -12,9 +14,7 @@ import static dev.warren.orders.saga.Outstanding.RELEASE_AND_REFUND;
 
 import dev.warren.events.ApprovalEvent.ApprovalRequested;
 import dev.warren.events.CancellationReason;
-import dev.warren.events.CreditRefusal;
 import dev.warren.events.OrderEvent;
-import dev.warren.events.OrderEvent.FreeOrderCancelled;
 import dev.warren.events.OrderEvent.OrderCancelled;
 import dev.warren.events.OrderEvent.OrderConfirmed;
 import dev.warren.events.OrderEvent.OrderFulfilled;
@@ -38,6 +38,7 @@ import dev.warren.orders.saga.OrderInput.CreditReserved;
 import dev.warren.orders.saga.OrderInput.DeadlinePassed;
 import dev.warren.orders.saga.OrderInput.FulfillOrder;
 import dev.warren.orders.saga.OrderInput.PaymentCaptured;
+import dev.warren.orders.saga.OrderInput.PaymentChargedBack;
 import dev.warren.orders.saga.OrderInput.PaymentDeclined;
 import dev.warren.orders.saga.OrderInput.PaymentDelayed;
 import dev.warren.orders.saga.OrderInput.PaymentNoted;
@@ -100,17 +101,18 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                 switch (input) {
                     case CreditReserved answer ->
                         afterCreditCheck(it.purchase(), it.progress().next(now), now);
-                    case CreditRefused answer -> cancel(it, because(answer.reason()), NOTHING, now);
+                    case CreditRefused answer -> cancelWithoutCredit(it, answer, now);
                     case PaymentCaptured answer -> impossible(answer, "no payment has been requested yet");
                     case PaymentDeclined answer -> impossible(answer, "no payment has been requested yet");
                     case DeadlinePassed due -> it.isOverdue(now) ? cancel(it, CREDIT_TIMEOUT, RELEASE, now) : ignore();
-                    case CancelOrder command -> cancelByStaff(it, RELEASE, now);
+                    case CancelOrder command -> cancelByStaff(it, command, RELEASE, now);
                     case CancelOwnOrder command -> cancel(it, BY_CUSTOMER, RELEASE, now);
                     case FulfillOrder command -> notConfirmed(it);
                     case ResendRequest command ->
                         publish(it.again(now), it.purchase().placed());
                     case CreditReleased answer -> ignore();
                     case PaymentRefunded answer -> ignore();
+                    case PaymentChargedBack answer -> ignore();
                     case PaymentDelayed answer -> impossible(answer, "no payment has been requested yet");
                     case PaymentNoted news -> ignore();
                     case Verdict unasked -> ignore();
@@ -126,12 +128,13 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                     case PaymentCaptured answer -> impossible(answer, "no payment has been requested yet");
                     case PaymentDeclined answer -> impossible(answer, "no payment has been requested yet");
                     case DeadlinePassed due -> it.isOverdue(now) ? refuse(it, it.pending(), TIMEOUT, now) : ignore();
-                    case CancelOrder command -> cancelByStaff(it, owedFor(it), now);
+                    case CancelOrder command -> cancelByStaff(it, command, owedFor(it), now);
                     case CancelOwnOrder command -> cancel(it, BY_CUSTOMER, owedFor(it), now);
                     case FulfillOrder command -> notConfirmed(it);
                     case ResendRequest command -> publish(it.again(now), approvalRequested(it.purchase()));
                     case CreditReleased answer -> ignore();
                     case PaymentRefunded answer -> ignore();
+                    case PaymentChargedBack answer -> ignore();
                     case PaymentDelayed answer -> impossible(answer, "no payment has been requested yet");
                     case PaymentNoted news -> ignore();
                     case PlaceOrder again -> ignore();
@@ -140,16 +143,19 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                 switch (input) {
                     case CreditReserved again -> ignore();
                     case CreditRefused answer -> impossible(answer, "the credit is already reserved");
-                    case PaymentCaptured answer -> confirm(it, now);
-                    case PaymentDeclined answer -> cancel(it, PAYMENT_DECLINED, RELEASE, now);
+                    case PaymentCaptured answer ->
+                        confirm(it.purchase(), it.progress().next(now));
+                    case PaymentDeclined answer ->
+                        cancel(it, answer.isAbandoned() ? PAYMENT_ABANDONED : PAYMENT_DECLINED, RELEASE, now);
                     case DeadlinePassed due ->
                         it.isOverdue(now) ? cancel(it, PAYMENT_TIMEOUT, RELEASE_AND_REFUND, now) : ignore();
-                    case CancelOrder command -> cancelByStaff(it, RELEASE_AND_REFUND, now);
+                    case CancelOrder command -> cancelByStaff(it, command, RELEASE_AND_REFUND, now);
                     case CancelOwnOrder command -> cancel(it, BY_CUSTOMER, RELEASE_AND_REFUND, now);
                     case FulfillOrder command -> notConfirmed(it);
                     case ResendRequest command -> publish(it.again(now), paymentRequested(it.purchase()));
                     case CreditReleased answer -> ignore();
                     case PaymentRefunded answer -> ignore();
+                    case PaymentChargedBack answer -> ignore();
                     case PaymentDelayed answer -> waitLonger(it, answer, now);
                     case PaymentNoted news -> ignore();
                     case Verdict unasked -> ignore();
@@ -162,12 +168,13 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                     case PaymentCaptured again -> ignore();
                     case PaymentDeclined answer -> impossible(answer, "the payment is already captured");
                     case DeadlinePassed late -> ignore();
-                    case CancelOrder command -> cancelByStaff(it, owedFor(it), now);
+                    case CancelOrder command -> cancelByStaff(it, command, owedFor(it), now);
                     case CancelOwnOrder command -> cancelIfAllowed(it, command.window(), now);
                     case FulfillOrder command -> it.fulfilledAt() == null ? fulfill(it, now) : ignore();
                     case ResendRequest command -> nothingToResend(it);
                     case CreditReleased answer -> ignore();
                     case PaymentRefunded answer -> ignore();
+                    case PaymentChargedBack answer -> ignore();
                     case PaymentDelayed late -> ignore();
                     case PaymentNoted news -> ignore();
                     case Verdict unasked -> ignore();
@@ -186,6 +193,7 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                     case ResendRequest command -> resend(it, now);
                     case CreditReleased answer -> note(it, it.outstanding().withoutRelease(), now);
                     case PaymentRefunded answer -> note(it, it.outstanding().withoutRefund(), now);
+                    case PaymentChargedBack answer -> note(it, it.outstanding().withoutRefund(), now);
                     case PaymentDelayed late -> ignore();
                     case PaymentNoted news -> ignore();
                     case Verdict unasked -> ignore();
@@ -223,18 +231,17 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                 : Decision.become(new AwaitingApproval(it.purchase(), it.progress(), it.deadline(), others));
     }
 
-    /** Consumers see a cancellation by staff, because the released events cannot gain a reason. */
     private static Decision<Order, Void> refuse(AwaitingApproval it, List<String> approvers, String code, Instant now) {
         var refusal = new Order.Refusal(approvers, code);
-        var cancelled =
-                new Cancelled(it.purchase(), it.progress().next(now), BY_CUSTOMER, owedFor(it), true, null, refusal);
+        var cancelled = new Cancelled(
+                it.purchase(), it.progress().next(now), refusal.reason(), owedFor(it), null, null, refusal, null);
         return publish(cancelled, cancellation(cancelled));
     }
 
     /** Confirms a free order, and requests the payment of any other. */
     private Decision<Order, Void> proceed(Purchase order, Progress progress, Instant now) {
         if (order.isFree()) {
-            return publish(new Confirmed(order, progress), order.placed());
+            return confirm(order, progress);
         }
         Instant deadline = now.plus(deadlines.get().paymentDeadline());
         return publish(new AwaitingPayment(order, progress, deadline), paymentRequested(order));
@@ -269,34 +276,38 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                         news.delay()));
     }
 
-    private static Decision<Order, Void> confirm(AwaitingPayment it, Instant now) {
-        var order = it.purchase();
+    private static Decision<Order, Void> confirm(Purchase order, Progress progress) {
+        var placed = order.placed();
         return publish(
-                new Confirmed(order, it.progress().next(now)),
+                new Confirmed(order, progress),
                 new OrderConfirmed(
-                        order.id(),
-                        order.userId(),
-                        order.total(),
-                        order.placed().items()));
+                        order.id(), order.userId(), order.total(), placed.items(), placed.deliveryCountry()));
     }
 
     private static Decision<Order, Void> fulfill(Confirmed it, Instant now) {
         var order = it.purchase();
         return publish(
-                new Confirmed(order, it.progress().next(now), now), new OrderFulfilled(order.id(), order.userId()));
+                new Confirmed(order, it.progress().next(now), it.confirmedAt(), now),
+                new OrderFulfilled(order.id(), order.userId()));
     }
 
     private static Decision<Order, Void> notConfirmed(Order it) {
-        return Decision.reject(
-                "order %s is %s, and only a CONFIRMED order can be fulfilled".formatted(it.id(), it.status()));
+        return Decision.reject(cannotBeFulfilled(it));
     }
 
-    private static Decision<Order, Void> cancelIfAllowed(Confirmed it, @Nullable Duration window, Instant now) {
+    /** Explains why an order that is not confirmed cannot be fulfilled. */
+    public static String cannotBeFulfilled(Order it) {
+        return "order %s is %s, and only a CONFIRMED order can be fulfilled".formatted(it.id(), it.status());
+    }
+
+    private static Decision<Order, Void> cancelIfAllowed(Confirmed it, Duration window, Instant now) {
         if (it.fulfilledAt() != null) {
             return Decision.reject("order %s is fulfilled; ask the shop's support to cancel it".formatted(it.id()));
         }
-        // Until it is fulfilled, the last change of a confirmed order is its confirmation.
-        Instant end = window == null ? Instant.MAX : it.progress().updatedAt().plus(window);
+        Instant end = it.cancellableUntil(window);
+        if (end == null) {
+            return Decision.reject("order %s is confirmed; ask the shop's support to cancel it".formatted(it.id()));
+        }
         return now.isBefore(end)
                 ? cancel(it, BY_CUSTOMER, owedFor(it), now)
                 : Decision.reject("order %s could be cancelled until %s; ask the shop's support to cancel it"
@@ -312,22 +323,28 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
     }
 
     private static Decision<Order, Void> cancel(Order it, CancellationReason reason, Outstanding left, Instant now) {
-        var cancelled = new Cancelled(it.purchase(), it.progress().next(now), reason, left);
+        var cancelled =
+                new Cancelled(it.purchase(), it.progress().next(now), reason, left, it.confirmedAt(), null, null, null);
         return publish(cancelled, cancellation(cancelled));
     }
 
-    private static Decision<Order, Void> cancelByStaff(Order it, Outstanding left, Instant now) {
-        var cancelled =
-                new Cancelled(it.purchase(), it.progress().next(now), BY_CUSTOMER, left, true, it.fulfilledAt());
+    private static Decision<Order, Void> cancelByStaff(Order it, CancelOrder command, Outstanding left, Instant now) {
+        var cancelled = new Cancelled(
+                it.purchase(),
+                it.progress().next(now),
+                BY_STAFF,
+                left,
+                it.confirmedAt(),
+                it.fulfilledAt(),
+                null,
+                command.author());
         return publish(cancelled, cancellation(cancelled));
     }
 
     private static OrderEvent cancellation(Cancelled it) {
         var order = it.purchase();
         Boolean byStaff = it.byStaff() ? Boolean.TRUE : null;
-        return order.isFree()
-                ? new FreeOrderCancelled(order.id(), order.userId(), order.total(), it.reason(), byStaff)
-                : new OrderCancelled(order.id(), order.userId(), order.total(), it.reason(), byStaff);
+        return new OrderCancelled(order.id(), order.userId(), order.total(), it.reason(), byStaff);
     }
 
     /**
@@ -369,11 +386,13 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                 "%s for order %s was rejected: %s".formatted(Decision.describe(answer), answer.orderId(), because));
     }
 
-    private static CancellationReason because(CreditRefusal refusal) {
-        return switch (refusal) {
-            case UNKNOWN_USER -> CancellationReason.UNKNOWN_USER;
-            case INSUFFICIENT_CREDIT -> CancellationReason.INSUFFICIENT_CREDIT;
-            case CURRENCY_MISMATCH -> CancellationReason.CURRENCY_MISMATCH;
+    private static Decision<Order, Void> cancelWithoutCredit(AwaitingCredit it, CreditRefused answer, Instant now) {
+        return switch (answer.reason()) {
+            case UNKNOWN_USER -> cancel(it, CancellationReason.UNKNOWN_USER, NOTHING, now);
+            case INSUFFICIENT_CREDIT -> cancel(it, CancellationReason.INSUFFICIENT_CREDIT, NOTHING, now);
+            case CURRENCY_MISMATCH -> cancel(it, CancellationReason.CURRENCY_MISMATCH, NOTHING, now);
+            // Any reason that this release could publish would be false. The deadline cancels the order.
+            case UNRECOGNIZED -> impossible(answer, "its reason is unknown to this release; upgrade order-service");
         };
     }
 

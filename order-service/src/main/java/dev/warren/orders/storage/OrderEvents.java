@@ -27,7 +27,8 @@ public final class OrderEvents {
 
     private static final String SELECT = """
             select position, event_id, type, said, sequence, happened_at, handled_at, trace_id
-            from order_events where order_id = ? and position > ? order by position limit ?""";
+            from order_events where order_id = ? and position > ? and (? or type not like 'order-approval.%')
+            order by position limit ?""";
 
     private final DataSource database;
 
@@ -63,8 +64,13 @@ public final class OrderEvents {
      * @param after the position of the last line before it; empty for the beginning
      */
     public List<Line> of(OrderId order, Optional<UUID> after, int limit) throws SQLException {
+        return of(order, after, true, limit);
+    }
+
+    /** @param withVerdicts whether to include the answers of approvers */
+    public List<Line> of(OrderId order, Optional<UUID> after, boolean withVerdicts, int limit) throws SQLException {
         long position = after.map(UUID::getLeastSignificantBits).orElse(0L);
-        return Sql.select(database, SELECT, row -> line(order, row), order.value(), position, limit);
+        return Sql.select(database, SELECT, row -> line(order, row), order.value(), position, withVerdicts, limit);
     }
 
     private static Line line(OrderId order, Row row) throws SQLException {

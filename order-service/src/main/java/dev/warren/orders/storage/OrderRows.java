@@ -63,7 +63,16 @@ final class OrderRows {
                     ofPurchase("reference", "text", Purchase::reference),
                     fixed("placed_at", "timestamptz", it -> it.progress().placedAt()),
                     column("status", "text", it -> it.status().name()),
-                    column("reason", "text", it -> it instanceof Cancelled cancelled ? cancelled.reason() : null),
+                    column("reason", "text", it -> it instanceof Cancelled cancelled ? storedReason(cancelled) : null),
+                    column(
+                            "payment_abandoned",
+                            "boolean",
+                            it -> it instanceof Cancelled cancelled
+                                    && cancelled.reason() == CancellationReason.PAYMENT_ABANDONED),
+                    column(
+                            "cancelled_by",
+                            "text",
+                            it -> it instanceof Cancelled cancelled ? cancelled.cancelledBy() : null),
                     column(
                             "outstanding",
                             "text",
@@ -87,6 +96,7 @@ final class OrderRows {
                     ofWaiting("approval_sequence", "bigint", it -> it.progress().sequence()),
                     ofRefusal("refused_by", it -> String.join(",", it.approvers())),
                     ofRefusal("refusal_code", Refusal::code),
+                    column("confirmed_at", "timestamptz", Order::confirmedAt),
                     column("fulfilled_at", "timestamptz", Order::fulfilledAt),
                     column("updated_at", "timestamptz", it -> it.progress().updatedAt()))
             .withSteps();
@@ -114,18 +124,8 @@ final class OrderRows {
         var progress = new Progress(row.number("sequence"), row.time("placed_at"), row.time("updated_at"));
         var status = OrderStatus.valueOf(row.text("status"));
         return switch (status) {
-            case CONFIRMED -> new Confirmed(purchase, progress, row.time("fulfilled_at"));
-            case CANCELLED ->
-                new Cancelled(
-                        purchase,
-                        progress,
-                        CancellationReason.valueOf(row.text("reason")),
-                        Outstanding.valueOf(row.text("outstanding")),
-                        row.flag("cancelled_by_staff"),
-                        row.time("fulfilled_at"),
-                        row.text("refusal_code") == null
-                                ? null
-                                : new Refusal(names(row, "refused_by"), row.text("refusal_code")));
+            case CONFIRMED -> confirmed(purchase, progress, row);
+            case CANCELLED -> cancelled(purchase, progress, row);
             case CREDIT_RESERVED ->
                 new Order.AwaitingPayment(
                         purchase,
@@ -139,6 +139,46 @@ final class OrderRows {
                         ? new Order.AwaitingCredit(purchase, progress, row.time("deadline"))
                         : new AwaitingApproval(purchase, progress, row.time("deadline"), names(row, "awaiting"));
         };
+    }
+
+    /** Earlier releases store no time of confirmation, and change a confirmed order only to fulfill or cancel it. */
+    private static Confirmed confirmed(Purchase purchase, Progress progress, Row row) throws SQLException {
+        return row.time("confirmed_at") == null && row.time("fulfilled_at") == null
+                ? new Confirmed(purchase, progress)
+                : new Confirmed(purchase, progress, row.time("confirmed_at"), row.time("fulfilled_at"));
+    }
+
+    private static Cancelled cancelled(Purchase purchase, Progress progress, Row row) throws SQLException {
+        String code = row.text("refusal_code");
+        Refusal refusal = code == null ? null : new Refusal(names(row, "refused_by"), code);
+        return new Cancelled(
+                purchase,
+                progress,
+                refusal == null ? reason(row) : refusal.reason(),
+                Outstanding.valueOf(row.text("outstanding")),
+                row.time("confirmed_at"),
+                row.time("fulfilled_at"),
+                refusal,
+                row.text("cancelled_by"));
+    }
+
+    /** The column has only the reasons that the previous release can read. Other columns refine them. */
+    private static CancellationReason storedReason(Cancelled order) {
+        if (order.byStaff()) {
+            return CancellationReason.BY_CUSTOMER;
+        }
+        return order.reason() == CancellationReason.PAYMENT_ABANDONED
+                ? CancellationReason.PAYMENT_DECLINED
+                : order.reason();
+    }
+
+    private static CancellationReason reason(Row row) throws SQLException {
+        if (row.flag("cancelled_by_staff")) {
+            return CancellationReason.BY_STAFF;
+        }
+        return row.flag("payment_abandoned")
+                ? CancellationReason.PAYMENT_ABANDONED
+                : CancellationReason.valueOf(row.text("reason"));
     }
 
     private static List<String> names(Row row, String column) throws SQLException {

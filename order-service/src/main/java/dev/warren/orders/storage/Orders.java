@@ -149,6 +149,13 @@ public final class Orders {
                 Sql.array("bigint", known, Map.Entry::getValue));
     }
 
+    /** Returns the ids of the user's orders that are in progress, or cancelled and not settled. */
+    public List<UUID> unsettled(UserId user, int limit) throws SQLException {
+        return ids(
+                Condition.of("user_id = ? and (deadline is not null or outstanding <> 'NOTHING')", user.value()),
+                limit);
+    }
+
     /** How many are neither confirmed nor cancelled, counted up to {@code limit}. */
     public int open(int limit) throws SQLException {
         return (int) Sql.select(database, OPEN, row -> row.number("count"), limit)

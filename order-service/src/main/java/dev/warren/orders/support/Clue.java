@@ -4,6 +4,7 @@ import dev.warren.edge.problem.ProblemException;
 import dev.warren.events.Search;
 import java.time.DateTimeException;
 import java.time.LocalDate;
+import java.time.Month;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -20,6 +21,10 @@ sealed interface Clue {
     Pattern ADDRESS = Pattern.compile("[^\\s<>:\"(),;]+@[^\\s<>\"(),;]*");
     Pattern DAY = Pattern.compile("(?<y>\\d{4})[-/.](?<m>\\d\\d?)[-/.](?<d>\\d\\d?)");
     Pattern DOTTED_DAY = Pattern.compile("(?<d>\\d\\d?)\\.(?<m>\\d\\d?)\\.(?<y>\\d{4})");
+
+    /** As the live page prints a day, optionally with a time. */
+    Pattern WRITTEN_DAY =
+            Pattern.compile("(?<m>[a-z]{3,9})\\.? (?<d>\\d\\d?),? (?<y>\\d{4})(,? \\d\\d?:\\d\\d(:\\d\\d)?( [ap]m)?)?");
 
     /** Of an order, a user, a payment or a mail. */
     record Id(UUID id) implements Clue {}
@@ -82,17 +87,27 @@ sealed interface Clue {
             throw refusal;
         }
         try {
-            return Stream.of(DAY, DOTTED_DAY)
-                    .map(it -> it.matcher(text))
-                    .filter(Matcher::matches)
-                    .findFirst()
-                    .map(it -> new Day(LocalDate.of(
-                            Integer.parseInt(it.group("y")),
-                            Integer.parseInt(it.group("m")),
-                            Integer.parseInt(it.group("d")))));
+            for (Pattern form : List.of(DAY, DOTTED_DAY, WRITTEN_DAY)) {
+                Matcher it = form.matcher(text);
+                if (it.matches()) {
+                    return month(it.group("m"))
+                            .map(month -> new Day(LocalDate.of(
+                                    Integer.parseInt(it.group("y")), month, Integer.parseInt(it.group("d")))));
+                }
+            }
+            return Optional.empty();
         } catch (DateTimeException none) {
             throw refusal;
         }
+    }
+
+    /** Reads a month's number, or its English name, which may be abbreviated. */
+    private static Optional<Month> month(String text) {
+        return Character.isDigit(text.charAt(0))
+                ? Optional.of(Month.of(Integer.parseInt(text)))
+                : Stream.of(Month.values())
+                        .filter(it -> it.name().toLowerCase(Locale.ROOT).startsWith(text))
+                        .findFirst();
     }
 
     /** Up to five digits are rather an amount. */

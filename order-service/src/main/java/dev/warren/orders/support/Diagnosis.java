@@ -98,8 +98,10 @@ public record Diagnosis(Messaging messaging, LiveInstances instances, Provider p
                 ? new Advice(
                         service + behind,
                         "if ./warren status shows that the payment provider is unavailable, wait;"
-                                + " the orders continue automatically when it recovers. Otherwise "
-                                + resend,
+                                + " the orders continue automatically when it recovers. Otherwise " + resend
+                                + (wait == Wait.REFUND
+                                        ? ". That does not help a payment that is disputed or needs an operator"
+                                        : ""),
                         true)
                 : new Advice(service, resend, true);
     }

@@ -26,6 +26,8 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
@@ -67,9 +69,7 @@ public final class Finding {
      */
     public Page<Order> find(String text, ZoneId zone, Condition filter, PageRequest page, Caller caller)
             throws SQLException {
-        List<Order> referenced = text.matches(ApprovalEvent.REFERENCE)
-                ? orders.pageOfReference(text, filter, page.after(), page.limit() + 1)
-                : List.of();
+        List<Order> referenced = referenced(text, filter, page);
         var byReference = new Matches(
                 "OrderReference", Page.of(referenced, page, it -> it.id().value()));
         List<Clue> clues;
@@ -87,6 +87,18 @@ public final class Finding {
             return audit(byReference, caller);
         }
         return audit(page.after().isEmpty() ? others.filledWith(referenced, page.limit()) : others, caller);
+    }
+
+    /** People write the reference 10042 as #10042. */
+    private List<Order> referenced(String text, Condition filter, PageRequest page) throws SQLException {
+        var found = new ArrayList<Order>();
+        for (String reference : new HashSet<>(List.of(text, text.strip().replaceFirst("^# ?", "")))) {
+            if (reference.matches(ApprovalEvent.REFERENCE)) {
+                found.addAll(orders.pageOfReference(reference, filter, page.after(), page.limit() + 1));
+            }
+        }
+        found.sort(Comparator.comparing((Order it) -> it.id().toString()).reversed());
+        return found;
     }
 
     /** @param kind the first meaning of the text that has matches, for the audit log */

@@ -25,7 +25,6 @@ import java.net.http.WebSocket.Listener;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,6 +36,7 @@ import java.util.stream.Stream;
 import org.joda.money.CurrencyUnit;
 import org.joda.money.Money;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -51,12 +51,18 @@ class AccessIT {
     private static final String BOB = UUID.randomUUID().toString();
 
     @AutoClose
-    private final RunningOrderService service = RunningOrderService.start(settings());
+    private final RunningOrderService service = RunningOrderService.start(RunningService.SECURED);
 
-    private static Map<String, Object> settings() {
-        var settings = new HashMap<String, Object>(RunningService.SECURED);
-        settings.put("orders.cancellation-window", "0s");
-        return settings;
+    @BeforeAll
+    void listPrices() {
+        String prices = """
+                {"prices": [
+                  {"sku": "TEA-DARJEELING-250G", "price": {"amount": "12.50", "currency": "EUR"}},
+                  {"sku": "TEAPOT", "price": {"amount": "26.90", "currency": "EUR"}},
+                  {"sku": "SAMPLE", "price": {"amount": "0.00", "currency": "USD"}}]}""";
+        assertThat(service.post("/prices", prices, "Authorization", "Bearer " + TestTokens.operator())
+                        .status())
+                .isEqualTo(204);
     }
 
     @Test
@@ -173,10 +179,12 @@ class AccessIT {
                    "from": "2001-01-01T00:00:00Z", "until": "2999-01-01T00:00:00Z"},
                   {"sku": "JAM", "price": {"amount": "5.00", "currency": "EUR"}, "from": "2999-01-01T00:00:00Z"}]}""", operator);
         try {
-            assertThat(amounts("/prices", TestTokens.customer(ADA))).containsExactly("4.00");
+            assertThat(amounts("/prices", TestTokens.customer(ADA)))
+                    .endsWith("4.00")
+                    .doesNotContain("3.00", "5.00");
             assertThat(amounts("/prices?sku=JAM&limit=1", TestTokens.customer(ADA)))
                     .containsExactly("4.00");
-            assertThat(amounts("/prices", TestTokens.support())).containsExactly("3.00", "4.00", "5.00");
+            assertThat(amounts("/prices", TestTokens.support())).endsWith("3.00", "4.00", "5.00");
         } finally {
             service.client().send("DELETE", "/prices?sku=JAM", "", operator);
         }
@@ -218,7 +226,7 @@ class AccessIT {
     }
 
     @Test
-    void a_free_order_needs_only_a_known_user_and_after_the_window_only_staff_can_cancel_it() throws Exception {
+    void a_free_order_needs_only_a_known_user_and_by_default_only_staff_can_cancel_it() throws Exception {
         String[] ada = {"Authorization", "Bearer " + TestTokens.customer(ADA)};
         String[] operator = {"Authorization", "Bearer " + TestTokens.operator()};
         String free = "{\"userId\":\"%s\",\"items\":[" + Bodies.item("SAMPLE", "3", "0", "USD") + "]}";

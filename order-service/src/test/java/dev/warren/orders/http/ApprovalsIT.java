@@ -78,8 +78,9 @@ class ApprovalsIT {
                     .contains("\"refusalCode\":\"declined\"")
                     .doesNotContain("fraud");
             assertThat(get("/orders/" + order + "/events", customer).text())
-                    .contains(ApprovalEvent.REFUSED)
-                    .doesNotContain("fraud");
+                    .contains(ApprovalEvent.REQUESTED)
+                    .doesNotContain("order-approval.", "fraud");
+            assertThat(get("/orders/" + order + "/events", support).text()).contains(ApprovalEvent.REFUSED);
             await().until(() ->
                     staff.types().contains(ApprovalEvent.REFUSED) && own.types().contains("order.cancelled.v1"));
             assertThat(own.types()).contains(ApprovalEvent.REQUESTED).doesNotContain(ApprovalEvent.REFUSED);
@@ -103,7 +104,11 @@ class ApprovalsIT {
     }
 
     private OrderId awaitingApproval() {
-        var order = OrderId.parse(service.post("/orders", Bodies.withReference("cart-1042"), customer)
+        var order = OrderId.parse(service.post(
+                        "/orders",
+                        Bodies.withReference("cart-1042"),
+                        "Authorization",
+                        "Bearer " + TestTokens.operator())
                 .id());
         assertThat(expectEvent(order, "order.placed.v2")).doesNotContain("cart-1042");
         service.publish(new UserEvent.CreditReserved(order, USER, TOTAL));

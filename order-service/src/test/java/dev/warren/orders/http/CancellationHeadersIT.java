@@ -23,8 +23,9 @@ class CancellationHeadersIT {
     private static final String CANCELLED = "order.cancelled.v1";
 
     @Test
-    void with_approvers_a_cancellation_has_its_refusal_code_and_says_whether_it_was_fulfilled() {
-        try (var service = RunningOrderService.start(Map.of("orders.approvals", "stock"))) {
+    void with_approvers_a_cancellation_has_its_refusal_code_and_says_whether_it_was_fulfilled() throws Exception {
+        try (var service = RunningOrderService.start(Map.of("orders.approvals", "stock"));
+                var payments = service.nothingIsHeld()) {
             OrderId refused = withCredit(service);
             service.publish(new ApprovalEvent.ApprovalRefused(refused, "stock", "out-of-stock"));
             var refusal = Map.of("order-fulfilled", "false", "order-refusal-code", "out-of-stock");
@@ -52,12 +53,12 @@ class CancellationHeadersIT {
     }
 
     @Test
-    void without_approvers_it_has_no_header() {
+    void without_approvers_it_also_says_whether_it_was_fulfilled() {
         try (var service = RunningOrderService.start(Map.of())) {
             OrderId order = withCredit(service);
             service.cancel(order.toString());
 
-            assertThat(headers(service, order, CANCELLED)).isEmpty();
+            assertThat(headers(service, order, CANCELLED)).isEqualTo(Map.of("order-fulfilled", "false"));
         }
     }
 

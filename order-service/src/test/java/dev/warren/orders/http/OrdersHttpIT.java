@@ -130,7 +130,7 @@ class OrdersHttpIT {
 
         assertThat(cancelled.status()).isEqualTo(202);
         assertThat(order.get("status").asText()).isEqualTo("CANCELLED");
-        assertThat(order.get("reason").asText()).isEqualTo("BY_CUSTOMER");
+        assertThat(order.get("reason").asText()).isEqualTo("BY_STAFF");
         assertThat(order.get("settled").asBoolean()).isFalse();
         assertThat(order.get("waitingFor").asText()).isEqualTo("credit release");
         assertThat(order.get("deadline").isNull()).isTrue();

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -97,6 +98,11 @@ class ShopHttpIT {
                 .isEqualTo(first);
         service.post("/orders", AT_TODAYS_PRICE.replace(":2", ":3"), "Idempotency-Key", "once")
                 .problem(422, "IDEMPOTENCY_KEY_REUSED");
+
+        no_list();
+        assertThat(service.post("/orders", AT_TODAYS_PRICE, "Idempotency-Key", "once")
+                        .json(202))
+                .isEqualTo(first);
     }
 
     @Test
@@ -148,6 +154,9 @@ class ShopHttpIT {
                 .toLocalDate();
 
         assertThat(listed("q=" + day)).contains(id);
+        String printed = DateTimeFormatter.ofPattern("MMM d, uuuu", Locale.US).format(day) + ", 20:58";
+        assertThat(listed("q=" + URLEncoder.encode(printed, StandardCharsets.UTF_8)))
+                .contains(id);
         assertThat(listed("q=" + day.minusDays(2))).isEmpty();
         // These zones are 25 hours apart, so they never have the same date.
         var east = ZoneId.of("Pacific/Kiritimati");
@@ -215,5 +224,12 @@ class ShopHttpIT {
                 .hasToString("{\"orders\":1,\"more\":false}");
         assertThat(service.get("/orders/" + id + "/events").json(200).findValuesAsText("type"))
                 .endsWith("order.cancelled.v1", "order.cancelled.v1");
+    }
+
+    @Test
+    void a_reference_is_found_with_a_number_sign() {
+        String id = service.post("/orders", Bodies.withReference("10042")).id();
+
+        assertThat(listed("q=%2310042")).containsExactly(id);
     }
 }

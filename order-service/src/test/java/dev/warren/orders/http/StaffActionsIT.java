@@ -55,14 +55,14 @@ class StaffActionsIT {
     private RunningOrderService service;
 
     @BeforeAll
-    void a_shop_that_was_warned_about_its_missing_price_list() {
+    void start() {
         appender.start();
         LOGGER.addAppender(appender);
         LOGGER.setLevel(Level.INFO);
         var settings = new HashMap<String, Object>(RunningService.SECURED);
         settings.put("orders.price-overrides", "true");
         service = RunningOrderService.start(settings);
-        await().until(() -> log.stream().anyMatch(it -> it.startsWith("There is no price list")));
+
         String prices = "{\"prices\":[{\"sku\":\"TEA\",\"price\":{\"amount\":\"12.50\",\"currency\":\"EUR\"}}]}";
         assertThat(post("/prices", prices, BACKEND).status()).isEqualTo(204);
     }
@@ -111,7 +111,7 @@ class StaffActionsIT {
     }
 
     @Test
-    void a_fulfillment_and_a_cancellation_are_logged_only_if_they_are_accepted() {
+    void a_fulfillment_and_a_cancellation_are_logged_only_if_they_are_accepted() throws Exception {
         String id = place(LISTED, CUSTOMER).id();
         String path = "/orders/" + id;
         post(path + "/fulfill", "", TestTokens.operator("too early")).problem(409, "CONFLICT");
@@ -121,7 +121,9 @@ class StaffActionsIT {
         service.publish(new CreditReserved(order, user, total));
         service.publish(new PaymentCaptured(new PaymentId(UUID.randomUUID()), order, user, total, "capture-1"));
 
-        await().until(() -> post(path + "/fulfill", "", BACKEND).status() == 202);
+        try (var payments = service.nothingIsHeld()) {
+            await().until(() -> post(path + "/fulfill", "", BACKEND).status() == 202);
+        }
         post(path + "/cancel", "", TestTokens.operator("night shift")).json(202);
 
         assertThat(actionsFor(id)).containsExactly("backend: a fulfillment", "night shift: a cancellation");

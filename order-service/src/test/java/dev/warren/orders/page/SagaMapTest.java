@@ -42,7 +42,7 @@ class SagaMapTest {
             new OrderInput.PlaceOrder(new Purchase(
                     new FreeOrderConfirmed(ORDER, USER, List.of(new OrderItem("SAMPLE", 1, ZERO)), ZERO, "DE"), null)),
             new OrderInput.CancelOrder(ORDER),
-            new OrderInput.CancelOwnOrder(ORDER, null),
+            new OrderInput.CancelOwnOrder(ORDER, Duration.ofDays(30)),
             new OrderInput.FulfillOrder(ORDER),
             new OrderInput.ResendRequest(ORDER),
             new OrderInput.DeadlinePassed(ORDER),
@@ -54,6 +54,7 @@ class SagaMapTest {
             new OrderInput.PaymentCaptured(ORDER, USER, TOTAL),
             new OrderInput.PaymentDeclined(ORDER, USER, TOTAL),
             new OrderInput.PaymentRefunded(ORDER, USER, TOTAL),
+            new OrderInput.PaymentChargedBack(ORDER, USER),
             new OrderInput.PaymentDelayed(ORDER, USER, TOTAL, new Order.Delay("bank", 1), Fixtures.START),
             new OrderInput.PaymentNoted(ORDER, USER));
 

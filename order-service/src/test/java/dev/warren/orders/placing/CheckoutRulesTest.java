@@ -3,6 +3,7 @@ package dev.warren.orders.placing;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -10,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class CheckoutRulesTest {
     private final CheckoutRules rules =
-            new CheckoutRules(null, List.of("https://shop.example/checkout", "teashop://paid"));
+            new CheckoutRules(Duration.ZERO, List.of("https://shop.example/checkout", "teashop://paid"));
 
     @ParameterizedTest
     @ValueSource(
@@ -41,9 +42,9 @@ class CheckoutRulesTest {
 
     @Test
     void without_a_list_no_return_url_is_allowed_and_a_malformed_list_prevents_the_start() {
-        assertThatThrownBy(() -> new CheckoutRules(null, null).requireAllowed("https://shop.example/"))
+        assertThatThrownBy(() -> new CheckoutRules(Duration.ZERO, null).requireAllowed("https://shop.example/"))
                 .hasMessageContaining("orders.return-urls");
-        assertThatThrownBy(() -> new CheckoutRules(null, List.of("shop.example")))
+        assertThatThrownBy(() -> new CheckoutRules(Duration.ZERO, List.of("shop.example")))
                 .hasMessageContaining("contained shop.example");
     }
 }

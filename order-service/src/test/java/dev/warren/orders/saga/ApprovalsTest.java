@@ -1,6 +1,7 @@
 package dev.warren.orders.saga;
 
-import static dev.warren.events.CancellationReason.BY_CUSTOMER;
+import static dev.warren.events.CancellationReason.APPROVAL_REFUSED;
+import static dev.warren.events.CancellationReason.APPROVAL_TIMEOUT;
 import static dev.warren.orders.Fixtures.ORDER;
 import static dev.warren.orders.Fixtures.START;
 import static dev.warren.orders.Fixtures.TOTAL;
@@ -17,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.events.ApprovalEvent.ApprovalRequested;
 import dev.warren.events.OrderEvent.OrderCancelled;
+import dev.warren.events.OrderEvent.OrderConfirmed;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.orders.Fixtures;
 import dev.warren.orders.saga.Order.AwaitingApproval;
@@ -68,7 +70,8 @@ class ApprovalsTest {
                         new ApprovalRequested(ORDER, USER, free.items(), free.total(), "JP", null), 1, NOW))
                 .when(new ApprovalGranted(ORDER, "fraud"))
                 .when(new ApprovalGranted(ORDER, "stock"))
-                .expectPublished(new PublishedEvent(free, 2, NOW));
+                .expectPublished(
+                        new PublishedEvent(new OrderConfirmed(ORDER, USER, free.total(), free.items(), "JP"), 2, NOW));
     }
 
     @Test
@@ -91,17 +94,24 @@ class ApprovalsTest {
     }
 
     @Test
-    void a_refusal_is_published_as_a_cancellation_by_staff_and_survives_a_resend_and_the_release() {
+    void a_refusal_is_published_with_its_own_reason_and_survives_a_resend_and_the_release() {
         var refusal = new Refusal(List.of("stock"), "out-of-stock");
         Story.of(saga)
                 .givenState(waiting)
                 .at(NOW)
                 .when(new ApprovalRefused(ORDER, "stock", "out-of-stock"))
-                .expectEvents(new OrderCancelled(ORDER, USER, TOTAL, BY_CUSTOMER, true))
+                .expectEvents(new OrderCancelled(ORDER, USER, TOTAL, APPROVAL_REFUSED, true))
                 .when(new ResendRequest(ORDER))
                 .when(new CreditReleased(ORDER, USER, TOTAL))
                 .expectState(new Cancelled(
-                        aPurchase(), new Progress(4, START, NOW), BY_CUSTOMER, NOTHING, true, null, refusal));
+                        aPurchase(),
+                        new Progress(4, START, NOW),
+                        APPROVAL_REFUSED,
+                        NOTHING,
+                        null,
+                        null,
+                        refusal,
+                        null));
     }
 
     @Test
@@ -112,7 +122,8 @@ class ApprovalsTest {
                 .givenState(waiting)
                 .at(waiting.deadline())
                 .when(new DeadlinePassed(ORDER))
-                .expectState(new Cancelled(aPurchase(), progress, BY_CUSTOMER, RELEASE, true, null, refusal));
+                .expectState(
+                        new Cancelled(aPurchase(), progress, APPROVAL_TIMEOUT, RELEASE, null, null, refusal, null));
     }
 
     @Test

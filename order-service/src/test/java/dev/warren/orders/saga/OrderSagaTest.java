@@ -1,6 +1,7 @@
 package dev.warren.orders.saga;
 
 import static dev.warren.events.CancellationReason.BY_CUSTOMER;
+import static dev.warren.events.CancellationReason.BY_STAFF;
 import static dev.warren.events.CancellationReason.CREDIT_TIMEOUT;
 import static dev.warren.orders.Fixtures.ORDER;
 import static dev.warren.orders.Fixtures.START;
@@ -22,6 +23,9 @@ import dev.warren.events.CreditRefusal;
 import dev.warren.events.OrderEvent.OrderCancelled;
 import dev.warren.events.OrderEvent.OrderConfirmed;
 import dev.warren.events.OrderEvent.PaymentRequested;
+import dev.warren.events.PaymentEvent;
+import dev.warren.events.PaymentId;
+import dev.warren.events.PaymentRefusal;
 import dev.warren.events.UserEvent;
 import dev.warren.events.UserId;
 import dev.warren.messaging.Decision;
@@ -42,6 +46,7 @@ import dev.warren.simulation.Story;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
@@ -81,38 +86,52 @@ class OrderSagaTest {
     void the_confirmation_lists_the_items() {
         given(anOrderAwaitingPayment())
                 .when(new OrderInput.PaymentCaptured(ORDER, USER, TOTAL))
-                .expectEvents(new OrderConfirmed(ORDER, USER, TOTAL, Fixtures.ITEMS));
+                .expectEvents(new OrderConfirmed(ORDER, USER, TOTAL, Fixtures.ITEMS, "DE"));
     }
 
     @Test
     void a_cancellation_by_staff_is_marked_in_every_state_and_when_it_is_resent() {
-        var event = new OrderCancelled(ORDER, USER, TOTAL, BY_CUSTOMER, true);
+        var event = new OrderCancelled(ORDER, USER, TOTAL, BY_STAFF, true);
         for (Order order : List.of(anOrderAwaitingCredit(), anOrderAwaitingPayment(), aConfirmedOrder())) {
             given(order).when(new CancelOrder(ORDER)).expectEvents(event);
         }
-        given(new Cancelled(aPurchase(), Fixtures.after(2), BY_CUSTOMER, Outstanding.RELEASE, true, null))
+        given(new Cancelled(aPurchase(), Fixtures.after(2), BY_STAFF, Outstanding.RELEASE))
                 .when(new OrderInput.ResendRequest(ORDER))
-                .expectState(new Cancelled(
-                        aPurchase(), new Progress(3, START, LATER), BY_CUSTOMER, Outstanding.RELEASE, true, null))
+                .expectState(new Cancelled(aPurchase(), new Progress(3, START, LATER), BY_STAFF, Outstanding.RELEASE))
                 .expectEvents(event);
     }
 
     @Test
-    void a_returned_order_keeps_the_time_of_its_fulfilment_until_it_is_settled() {
-        given(new Order.Confirmed(aPurchase(), Fixtures.after(4), START))
-                .when(new CancelOrder(ORDER))
+    void a_returned_order_keeps_its_times_and_its_author_until_it_is_settled() {
+        given(new Order.Confirmed(aPurchase(), Fixtures.after(4), START, START.plusSeconds(1)))
+                .when(new CancelOrder(ORDER, "sam"))
                 .when(new OrderInput.CreditReleased(ORDER, USER, TOTAL))
                 .when(new OrderInput.ResendRequest(ORDER))
                 .when(new OrderInput.PaymentRefunded(ORDER, USER, TOTAL))
                 .expectState(new Cancelled(
-                        aPurchase(), new Progress(7, START, LATER), BY_CUSTOMER, Outstanding.NOTHING, true, START));
+                        aPurchase(),
+                        new Progress(7, START, LATER),
+                        BY_STAFF,
+                        Outstanding.NOTHING,
+                        START,
+                        START.plusSeconds(1),
+                        null,
+                        "sam"));
     }
 
     @Test
     void a_customer_can_cancel_a_confirmed_order_which_is_settled_once_credit_and_money_are_back() {
         given(aConfirmedOrder())
-                .when(new OrderInput.CancelOwnOrder(ORDER, null))
-                .expectState(cancelled(4, BY_CUSTOMER, RELEASE_AND_REFUND))
+                .when(new OrderInput.CancelOwnOrder(ORDER, Duration.ofDays(1)))
+                .expectState(new Cancelled(
+                        aPurchase(),
+                        new Progress(4, START, LATER),
+                        BY_CUSTOMER,
+                        RELEASE_AND_REFUND,
+                        aConfirmedOrder().confirmedAt(),
+                        null,
+                        null,
+                        null))
                 .expectPublished(new PublishedEvent(new OrderCancelled(ORDER, USER, TOTAL, BY_CUSTOMER), 4, LATER));
         given(cancelled(4, BY_CUSTOMER, RELEASE_AND_REFUND))
                 .when(new CreditReleased(ORDER, USER, TOTAL))
@@ -238,5 +257,47 @@ class OrderSagaTest {
         given(settling)
                 .when(new OrderInput.PaymentDelayed(ORDER, USER, TOTAL, new Order.Delay("customer", 1), LATER))
                 .expectIgnored();
+    }
+
+    @Test
+    void the_window_counts_from_the_confirmation_and_not_from_the_last_change() {
+        given(new Order.Confirmed(aPurchase(), new Progress(3, START, LATER), START, null))
+                .when(new OrderInput.CancelOwnOrder(ORDER, Duration.ofMinutes(1)))
+                .expectRejectedContaining("could be cancelled until " + START.plusSeconds(60));
+    }
+
+    @Test
+    void without_a_window_a_slow_clock_does_not_let_the_customer_cancel() {
+        given(aConfirmedOrder())
+                .at(START)
+                .when(new OrderInput.CancelOwnOrder(ORDER, Duration.ZERO))
+                .expectRejectedContaining("ask the shop's support");
+    }
+
+    @Test
+    void an_abandoned_payment_is_not_reported_as_a_declined_card() {
+        var event = new PaymentEvent.PaymentDeclined(
+                new PaymentId(UUID.randomUUID()), ORDER, USER, TOTAL, PaymentRefusal.DECLINED_BY_PROVIDER, true);
+
+        given(anOrderAwaitingPayment())
+                .when(OrderInput.of(event, 2))
+                .expectEvents(new OrderCancelled(ORDER, USER, TOTAL, CancellationReason.PAYMENT_ABANDONED));
+    }
+
+    @Test
+    void a_chargeback_settles_a_cancelled_order() {
+        var event = new PaymentEvent.PaymentChargedBack(
+                new PaymentId(UUID.randomUUID()), ORDER, USER, Money.parse("EUR 10.00"), "du_1");
+
+        given(aCancelledOrderWithoutItsRefund())
+                .when(OrderInput.of(event, 4))
+                .expectState(cancelled(4, BY_CUSTOMER, NOTHING));
+    }
+
+    @Test
+    void a_credit_refusal_with_an_unknown_reason_is_not_given_a_false_one() {
+        given(anOrderAwaitingCredit())
+                .when(new CreditRefused(ORDER, USER, CreditRefusal.UNRECOGNIZED))
+                .expectRejectedContaining("upgrade order-service");
     }
 }

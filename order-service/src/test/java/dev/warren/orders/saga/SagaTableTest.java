@@ -48,7 +48,7 @@ class SagaTableTest {
             none                 | declined       | dead-letter
             none                 | refunded       | dead-letter
             placed               | place          | ignore
-            placed               | cancel         | CANCELLED BY_CUSTOMER awaits RELEASE, says OrderCancelled 2
+            placed               | cancel         | CANCELLED BY_STAFF awaits RELEASE, says OrderCancelled 2
             placed               | resend         | PLACED, says OrderPlaced 2
             placed               | deadline       | CANCELLED CREDIT_TIMEOUT awaits RELEASE, says OrderCancelled 2
             placed               | early deadline | ignore
@@ -61,7 +61,7 @@ class SagaTableTest {
             placed               | declined       | dead-letter
             placed               | refunded       | ignore
             credit reserved      | place          | ignore
-            credit reserved      | cancel         | CANCELLED BY_CUSTOMER awaits RELEASE_AND_REFUND, says OrderCancelled 3
+            credit reserved      | cancel         | CANCELLED BY_STAFF awaits RELEASE_AND_REFUND, says OrderCancelled 3
             credit reserved      | resend         | CREDIT_RESERVED, says PaymentRequested 3
             credit reserved      | deadline       | CANCELLED PAYMENT_TIMEOUT awaits RELEASE_AND_REFUND, says OrderCancelled 3
             credit reserved      | early deadline | ignore
@@ -72,7 +72,7 @@ class SagaTableTest {
             credit reserved      | declined       | CANCELLED PAYMENT_DECLINED awaits RELEASE, says OrderCancelled 3
             credit reserved      | refunded       | ignore
             confirmed            | place          | ignore
-            confirmed            | cancel         | CANCELLED BY_CUSTOMER awaits RELEASE_AND_REFUND, says OrderCancelled 4
+            confirmed            | cancel         | CANCELLED BY_STAFF awaits RELEASE_AND_REFUND, says OrderCancelled 4
             confirmed            | resend         | dead-letter
             confirmed            | deadline       | ignore
             confirmed            | reserved       | ignore
@@ -123,7 +123,7 @@ class SagaTableTest {
             payment timed out    | refunded       | CANCELLED PAYMENT_TIMEOUT awaits RELEASE
             none                 | own cancel     | ignore
             none                 | fulfill        | ignore
-            none                 | place free     | CONFIRMED, says FreeOrderConfirmed 1
+            none                 | place free     | CONFIRMED, says OrderConfirmed 1
             placed               | no window      | CANCELLED BY_CUSTOMER awaits RELEASE, says OrderCancelled 2
             placed               | fulfill        | dead-letter
             credit reserved      | no window      | CANCELLED BY_CUSTOMER awaits RELEASE_AND_REFUND, says OrderCancelled 3
@@ -131,11 +131,12 @@ class SagaTableTest {
             confirmed            | own cancel     | CANCELLED BY_CUSTOMER awaits RELEASE_AND_REFUND, says OrderCancelled 4
             confirmed            | within window  | CANCELLED BY_CUSTOMER awaits RELEASE_AND_REFUND, says OrderCancelled 4
             confirmed            | window ends    | dead-letter
+            confirmed            | no window      | dead-letter
             confirmed            | fulfill        | CONFIRMED, says OrderFulfilled 4
             fulfilled            | fulfill        | ignore
             fulfilled            | own cancel     | dead-letter
-            fulfilled            | cancel         | CANCELLED BY_CUSTOMER awaits RELEASE_AND_REFUND, says OrderCancelled 5
-            free                 | own cancel     | CANCELLED BY_CUSTOMER awaits NOTHING, says FreeOrderCancelled 2
+            fulfilled            | cancel         | CANCELLED BY_STAFF awaits RELEASE_AND_REFUND, says OrderCancelled 5
+            free                 | own cancel     | CANCELLED BY_CUSTOMER awaits NOTHING, says OrderCancelled 2
             free                 | fulfill        | CONFIRMED, says OrderFulfilled 2
             refused              | no window      | ignore
             refused              | fulfill        | dead-letter
@@ -152,9 +153,9 @@ class SagaTableTest {
 
             awaits stock         | stock grants   | CREDIT_RESERVED, says PaymentRequested 3
             awaits stock         | resend         | PLACED, says ApprovalRequested 3
-            awaits stock         | stock refuses  | CANCELLED BY_CUSTOMER awaits RELEASE, says OrderCancelled 3
-            awaits stock         | deadline       | CANCELLED BY_CUSTOMER awaits RELEASE, says OrderCancelled 3
-            awaits stock         | cancel         | CANCELLED BY_CUSTOMER awaits RELEASE, says OrderCancelled 3
+            awaits stock         | stock refuses  | CANCELLED APPROVAL_REFUSED awaits RELEASE, says OrderCancelled 3
+            awaits stock         | deadline       | CANCELLED APPROVAL_TIMEOUT awaits RELEASE, says OrderCancelled 3
+            awaits stock         | cancel         | CANCELLED BY_STAFF awaits RELEASE, says OrderCancelled 3
             awaits stock         | no window      | CANCELLED BY_CUSTOMER awaits RELEASE, says OrderCancelled 3
             awaits stock         | place          | ignore
             awaits stock         | early deadline | ignore
@@ -166,13 +167,13 @@ class SagaTableTest {
             awaits stock         | declined       | dead-letter
             awaits stock         | fulfill        | dead-letter
             awaits both          | stock grants   | PLACED
-            awaits both          | stock refuses  | CANCELLED BY_CUSTOMER awaits RELEASE, says OrderCancelled 3
-            free, awaits stock   | stock grants   | CONFIRMED, says FreeOrderConfirmed 2
+            awaits both          | stock refuses  | CANCELLED APPROVAL_REFUSED awaits RELEASE, says OrderCancelled 3
+            free, awaits stock   | stock grants   | CONFIRMED, says OrderConfirmed 2
             free, awaits stock   | resend         | PLACED, says ApprovalRequested 2
-            free, awaits stock   | stock refuses  | CANCELLED BY_CUSTOMER awaits NOTHING, says FreeOrderCancelled 2
-            free, awaits stock   | deadline       | CANCELLED BY_CUSTOMER awaits NOTHING, says FreeOrderCancelled 2
-            free, awaits stock   | cancel         | CANCELLED BY_CUSTOMER awaits NOTHING, says FreeOrderCancelled 2
-            free, awaits stock   | no window      | CANCELLED BY_CUSTOMER awaits NOTHING, says FreeOrderCancelled 2
+            free, awaits stock   | stock refuses  | CANCELLED APPROVAL_REFUSED awaits NOTHING, says OrderCancelled 2
+            free, awaits stock   | deadline       | CANCELLED APPROVAL_TIMEOUT awaits NOTHING, says OrderCancelled 2
+            free, awaits stock   | cancel         | CANCELLED BY_STAFF awaits NOTHING, says OrderCancelled 2
+            free, awaits stock   | no window      | CANCELLED BY_CUSTOMER awaits NOTHING, says OrderCancelled 2
             none                 | stock grants   | dead-letter
             none                 | stock refuses  | dead-letter
             placed               | stock grants   | ignore
@@ -206,7 +207,7 @@ class SagaTableTest {
             case "free, awaits stock" -> Fixtures.anOrderAwaitingApproval(aFreePurchase(), "stock");
             case "credit reserved" -> Fixtures.anOrderAwaitingPayment();
             case "confirmed" -> Fixtures.aConfirmedOrder();
-            case "fulfilled" -> new Order.Confirmed(Fixtures.aPurchase(), Fixtures.after(4), LATER);
+            case "fulfilled" -> new Order.Confirmed(Fixtures.aPurchase(), Fixtures.after(4), Fixtures.START, LATER);
             case "free" -> new Order.Confirmed(aFreePurchase(), Fixtures.after(1));
             case "refused" -> Fixtures.aRefusedOrder();
             case "credit timed out" -> Fixtures.anOrderWithoutAnAnswerAboutCredit();
@@ -222,7 +223,7 @@ class SagaTableTest {
             case "place" -> new PlaceOrder(Fixtures.aPurchase());
             case "cancel" -> new CancelOrder(ORDER);
             case "place free" -> new PlaceOrder(aFreePurchase());
-            case "own cancel" -> new OrderInput.CancelOwnOrder(ORDER, null);
+            case "own cancel" -> new OrderInput.CancelOwnOrder(ORDER, Duration.ofDays(1));
             case "no window" -> new OrderInput.CancelOwnOrder(ORDER, Duration.ZERO);
             // The order was confirmed one minute before LATER.
             case "within window" -> new OrderInput.CancelOwnOrder(ORDER, Duration.ofSeconds(61));

@@ -77,7 +77,7 @@ class OrderStatesIT {
     static Stream<Order> everyState() {
         return Stream.of(
                 anOrderAwaitingCredit(),
-                new Confirmed(aPurchase(), Fixtures.after(4), Fixtures.START),
+                new Confirmed(aPurchase(), Fixtures.after(4), START, START.plusSeconds(1)),
                 anOrderAwaitingCredit(aPurchase(ORDER, "a-key")),
                 anOrderAwaitingCredit(
                         aPurchase(ORDER, USER, List.of(new OrderItem("茶\"\\,{}", 1, Money.parse("JPY 1"))), null)),
@@ -89,10 +89,15 @@ class OrderStatesIT {
                 new Order.Cancelled(
                         aPurchase(),
                         Fixtures.after(2),
-                        CancellationReason.BY_CUSTOMER,
+                        CancellationReason.BY_STAFF,
                         Outstanding.RELEASE,
-                        true,
-                        START),
+                        START,
+                        START.plusSeconds(1),
+                        null,
+                        "sam"),
+                new Order.Cancelled(
+                        aPurchase(), Fixtures.after(3), CancellationReason.PAYMENT_ABANDONED, Outstanding.RELEASE),
+                Fixtures.anUnapprovedOrder("out-of-stock", "stock"),
                 Fixtures.aRefusedOrder(),
                 Fixtures.anOrderWithoutAnAnswerAboutCredit(),
                 Fixtures.aDeclinedOrder(),
@@ -106,6 +111,27 @@ class OrderStatesIT {
         insert(order);
 
         assertThat(load(ORDER)).isEqualTo(Map.of(ORDER, order));
+    }
+
+    @ParameterizedTest
+    @MethodSource("everyState")
+    void the_stored_reason_is_one_that_the_previous_release_can_read(Order order) throws SQLException {
+        insert(order);
+
+        assertThat(Sql.select(connection, "select reason from orders", row -> row.text("reason")))
+                .doesNotContain("BY_STAFF", "APPROVAL_REFUSED", "APPROVAL_TIMEOUT", "PAYMENT_ABANDONED");
+    }
+
+    @Test
+    void an_order_without_a_stored_confirmation_was_confirmed_by_its_last_change_unless_it_is_fulfilled()
+            throws SQLException {
+        insert(aConfirmedOrder());
+        Sql.update(connection, "update orders set confirmed_at = null");
+        assertThat(load(ORDER).get(ORDER).confirmedAt())
+                .isEqualTo(aConfirmedOrder().progress().updatedAt());
+
+        Sql.update(connection, "update orders set fulfilled_at = now(), updated_at = now()");
+        assertThat(load(ORDER).get(ORDER).confirmedAt()).isNull();
     }
 
     @Test
