@@ -59,11 +59,21 @@ public sealed interface UserEvent extends Event {
         }
     }
 
-    /** The user's credit limit changed. It is the maximum amount that can be reserved for the user's orders. */
-    record CreditLimitChanged(UserId userId, Money creditLimit) implements UserEvent {
+    /**
+     * The user's credit limit was set, changed or removed.
+     *
+     * @param creditLimit the maximum total of the user's unpaid orders; zero if the user has no limit
+     * @param unlimited true if the user has no limit; otherwise null
+     */
+    record CreditLimitChanged(
+            UserId userId, Money creditLimit, @Nullable Boolean unlimited) implements UserEvent {
         public CreditLimitChanged {
             Checks.present("userId", userId);
             Checks.notNegative("creditLimit", creditLimit);
+        }
+
+        public CreditLimitChanged(UserId userId, Money creditLimit) {
+            this(userId, creditLimit, null);
         }
     }
 
@@ -91,10 +101,10 @@ public sealed interface UserEvent extends Event {
     }
 
     /**
-     * Credit was reserved for the order's total.
+     * Credit was reserved for the order's total, until the order is confirmed or cancelled.
      *
-     * @param waived true if the shop runs without credit limits, so that the order proceeds and nothing counts against
-     *     a limit; otherwise null
+     * @param waived true if the user has no limit or the shop runs without credit limits, so that the order proceeds
+     *     and nothing counts against a limit; otherwise null
      */
     record CreditReserved(
             OrderId orderId,
@@ -112,7 +122,7 @@ public sealed interface UserEvent extends Event {
         }
     }
 
-    /** The credit for a cancelled order was released. The amount is zero if none had been reserved. */
+    /** The credit for a cancelled order was released. The amount is zero if the order held none, as after its payment. */
     record CreditReleased(OrderId orderId, UserId userId, Money amount) implements CreditEvent {
         public CreditReleased {
             Checks.present("orderId", orderId);

@@ -2,8 +2,10 @@ package dev.warren.events;
 
 import static org.apiguardian.api.API.Status.STABLE;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import org.apiguardian.api.API;
 import org.joda.money.Money;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request to user-service for a user's name, email address and credit.
@@ -37,16 +39,26 @@ public record UserLookup(UserId userId) {
     /**
      * A user's credit.
      *
-     * @param limit the maximum amount that can be reserved for the user's orders
-     * @param reserved the amount that is reserved for open orders or spent by confirmed orders
-     * @param available the amount that remains for new orders
+     * @param limit the maximum total of the user's unpaid orders; zero if the user has no limit
+     * @param reserved the amount that is reserved for unpaid orders
+     * @param available the amount that remains for new orders; zero if the user has no limit
+     * @param unlimited true if the user has no limit; otherwise null
      */
-    public record Credit(Money limit, Money reserved, Money available) {
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Credit(
+            Money limit,
+            Money reserved,
+            Money available,
+            @Nullable Boolean unlimited) {
 
         public Credit {
             Checks.notNegative("limit", limit);
             Checks.notNegative("reserved", reserved);
             Checks.notNegative("available", available);
+        }
+
+        public Credit(Money limit, Money reserved, Money available) {
+            this(limit, reserved, available, null);
         }
     }
 }
