@@ -48,6 +48,10 @@ final class LookingUp implements Handler<UserLookup, UserLookup.Found> {
                         user.id(),
                         profile.name(),
                         profile.email(),
-                        new UserLookup.Credit(credit.limit(), credit.reserved(), credit.available())));
+                        new UserLookup.Credit(
+                                credit.limitOrZero(),
+                                credit.reserved(),
+                                credit.availableOrZero(),
+                                credit.limit() == null ? Boolean.TRUE : null)));
     }
 }

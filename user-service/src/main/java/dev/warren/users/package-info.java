@@ -1,4 +1,4 @@
-/** One account per user: orders reserve its credit, confirmed orders spend it, cancelled orders give it back. Other services ask it over HTTP and the broker alone. */
+/** One account per user: orders reserve its credit, and give it back when they are paid or cancelled. Other services ask it over HTTP and the broker alone. */
 @NullMarked
 package dev.warren.users;
 

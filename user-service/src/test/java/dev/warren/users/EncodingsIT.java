@@ -8,18 +8,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.events.Catalogue;
-import dev.warren.events.ContractModule;
 import dev.warren.events.EventContract;
 import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
 import dev.warren.events.UserLookup;
 import dev.warren.local.RunningService;
 import dev.warren.local.TestClient;
-import dev.warren.messaging.Messaging;
 import dev.warren.messaging.encoding.Cbor;
 import dev.warren.messaging.encoding.Encodings;
 import dev.warren.messaging.requests.Format;
-import dev.warren.messaging.requests.Formats;
+import dev.warren.messaging.requests.Requests;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -91,7 +89,7 @@ class EncodingsIT {
 
     @Test
     void a_request_is_answered_alike_in_every_format() {
-        var requests = service.bean(Messaging.class).requests(new Formats(ContractModule.forEvents()));
+        var requests = service.bean(Requests.class);
         await().until(requests::isOpen);
         var question = new UserLookup(register());
 

@@ -10,6 +10,7 @@ import dev.warren.users.domain.Credit;
 import dev.warren.users.domain.CreditDecider;
 import dev.warren.users.domain.Profile;
 import dev.warren.users.domain.Reservation;
+import dev.warren.users.domain.Reservation.Paid;
 import dev.warren.users.domain.Reservation.Refused;
 import dev.warren.users.domain.Reservation.Released;
 import dev.warren.users.domain.Reservation.Reserved;
@@ -17,6 +18,7 @@ import dev.warren.users.domain.Reservation.Tombstone;
 import dev.warren.users.domain.User;
 import dev.warren.users.domain.UserInput;
 import dev.warren.users.domain.UserInput.OrderCancelled;
+import dev.warren.users.domain.UserInput.OrderConfirmed;
 import dev.warren.users.domain.UserInput.OrderPlaced;
 import dev.warren.users.domain.UserInput.RegisterUser;
 import java.time.Instant;
@@ -40,6 +42,7 @@ public final class Fixtures {
 
     public static final RegisterUser REGISTER = new RegisterUser(USER, ADA, LIMIT);
     public static final OrderPlaced PLACED = placed(TOTAL);
+    public static final OrderConfirmed CONFIRMED = new OrderConfirmed(ORDER, USER, TOTAL);
     public static final OrderCancelled CANCELLED = new OrderCancelled(ORDER, USER, TOTAL);
 
     private Fixtures() {}
@@ -54,6 +57,10 @@ public final class Fixtures {
 
     public static User aUser() {
         return new User(USER, ADA, Credit.upTo(LIMIT), 2);
+    }
+
+    public static User aUserWithoutLimit() {
+        return new User(USER, ADA, Credit.upTo(null), 2);
     }
 
     public static User aUserWithReserved(Money reserved) {
@@ -78,6 +85,10 @@ public final class Fixtures {
 
     public static Reserved aReservation() {
         return new Reserved(ORDER, USER, TOTAL, Answer.first(START));
+    }
+
+    public static Paid aPaidReservation() {
+        return new Paid(ORDER, USER, TOTAL, Answer.first(START));
     }
 
     public static Refused aRefusal() {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.uuid.Generators;
 import com.fasterxml.uuid.impl.TimeBasedEpochGenerator;
 import dev.warren.events.CancellationReason;
+import dev.warren.events.Catalogue;
 import dev.warren.events.Event;
 import dev.warren.events.EventContract;
 import dev.warren.events.OrderEvent;
@@ -33,7 +34,7 @@ import org.joda.money.Money;
 /** A broker and a database for one running user-service, and an order-service that places, cancels and listens. */
 public final class Surroundings extends TestSurroundings {
 
-    private static final Participant ORDERS = new Participant(
+    static final Participant ORDERS = new Participant(
             "order-service",
             "order",
             Set.of(
@@ -43,7 +44,11 @@ public final class Surroundings extends TestSurroundings {
                     "user.credit-limit-changed.v1",
                     "user.credit-reserved.v1",
                     "user.credit-refused.v1",
-                    "user.credit-released.v1"));
+                    "user.credit-released.v1"),
+            Set.of(Catalogue.OPEN_ORDERS.name()));
+
+    static final Participant PAYMENTS =
+            new Participant("payment-service", "payment", Set.of(), Set.of(Catalogue.OPEN_PAYMENTS.name()));
 
     private static final TimeBasedEpochGenerator IDS = Generators.timeBasedEpochGenerator();
 
@@ -54,7 +59,8 @@ public final class Surroundings extends TestSurroundings {
     private Instant lastSaid = Instant.EPOCH;
 
     public Surroundings() {
-        super(vhost -> Definitions.of(vhost, List.of(ORDERS, UserService.PARTICIPANT), ORDERS.consumes(), Set.of()));
+        super(vhost ->
+                Definitions.of(vhost, List.of(ORDERS, PAYMENTS, UserService.PARTICIPANT), ORDERS.consumes(), Set.of()));
     }
 
     public static OrderId newOrder() {
@@ -79,6 +85,10 @@ public final class Surroundings extends TestSurroundings {
 
     public void cancel(OrderId order, UserId user, Money total) {
         publish(new OrderEvent.OrderCancelled(order, user, total, CancellationReason.BY_CUSTOMER), 2);
+    }
+
+    public void confirm(OrderId order, UserId user, Money total) {
+        publish(new OrderEvent.OrderConfirmed(order, user, total), 3);
     }
 
     private void publish(Event event, long sequence) {

@@ -12,7 +12,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.uuid.Generators;
 import dev.warren.events.Catalogue;
-import dev.warren.events.ContractModule;
 import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
 import dev.warren.events.UserLookup;
@@ -23,7 +22,6 @@ import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.deadletters.Edit;
 import dev.warren.messaging.deadletters.Filter;
 import dev.warren.messaging.events.Message;
-import dev.warren.messaging.requests.Formats;
 import dev.warren.messaging.requests.Request;
 import dev.warren.messaging.requests.Requests;
 import dev.warren.users.domain.UserInput.RegisterUser;
@@ -53,7 +51,7 @@ class UserServiceIT {
     private final RunningService service = surroundings.startService();
     private final Messaging messaging = service.bean(Messaging.class);
     private final Users users = service.bean(Users.class);
-    private final Requests requests = messaging.requests(new Formats(ContractModule.forEvents()));
+    private final Requests requests = service.bean(Requests.class);
     private UserId user;
 
     @BeforeAll
@@ -137,6 +135,34 @@ class UserServiceIT {
         assertThat(ask(user).get(Await.LIMIT.toSeconds(), TimeUnit.SECONDS))
                 .isEqualTo(new UserLookup.Found(
                         user, ADA.name(), ADA.email(), new UserLookup.Credit(LIMIT, NOTHING, LIMIT)));
+    }
+
+    @Test
+    void the_lookup_of_a_user_without_a_limit_keeps_its_required_amounts() throws Exception {
+        var unlimited = new UserId(UUID.randomUUID());
+        service.bean(Registering.class)
+                .register(new RegisterUser(unlimited, ADA, null))
+                .join();
+
+        assertThat(ask(unlimited).get(Await.LIMIT.toSeconds(), TimeUnit.SECONDS).credit())
+                .isEqualTo(new UserLookup.Credit(NOTHING, NOTHING, NOTHING, true));
+    }
+
+    @Test
+    void a_paid_order_makes_room_for_the_next_and_its_cancellation_does_not() throws Exception {
+        OrderId paid = Surroundings.newOrder();
+        OrderId next = Surroundings.newOrder();
+        surroundings.place(paid, user, LIMIT);
+        surroundings.awaitEvents(paid.value(), "user.credit-reserved.v1 1");
+
+        surroundings.confirm(paid, user, LIMIT);
+        await().until(() -> reserved().isZero());
+        surroundings.place(next, user, LIMIT);
+        surroundings.awaitEvents(next.value(), "user.credit-reserved.v1 1");
+        surroundings.cancel(paid, user, LIMIT);
+
+        surroundings.awaitEvents(paid.value(), "user.credit-reserved.v1 1", "user.credit-released.v1 2");
+        assertThat(reserved()).isEqualTo(LIMIT);
     }
 
     @Test

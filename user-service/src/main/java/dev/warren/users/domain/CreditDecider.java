@@ -6,6 +6,7 @@ import dev.warren.events.UserId;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.Decision.Decided;
+import dev.warren.users.domain.Reservation.Paid;
 import dev.warren.users.domain.Reservation.Refused;
 import dev.warren.users.domain.Reservation.Released;
 import dev.warren.users.domain.Reservation.Reserved;
@@ -13,16 +14,18 @@ import dev.warren.users.domain.Reservation.Tombstone;
 import dev.warren.users.domain.Reservation.Waived;
 import dev.warren.users.domain.UserInput.ChangeUser;
 import dev.warren.users.domain.UserInput.OrderCancelled;
+import dev.warren.users.domain.UserInput.OrderConfirmed;
 import dev.warren.users.domain.UserInput.OrderInput;
 import dev.warren.users.domain.UserInput.OrderPlaced;
 import dev.warren.users.domain.UserInput.RegisterUser;
 import java.time.Instant;
+import java.util.function.Function;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The credit table: one row per reservation and input. Every cancellation is answered by a release, of zero where nothing was
- * reserved: the order may have been cancelled before it heard of a refusal, and then it waits for the release.
+ * The credit table: one row per reservation and input. A confirmation frees the order's credit without an event. Every
+ * cancellation is answered by a release, of zero if the order holds nothing, because order-service waits for it.
  */
 public final class CreditDecider implements Decider<UserId, Account, UserInput, Void> {
 
@@ -41,10 +44,12 @@ public final class CreditDecider implements Decider<UserId, Account, UserInput, 
     public UserInput toInput(Object event, long sequence) {
         return switch (event) {
             case OrderEvent.OrderPlaced it -> new OrderPlaced(it.orderId(), it.userId(), it.total());
+            case OrderEvent.OrderConfirmed it -> new OrderConfirmed(it.orderId(), it.userId(), it.total());
             case OrderEvent.OrderCancelled it -> new OrderCancelled(it.orderId(), it.userId(), it.total());
             default ->
-                throw new IllegalArgumentException("user-service does not consume "
-                        + event.getClass().getSimpleName() + "; it consumes only OrderPlaced and OrderCancelled");
+                throw new IllegalArgumentException(
+                        "user-service does not consume " + event.getClass().getSimpleName()
+                                + "; it consumes only OrderPlaced, OrderConfirmed and OrderCancelled");
         };
     }
 
@@ -74,35 +79,54 @@ public final class CreditDecider implements Decider<UserId, Account, UserInput, 
                             + " different amount or currency")
                     .formatted(Decision.describe(input), input.orderId(), input.total()));
         }
+        if (input.total().isZero()) {
+            // A free order has no credit check. It is recorded so that it can get notes.
+            return reservation == null ? become(account.with(paid(input, Answer.first(now)))) : Decision.ignore();
+        }
         return switch (reservation) {
             case null ->
                 switch (input) {
                     case OrderPlaced order -> reserve(account, order, now);
+                    // A restore has lost the reservation. The replayed OrderPlaced must not reserve again.
+                    case OrderConfirmed order -> become(account.with(paid(order, Answer.first(now))));
                     case OrderCancelled order -> say(account, tombstone(order, now));
                 };
             case Reserved it ->
                 switch (input) {
                     case OrderPlaced again -> say(account, it);
-                    case OrderCancelled order -> release(account, it, now);
+                    case OrderConfirmed order ->
+                        release(account, it, next -> become(next.with(paid(order, it.answer()))));
+                    case OrderCancelled order ->
+                        release(account, it, next -> say(next, released(it, it.amount(), now)));
+                };
+            case Paid it ->
+                switch (input) {
+                    case OrderPlaced again -> say(account, it);
+                    case OrderConfirmed again -> Decision.ignore();
+                    case OrderCancelled order -> say(account, released(it, nothing(order), now));
                 };
             case Waived it ->
                 switch (input) {
                     case OrderPlaced again -> say(account, it);
+                    case OrderConfirmed order -> Decision.ignore();
                     case OrderCancelled order -> say(account, released(it, nothing(order), now));
                 };
             case Refused it ->
                 switch (input) {
                     case OrderPlaced again -> say(account, it);
+                    case OrderConfirmed grantedBeforeRestore -> Decision.ignore();
                     case OrderCancelled order -> say(account, released(it, nothing(order), now));
                 };
             case Released it ->
                 switch (input) {
                     case OrderPlaced again -> say(account, it);
+                    case OrderConfirmed late -> Decision.ignore();
                     case OrderCancelled again -> say(account, it);
                 };
             case Tombstone it ->
                 switch (input) {
                     case OrderPlaced late -> Decision.ignore();
+                    case OrderConfirmed late -> Decision.ignore();
                     case OrderCancelled again -> say(account, it);
                 };
         };
@@ -113,10 +137,10 @@ public final class CreditDecider implements Decider<UserId, Account, UserInput, 
         if (user == null || user.isErased()) {
             return refuse(account, order, CreditRefusal.UNKNOWN_USER, now);
         }
-        if (!settings.creditLimits()) {
+        Money available = user.credit().available();
+        if (available == null || !settings.creditLimits()) {
             return say(account, new Waived(order.orderId(), order.userId(), order.total(), Answer.first(now)));
         }
-        Money available = user.credit().available();
         if (!available.isSameCurrency(order.total())) {
             return refuse(account, order, CreditRefusal.CURRENCY_MISMATCH, now);
         }
@@ -133,14 +157,19 @@ public final class CreditDecider implements Decider<UserId, Account, UserInput, 
         return say(account, new Refused(order.orderId(), order.userId(), reason, Answer.first(now)));
     }
 
-    private static Decision<Account, Void> release(Account account, Reserved it, Instant now) {
+    private static Decision<Account, Void> release(
+            Account account, Reserved it, Function<Account, Decided<Account, Void>> then) {
         var user = account.user();
         if (user == null) {
             return Decision.reject("order %s has a credit reservation for user %s, who is not registered"
                     .formatted(it.orderId(), it.userId()));
         }
         var credit = user.credit().release(it.amount());
-        return say(account.with(user.with(credit)), released(it, it.amount(), now));
+        return then.apply(account.with(user.with(credit)));
+    }
+
+    private static Paid paid(OrderInput order, Answer answer) {
+        return new Paid(order.orderId(), order.userId(), order.total(), answer);
     }
 
     private static Released released(Reservation it, Money amount, Instant now) {

@@ -6,8 +6,8 @@ import io.micronaut.core.bind.annotation.Bindable;
 /**
  * The use of credit, under {@code users}.
  *
- * @param creditLimits whether orders count against their user's credit limit. If false, a registered user can order
- *     any amount in any currency, and users can be registered without a limit
+ * @param creditLimits whether unpaid orders count against their user's credit limit. If false, every registered user
+ *     can order any amount in any currency, like a user without a limit
  */
 @ConfigurationProperties("users")
 public record CreditSettings(

@@ -16,12 +16,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param userId who was registered
  * @param requestHash null once they are erased
+ * @param unlimited whether the request had no credit limit; null in rows of data format 13 or earlier, which stored such
+ *     a request as one for EUR 0.00
  */
 public record Registration(
-        UserId userId, String keyHash, @Nullable String requestHash, Instant at) {
+        UserId userId,
+        String keyHash,
+        @Nullable String requestHash,
+        @Nullable Boolean unlimited,
+        Instant at) {
 
     static Registration of(RegisterUser command, CallersKey key, Instant now) {
-        return new Registration(command.userId(), hash(key), requestHash(command), now);
+        return new Registration(command.userId(), hash(key), requestHash(command), command.creditLimit() == null, now);
     }
 
     /** Of the key and whose it is; a key has no control character. */
@@ -31,13 +37,19 @@ public record Registration(
 
     /** Whether the command asks for the same, however it was spelled, as far as is remembered. */
     public boolean isOf(RegisterUser command) {
-        return requestHash == null || requestHash.equals(requestHash(command));
+        return requestHash == null
+                || (requestHash.equals(requestHash(command))
+                        && (unlimited == null || unlimited == (command.creditLimit() == null)));
     }
 
     /** Money has the decimals of its currency by now, and no control character can be part of a name or an address. */
     private static String requestHash(RegisterUser command) {
         var profile = command.profile();
-        return sha256(profile.name() + '\0' + profile.email() + '\0' + command.creditLimit());
+        return sha256(profile.name()
+                + '\0'
+                + profile.email()
+                + '\0'
+                + Credit.upTo(command.creditLimit()).limitOrZero());
     }
 
     private static String sha256(String text) {

@@ -27,13 +27,14 @@ public sealed interface Reservation {
         return switch (this) {
             case Reserved it -> it.amount().equals(total);
             case Waived it -> it.amount().equals(total);
+            case Paid it -> it.amount().equals(total);
             case Refused it -> true;
             case Released it -> it.amount().equals(total) || it.amount().equals(Money.zero(total.getCurrencyUnit()));
             case Tombstone it -> it.currency().equals(total.getCurrencyUnit());
         };
     }
 
-    /** Stays so when the order is confirmed: its credit is spent. */
+    /** The amount is part of the user's reserved credit until the order is confirmed or cancelled. */
     record Reserved(OrderId orderId, UserId userId, Money amount, Answer answer) implements Reservation {
         @Override
         public CreditReserved event() {
@@ -41,11 +42,24 @@ public sealed interface Reservation {
         }
     }
 
-    /** Accepted while credit limits were turned off, so the amount is not part of the user's reserved credit. */
+    /** Accepted while no limit applied, so the amount is not part of the user's reserved credit. */
     record Waived(OrderId orderId, UserId userId, Money amount, Answer answer) implements Reservation {
         @Override
         public CreditReserved event() {
             return new CreditReserved(orderId, userId, amount, true);
+        }
+    }
+
+    /**
+     * The order is paid or free, so the amount is not part of the user's reserved credit. The upgrade to data format 14
+     * has also put every reservation of that time into this state, because it could not tell which were paid.
+     *
+     * @param amount zero for a free order, whose answer is never published
+     */
+    record Paid(OrderId orderId, UserId userId, Money amount, Answer answer) implements Reservation {
+        @Override
+        public CreditReserved event() {
+            return new CreditReserved(orderId, userId, amount);
         }
     }
 
@@ -56,7 +70,7 @@ public sealed interface Reservation {
         }
     }
 
-    /** @param amount zero if the credit had been refused or waived */
+    /** @param amount zero if the credit had been refused or waived, or the order was paid */
     record Released(OrderId orderId, UserId userId, Money amount, Answer answer) implements Reservation {
         @Override
         public CreditReleased event() {

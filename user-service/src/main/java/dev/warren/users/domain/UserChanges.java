@@ -12,6 +12,7 @@ import dev.warren.users.domain.UserInput.ChangeUser;
 import dev.warren.users.domain.UserInput.EraseUser;
 import dev.warren.users.domain.UserInput.RegisterUser;
 import java.time.Instant;
+import java.util.Objects;
 
 /** What becomes of a user who is asked for over HTTP. Each change says one event, with the next sequence; no change says nothing. */
 final class UserChanges {
@@ -28,11 +29,10 @@ final class UserChanges {
         }
         var profile = command.profile();
         var registered = new UserRegistered(command.userId(), profile.name(), profile.email());
-        var limit = new CreditLimitChanged(command.userId(), command.creditLimit());
         var user = new User(command.userId(), profile, Credit.upTo(command.creditLimit()), 2);
         var key = command.idempotencyKey();
         var next = key == null ? account.with(user) : account.with(user).with(Registration.of(command, key, now));
-        return become(next).publish(registered, 1, now).publish(limit, 2, now);
+        return become(next).publish(registered, 1, now).publish(limitOf(user), 2, now);
     }
 
     /** @throws dev.warren.edge.problem.ProblemException if whoever asks has seen another version */
@@ -58,24 +58,25 @@ final class UserChanges {
         return become(account.with(next)).publish(updated, next.sequence(), now);
     }
 
-    /** What is reserved and spent is in the account's currency, and nobody here knows a rate. */
+    /** Open orders keep what they have: a reservation stays until its order ends, and a waived order never counts. */
     private static Decision<Account, Void> change(Account account, User user, ChangeCreditLimit command, Instant now) {
-        var limit = user.credit().limit();
-        if (!limit.isSameCurrency(command.creditLimit()) && !user.credit().isNone()) {
-            return Decision.reject(
-                    "the account of user %s uses %s, but the requested credit limit is in %s; send the limit in %s"
-                            .formatted(
-                                    user.id(),
-                                    limit.getCurrencyUnit(),
-                                    command.creditLimit().getCurrencyUnit(),
-                                    limit.getCurrencyUnit()));
+        var credit = user.credit();
+        var limit = command.creditLimit();
+        if (limit != null && !limit.getCurrencyUnit().equals(credit.currency()) && !credit.mayChangeCurrency()) {
+            return Decision.reject(("the account of user %s uses %s, but the requested credit limit is in %s; send the"
+                            + " limit in %2$s, or remove the limit and wait until no credit is reserved")
+                    .formatted(user.id(), credit.currency(), limit.getCurrencyUnit()));
         }
-        if (limit.equals(command.creditLimit())) {
+        if (Objects.equals(limit, credit.limit())) {
             return Decision.ignore();
         }
-        var next = user.next(user.credit().withLimit(command.creditLimit()));
-        var changed = new CreditLimitChanged(user.id(), command.creditLimit());
-        return become(account.with(next)).publish(changed, next.sequence(), now);
+        var next = user.next(credit.withLimit(limit));
+        return become(account.with(next)).publish(limitOf(next), next.sequence(), now);
+    }
+
+    private static CreditLimitChanged limitOf(User user) {
+        var credit = user.credit();
+        return new CreditLimitChanged(user.id(), credit.limitOrZero(), credit.limit() == null ? Boolean.TRUE : null);
     }
 
     private static Decision<Account, Void> erase(Account account, User user, Instant now) {

@@ -15,15 +15,16 @@ public sealed interface UserInput {
     /**
      * Somebody opens an account, under an id that nobody has.
      *
+     * @param creditLimit null for no limit
      * @param idempotencyKey under which the same may be asked again, or null
      */
     record RegisterUser(
             UserId userId,
             Profile profile,
-            Money creditLimit,
+            @Nullable Money creditLimit,
             @Nullable CallersKey idempotencyKey) implements UserInput {
 
-        public RegisterUser(UserId userId, Profile profile, Money creditLimit) {
+        public RegisterUser(UserId userId, Profile profile, @Nullable Money creditLimit) {
             this(userId, profile, creditLimit, null);
         }
 
@@ -52,7 +53,8 @@ public sealed interface UserInput {
         }
     }
 
-    record ChangeCreditLimit(UserId userId, Money creditLimit, IfMatch ifMatch) implements ChangeUser {}
+    /** @param creditLimit null to remove the limit */
+    record ChangeCreditLimit(UserId userId, @Nullable Money creditLimit, IfMatch ifMatch) implements ChangeUser {}
 
     /** Their personal data goes; the account stays, so that its books still balance. */
     record EraseUser(UserId userId, IfMatch ifMatch) implements ChangeUser {}
@@ -65,6 +67,8 @@ public sealed interface UserInput {
     }
 
     record OrderPlaced(OrderId orderId, UserId userId, Money total) implements OrderInput {}
+
+    record OrderConfirmed(OrderId orderId, UserId userId, Money total) implements OrderInput {}
 
     record OrderCancelled(OrderId orderId, UserId userId, Money total) implements OrderInput {}
 }

@@ -1,25 +1,20 @@
 package dev.warren.users.http;
 
-import dev.warren.edge.problem.Codes;
-import dev.warren.edge.problem.ProblemException;
-import dev.warren.users.domain.CreditSettings;
 import dev.warren.users.http.MailableAddresses.Mailable;
 import io.micronaut.context.annotation.Factory;
 import io.micronaut.core.annotation.Introspected;
-import io.micronaut.http.HttpStatus;
 import io.micronaut.validation.validator.constraints.ConstraintValidator;
 import jakarta.inject.Singleton;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.PositiveOrZero;
-import org.joda.money.CurrencyUnit;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The details of a user to register.
  *
- * @param creditLimit required unless {@code users.credit-limits} is false, in which case the default is zero
+ * @param creditLimit the maximum total of the user's unpaid orders. If it is omitted, the user has no limit
  */
 @Introspected
 record NewUser(
@@ -45,15 +40,6 @@ record NewUser(
     static final String EMAIL = "(?=[\\s\\S]{1,254}\\z)" + ATOM + "(\\." + ATOM + ")*@" + LABEL + "(\\." + LABEL + ")*";
 
     static final String EMAIL_RULE = "must be one address such as ada@example.org, at most 254 characters";
-
-    /** @throws ProblemException 400 if the limit is required and missing */
-    Money limit(CreditSettings settings) {
-        if (creditLimit == null && settings.creditLimits()) {
-            throw new ProblemException(HttpStatus.BAD_REQUEST, Codes.MISSING_FIELD, "creditLimit must be present")
-                    .at("creditLimit", null);
-        }
-        return creditLimit == null ? Money.zero(CurrencyUnit.EUR) : creditLimit;
-    }
 
     /** What annotations mean for money; its decimals and its size are checked while it is read. */
     @Factory

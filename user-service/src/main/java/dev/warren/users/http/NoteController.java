@@ -1,6 +1,8 @@
 package dev.warren.users.http;
 
 import com.fasterxml.uuid.NoArgGenerator;
+import dev.warren.edge.idempotency.IdempotencyKeys;
+import dev.warren.edge.idempotency.KeyedOnce;
 import dev.warren.edge.paging.Page;
 import dev.warren.edge.paging.PageRequest;
 import dev.warren.edge.problem.Codes;
@@ -11,6 +13,7 @@ import dev.warren.edge.security.Roles;
 import dev.warren.events.OrderId;
 import dev.warren.users.storage.Notes;
 import io.micronaut.core.annotation.Introspected;
+import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
 import io.micronaut.http.annotation.Body;
@@ -20,6 +23,7 @@ import io.micronaut.http.annotation.Post;
 import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
 import io.micronaut.security.annotation.Secured;
+import io.swagger.v3.oas.annotations.headers.Header;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -54,17 +58,27 @@ class NoteController {
                     message = "must be one line of 1 to 1000 characters")
             String text) {}
 
-    /** Adds a support note to one of the user's orders. The note is deleted when the user is erased. */
+    /**
+     * Adds a support note to one of the user's orders. The note is deleted when the user is erased. Requests from one
+     * caller with the same idempotency key add at most one note.
+     */
     @Post
-    @ApiResponse(responseCode = "201", description = "The note is saved.", useReturnTypeSchema = true)
-    HttpResponse<Notes.Note> addNote(String id, @Body @Valid NewNote body, Caller caller) throws SQLException {
+    @KeyedOnce
+    @ApiResponse(
+            responseCode = "201",
+            description = "The note is saved.",
+            headers = @Header(name = "Idempotent-Replayed"),
+            useReturnTypeSchema = true)
+    HttpResponse<Notes.Note> addNote(HttpRequest<?> http, String id, @Body @Valid NewNote body, Caller caller)
+            throws SQLException {
         UUID user = Ids.parse("id", id);
+        var key = IdempotencyKeys.of(http, caller);
         if (!notes.isOrderOf(user, body.orderId().value())) {
             throw new ProblemException(
                             HttpStatus.NOT_FOUND,
                             Codes.NOT_FOUND,
                             ("User %s has no order %s. Check both IDs; if the order was placed just now, try again in"
-                                            + " a few seconds")
+                                            + " a few seconds. A free order of data format 13 or earlier takes no notes")
                                     .formatted(user, body.orderId()))
                     .at("orderId", body.orderId().value());
         }
@@ -74,10 +88,14 @@ class NoteController {
                 body.text(),
                 caller.name(),
                 Instant.ofEpochMilli(clock.millis()));
-        if (!notes.add(user, note)) {
-            throw ProblemException.notFound("user", id);
+        var stored = notes.add(user, note, key).orElseThrow(() -> ProblemException.notFound("user", id));
+        if (key == null || stored.id().equals(note.id())) {
+            return HttpResponse.created(stored);
         }
-        return HttpResponse.created(note);
+        if (!stored.orderId().equals(note.orderId()) || !stored.text().equals(note.text())) {
+            throw IdempotencyKeys.reused(key.key(), "note " + stored.id());
+        }
+        return HttpResponse.created(stored).header("Idempotent-Replayed", "true");
     }
 
     /** Lists the support notes on all of a user's orders. */

@@ -15,10 +15,10 @@ import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
 import dev.warren.events.UserId;
 import dev.warren.messaging.Commands;
+import dev.warren.users.OpenOrders;
 import dev.warren.users.Registering;
 import dev.warren.users.Registering.Registered;
 import dev.warren.users.domain.Account;
-import dev.warren.users.domain.CreditSettings;
 import dev.warren.users.domain.Profile;
 import dev.warren.users.domain.User;
 import dev.warren.users.domain.UserInput;
@@ -60,24 +60,24 @@ class UserController {
     private final Registering registering;
     private final Commands<UserInput, Account> commands;
     private final Users users;
-    private final CreditSettings credit;
+    private final OpenOrders openOrders;
 
     UserController(
             NoArgGenerator ids,
             Registering registering,
             Commands<UserInput, Account> commands,
             Users users,
-            CreditSettings credit) {
+            OpenOrders openOrders) {
         this.ids = ids;
         this.registering = registering;
         this.commands = commands;
         this.users = users;
-        this.credit = credit;
+        this.openOrders = openOrders;
     }
 
     /**
-     * Registers a user with a credit limit. Requests from one caller with the same idempotency key register at most one
-     * user.
+     * Registers a user, with or without a credit limit. Requests from one caller with the same idempotency key register
+     * at most one user.
      */
     @Post
     @Secured(Roles.OPERATOR)
@@ -92,7 +92,7 @@ class UserController {
         var id = new UserId(ids.generate());
         var profile = new Profile(body.name(), body.email());
         return registering
-                .register(new RegisterUser(id, profile, body.limit(credit), IdempotencyKeys.of(http, caller)))
+                .register(new RegisterUser(id, profile, body.creditLimit(), IdempotencyKeys.of(http, caller)))
                 .thenApply(UserController::created);
     }
 
@@ -122,7 +122,7 @@ class UserController {
 
     /**
      * Sets a user's credit limit. A limit below the reserved amount leaves existing reservations in place but allows no
-     * new ones.
+     * new ones. Orders that were placed without a limit do not count against it.
      */
     @Put("/{id}/credit-limit")
     @Secured(Roles.OPERATOR)
@@ -143,9 +143,24 @@ class UserController {
         return changed(new ChangeCreditLimit(userId(id, caller), creditLimit, IfMatch.of(http)));
     }
 
+    /** Removes a user's credit limit. Existing reservations stay until their orders are paid or cancelled. */
+    @Delete("/{id}/credit-limit")
+    @Secured(Roles.OPERATOR)
+    @Consumes(MediaType.ALL)
+    @UnlessChanged
+    @ApiResponse(
+            responseCode = "200",
+            description = "The updated user.",
+            headers = @Header(name = "ETag"),
+            useReturnTypeSchema = true)
+    @ApiResponse(responseCode = "410", description = "The user was erased.")
+    CompletionStage<HttpResponse<UserView>> removeCreditLimit(HttpRequest<?> http, Caller caller, String id) {
+        return changed(new ChangeCreditLimit(userId(id, caller), null, IfMatch.of(http)));
+    }
+
     /**
      * Erases a user's personal data in all services. The account remains without personal data. Repeating the request
-     * has no further effect.
+     * has no further effect. Customers cannot erase themselves while an order, a refund or a dispute is open.
      */
     @Delete("/{id}")
     @Consumes(MediaType.ALL)
@@ -154,9 +169,19 @@ class UserController {
             responseCode = "202",
             description = "The data is erased in user-service. The other services erase their copies when they consume"
                     + " the event.")
-    CompletionStage<HttpResponse<?>> eraseUser(HttpRequest<?> http, Caller caller, String id) {
+    @ApiResponse(
+            responseCode = "409",
+            description = "The caller is the customer, and has an open order, refund or dispute.")
+    @ExecuteOn(TaskExecutors.BLOCKING)
+    CompletionStage<HttpResponse<?>> eraseUser(HttpRequest<?> http, Caller caller, String id) throws SQLException {
         UserId userId = userId(id, caller);
-        return commands.submit(new EraseUser(userId, IfMatch.of(http))).thenApply(account -> {
+        var command = new EraseUser(userId, IfMatch.of(http));
+        boolean isCustomer = caller.only().isPresent();
+        if (isCustomer
+                && !present(users.find(userId.value()).orElse(null), userId).isErased()) {
+            openOrders.requireNone(userId);
+        }
+        return commands.submit(command).thenApply(account -> {
             if (account == null || account.user() == null) {
                 throw unknown(userId);
             }

@@ -9,6 +9,7 @@ import io.micronaut.core.annotation.Introspected;
 import io.micronaut.http.HttpStatus;
 import java.util.UUID;
 import org.joda.money.Money;
+import org.jspecify.annotations.Nullable;
 
 /** A user and the user's credit. */
 @Introspected
@@ -28,11 +29,14 @@ record UserView(UUID id, String name, String email, CreditView credit) {
     }
 
     /**
-     * @param reserved the credit that is reserved for open orders or spent on confirmed orders
-     * @param available the credit that is available for new orders
+     * @param limit the maximum total of the user's unpaid orders; omitted if the user has no limit
+     * @param reserved the credit that is reserved for unpaid orders
+     * @param available the credit that is available for new orders; omitted if the user has no limit
      */
     @Introspected
-    record CreditView(Money limit, Money reserved, Money available) {
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record CreditView(
+            @Nullable Money limit, Money reserved, @Nullable Money available) {
 
         static CreditView of(Credit credit) {
             return new CreditView(credit.limit(), credit.reserved(), credit.available());

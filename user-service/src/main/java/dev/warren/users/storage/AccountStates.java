@@ -40,6 +40,7 @@ public final class AccountStates implements States<UserId, Account, UserInput> {
             column("key_hash", "text", Registration::keyHash),
             column("user_id", "uuid", it -> it.userId().value()),
             column("request_hash", "text", Registration::requestHash),
+            column("unlimited", "boolean", Registration::unlimited),
             column("registered_at", "timestamptz", Registration::at));
 
     /** The key stays: under it nobody is registered again. */
@@ -50,6 +51,7 @@ public final class AccountStates implements States<UserId, Account, UserInput> {
                 new UserId(row.id("user_id")),
                 row.text("key_hash"),
                 row.text("request_hash"),
+                row.columns().getObject("unlimited", Boolean.class),
                 row.time("registered_at"));
     }
 

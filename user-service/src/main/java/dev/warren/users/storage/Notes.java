@@ -1,6 +1,9 @@
 package dev.warren.users.storage;
 
+import dev.warren.edge.idempotency.CallersKey;
+import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
+import dev.warren.users.domain.Registration;
 import io.micronaut.core.annotation.Introspected;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
@@ -9,13 +12,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /** What support has written down. Here and not with the orders, as it is erased with its user. Blocks on the database; thread-safe. */
 @Singleton
 public final class Notes {
     /** The lock makes an erasure come before it, or find it. */
-    private static final String ADD =
-            "insert into notes select ?, user_id, ?, ?, ?, ? from accounts where user_id = ? and name is not null for share";
+    private static final String ADD = """
+            insert into notes (id, user_id, order_id, text, by_whom, at, key_hash)
+            select ?, user_id, ?, ?, ?, ?, ? from accounts where user_id = ? and name is not null for share
+            on conflict (key_hash) where key_hash is not null do nothing""";
+
+    private static final String BY_KEY = "select id, order_id, text, by_whom, at from notes where key_hash = ?";
 
     /** Stored data can contain notes on these users' orders that are filed under another user. */
     static final String DELETE_MISFILED =
@@ -41,23 +49,27 @@ public final class Notes {
         return !Sql.select(database, ORDER, row -> true, order, user).isEmpty();
     }
 
-    /** @return false if there is no such user, or no more */
-    public boolean add(UUID user, Note note) throws SQLException {
-        return Sql.transact(
-                        database,
-                        it -> Sql.update(
-                                it, ADD, note.id(), note.orderId(), note.text(), note.byWhom(), note.at(), user))
-                == 1;
+    /**
+     * Stores the note, unless its idempotency key was used before.
+     *
+     * @return this note, or the one that was stored under the key; empty if the user is unknown or erased
+     */
+    public Optional<Note> add(UUID user, Note note, @Nullable CallersKey key) throws SQLException {
+        String keyHash = key == null ? null : Registration.hash(key);
+        int added = Sql.transact(
+                database,
+                it -> Sql.update(
+                        it, ADD, note.id(), note.orderId(), note.text(), note.byWhom(), note.at(), keyHash, user));
+        return added == 1
+                ? Optional.of(note)
+                : Sql.select(database, BY_KEY, Notes::read, keyHash).stream().findFirst();
+    }
+
+    private static Note read(Row row) throws SQLException {
+        return new Note(row.id("id"), row.id("order_id"), row.text("text"), row.text("by_whom"), row.time("at"));
     }
 
     public List<Note> page(UUID user, Optional<UUID> below, int limit) throws SQLException {
-        return Sql.select(
-                database,
-                PAGE,
-                row -> new Note(
-                        row.id("id"), row.id("order_id"), row.text("text"), row.text("by_whom"), row.time("at")),
-                user,
-                below.orElse(Users.ABOVE_ALL),
-                limit);
+        return Sql.select(database, PAGE, Notes::read, user, below.orElse(Users.ABOVE_ALL), limit);
     }
 }

@@ -10,6 +10,7 @@ import dev.warren.messaging.database.Table;
 import dev.warren.messaging.database.Table.Column;
 import dev.warren.users.domain.Answer;
 import dev.warren.users.domain.Reservation;
+import dev.warren.users.domain.Reservation.Paid;
 import dev.warren.users.domain.Reservation.Refused;
 import dev.warren.users.domain.Reservation.Released;
 import dev.warren.users.domain.Reservation.Reserved;
@@ -37,6 +38,7 @@ final class ReservationRows {
             column("order_id", "uuid", it -> it.orderId().value()),
             column("user_id", "uuid", it -> it.userId().value()),
             column("status", "text", ReservationRows::status),
+            column("paid", "boolean", it -> it instanceof Paid),
             ofMoney("currency", "text", it -> it.getCurrencyUnit().getCode()),
             ofMoney("amount_minor", "bigint", Money::getAmountMinorLong),
             column("reason", "text", it -> it instanceof Refused refused ? refused.reason() : null),
@@ -52,7 +54,10 @@ final class ReservationRows {
         var answer = new Answer(row.number("sequence"), saidAt);
         return switch (Status.valueOf(row.text("status"))) {
             case RESERVED -> new Reserved(order, user, money(row), answer);
-            case WAIVED -> new Waived(order, user, money(row), answer);
+            case WAIVED ->
+                row.flag("paid")
+                        ? new Paid(order, user, money(row), answer)
+                        : new Waived(order, user, money(row), answer);
             case REFUSED -> new Refused(order, user, CreditRefusal.valueOf(row.text("reason")), answer);
             case RELEASED -> new Released(order, user, money(row), answer);
             case TOMBSTONE -> new Tombstone(order, user, money(row).getCurrencyUnit(), answer);
@@ -67,6 +72,7 @@ final class ReservationRows {
         return switch (reservation) {
             case Reserved it -> Status.RESERVED;
             case Waived it -> Status.WAIVED;
+            case Paid it -> Status.WAIVED;
             case Refused it -> Status.REFUSED;
             case Released it -> Status.RELEASED;
             case Tombstone it -> Status.TOMBSTONE;
@@ -81,6 +87,7 @@ final class ReservationRows {
         return switch (reservation) {
             case Reserved it -> it.amount();
             case Waived it -> it.amount();
+            case Paid it -> it.amount();
             case Released it -> it.amount();
             case Tombstone it -> Money.zero(it.currency());
             case Refused it ->

@@ -22,11 +22,9 @@ final class UserRows {
             column("user_id", "uuid", it -> it.id().value()),
             column("name", "text", ofProfile(Profile::name)),
             column("email", "text", ofProfile(Profile::email)),
-            column(
-                    "currency",
-                    "text",
-                    it -> it.credit().limit().getCurrencyUnit().getCode()),
-            column("limit_minor", "bigint", it -> it.credit().limit().getAmountMinorLong()),
+            column("currency", "text", it -> it.credit().currency().getCode()),
+            column("limit_minor", "bigint", it -> it.credit().limitOrZero().getAmountMinorLong()),
+            column("unlimited", "boolean", it -> it.credit().limit() == null),
             column("reserved_minor", "bigint", it -> it.credit().reserved().getAmountMinorLong()),
             column("sequence", "bigint", User::sequence));
 
@@ -39,12 +37,13 @@ final class UserRows {
     static User read(Row row) throws SQLException {
         var currency = CurrencyUnit.of(row.text("currency"));
         String name = row.text("name");
+        var limit = Money.ofMinor(currency, row.number("limit_minor"));
+        // An instance of data format 13 sets a limit without clearing the flag.
+        boolean isUnlimited = row.flag("unlimited") && limit.isZero();
         return new User(
                 new UserId(row.id("user_id")),
                 name == null ? null : new Profile(name, row.text("email")),
-                new Credit(
-                        Money.ofMinor(currency, row.number("limit_minor")),
-                        Money.ofMinor(currency, row.number("reserved_minor"))),
+                new Credit(isUnlimited ? null : limit, Money.ofMinor(currency, row.number("reserved_minor"))),
                 row.number("sequence"));
     }
 }

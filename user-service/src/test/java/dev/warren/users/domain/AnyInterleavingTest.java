@@ -9,6 +9,7 @@ import dev.warren.events.OrderId;
 import dev.warren.events.UserEvent.CreditReleased;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.users.domain.UserInput.OrderCancelled;
+import dev.warren.users.domain.UserInput.OrderConfirmed;
 import dev.warren.users.domain.UserInput.OrderPlaced;
 import dev.warren.users.domain.UserInput.RegisterUser;
 import java.util.List;
@@ -24,13 +25,18 @@ import net.jqwik.api.Tuple;
 import org.joda.money.CurrencyUnit;
 import org.joda.money.Money;
 
-/** Orders of one user, placed and cancelled in any order, any number of times, before and after the user registers. */
+/** Orders of one user, placed, confirmed and cancelled in any order, any number of times, before and after the user registers. */
 class AnyInterleavingTest {
 
     private static final int ORDERS = 6;
 
-    /** @param isPlaced or else cancelled */
-    record Step(int order, boolean isPlaced) {}
+    enum Kind {
+        PLACED,
+        CONFIRMED,
+        CANCELLED
+    }
+
+    record Step(int order, Kind kind) {}
 
     @Property
     void credit_adds_up_within_the_limit_and_no_answer_ever_changes(
@@ -52,15 +58,15 @@ class AnyInterleavingTest {
     }
 
     @Property(tries = 1_000)
-    void nothing_stays_reserved_when_every_order_is_cancelled(
+    void nothing_stays_reserved_when_every_order_is_paid_or_cancelled(
             @ForAll("totals") List<Money> totals, @ForAll("limits") Money limit, @ForAll("steps") List<Step> steps) {
         var world = new CreditWorld();
         world.happens(new RegisterUser(USER, ADA, limit));
         steps.forEach(step -> world.happens(input(step, totals)));
         for (int order = 0; order < ORDERS; order++) {
-            world.happens(input(new Step(order, false), totals));
+            world.happens(input(new Step(order, order % 2 == 0 ? Kind.CONFIRMED : Kind.CANCELLED), totals));
         }
-        steps.stream().filter(Step::isPlaced).forEach(late -> world.happens(input(late, totals)));
+        steps.forEach(late -> world.happens(input(late, totals)));
         assertThat(world.reserved()).contains(NOTHING);
     }
 
@@ -73,10 +79,13 @@ class AnyInterleavingTest {
     }
 
     private static void orderIsAnswered(CreditWorld world, Step step) {
+        if (step.kind() == Kind.CONFIRMED) {
+            return;
+        }
         var order = order(step.order());
         var last = world.lastSaid(order);
         assertThat(last).as("answer").isEqualTo(world.reservation(order).event());
-        if (!step.isPlaced()) {
+        if (step.kind() == Kind.CANCELLED) {
             assertThat(last).as("answer to the cancellation").isInstanceOf(CreditReleased.class);
         }
     }
@@ -93,7 +102,11 @@ class AnyInterleavingTest {
     private static UserInput input(Step step, List<Money> totals) {
         Money total = totals.get(step.order());
         OrderId order = order(step.order());
-        return step.isPlaced() ? new OrderPlaced(order, USER, total) : new OrderCancelled(order, USER, total);
+        return switch (step.kind()) {
+            case PLACED -> new OrderPlaced(order, USER, total);
+            case CONFIRMED -> new OrderConfirmed(order, USER, total);
+            case CANCELLED -> new OrderCancelled(order, USER, total);
+        };
     }
 
     private static OrderId order(int number) {
@@ -124,7 +137,7 @@ class AnyInterleavingTest {
 
     @Provide
     static Arbitrary<List<Step>> steps() {
-        return Combinators.combine(Arbitraries.integers().between(0, ORDERS - 1), Arbitraries.of(true, true, false))
+        return Combinators.combine(Arbitraries.integers().between(0, ORDERS - 1), Arbitraries.of(Kind.class))
                 .as(Step::new)
                 .list()
                 .ofMaxSize(40);

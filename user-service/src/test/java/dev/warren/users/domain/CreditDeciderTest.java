@@ -4,6 +4,7 @@ import static dev.warren.events.CreditRefusal.INSUFFICIENT_CREDIT;
 import static dev.warren.events.CreditRefusal.UNKNOWN_USER;
 import static dev.warren.users.Fixtures.ADA;
 import static dev.warren.users.Fixtures.CANCELLED;
+import static dev.warren.users.Fixtures.CONFIRMED;
 import static dev.warren.users.Fixtures.LIMIT;
 import static dev.warren.users.Fixtures.NOTHING;
 import static dev.warren.users.Fixtures.ORDER;
@@ -13,12 +14,14 @@ import static dev.warren.users.Fixtures.SOMEBODY_ELSE;
 import static dev.warren.users.Fixtures.START;
 import static dev.warren.users.Fixtures.TOTAL;
 import static dev.warren.users.Fixtures.USER;
+import static dev.warren.users.Fixtures.aPaidReservation;
 import static dev.warren.users.Fixtures.aRefusal;
 import static dev.warren.users.Fixtures.aReleaseAfterARefusal;
 import static dev.warren.users.Fixtures.aReleasedReservation;
 import static dev.warren.users.Fixtures.aReservation;
 import static dev.warren.users.Fixtures.aUser;
 import static dev.warren.users.Fixtures.aUserWithReserved;
+import static dev.warren.users.Fixtures.aUserWithoutLimit;
 import static dev.warren.users.Fixtures.accountOf;
 import static dev.warren.users.Fixtures.accountOfNobody;
 import static dev.warren.users.Fixtures.anAccountWithAReservation;
@@ -35,6 +38,7 @@ import dev.warren.events.OrderEvent;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.simulation.Story;
 import dev.warren.users.domain.UserInput.OrderCancelled;
+import dev.warren.users.domain.UserInput.OrderConfirmed;
 import java.util.List;
 import org.joda.money.Money;
 import org.junit.jupiter.api.Test;
@@ -90,6 +94,91 @@ class CreditDeciderTest {
                 .at(START)
                 .when(new OrderCancelled(ORDER, USER, TOTAL))
                 .expectState(accountOf(aUserWithReserved(TOTAL), released));
+    }
+
+    @Test
+    void a_user_without_a_limit_can_order_any_amount_in_any_currency() {
+        Money total = Money.parse("JPY 900000");
+        var waived = new Reservation.Waived(ORDER, USER, total, Answer.first(START));
+
+        given(aUserWithoutLimit())
+                .at(START)
+                .when(placed(total))
+                .expectState(accountOf(aUserWithoutLimit(), waived))
+                .expectPublished(eventOf(waived));
+    }
+
+    @Test
+    void a_limit_of_zero_grants_nothing() {
+        given(new User(USER, ADA, Credit.upTo(NOTHING), 2))
+                .at(START)
+                .when(PLACED)
+                .expectPublished(eventOf(aRefusal(INSUFFICIENT_CREDIT)));
+    }
+
+    @Test
+    void a_confirmation_frees_the_credit_without_an_event() {
+        given(anAccountWithAReservation())
+                .when(CONFIRMED)
+                .expectState(accountOf(aUser(), aPaidReservation()))
+                .expectPublished();
+    }
+
+    @Test
+    void a_confirmation_frees_the_credit_even_after_credit_limits_are_turned_off() {
+        Story.of(new CreditDecider(new CreditSettings(false)))
+                .givenState(anAccountWithAReservation())
+                .when(CONFIRMED)
+                .expectState(accountOf(aUser(), aPaidReservation()));
+    }
+
+    @Test
+    void the_cancellation_of_a_paid_order_is_answered_and_releases_nothing_again() {
+        var released = new Reservation.Released(ORDER, USER, NOTHING, new Answer(2, START));
+
+        given(accountOf(aUserWithReserved(LIMIT), aPaidReservation()))
+                .at(START)
+                .when(CANCELLED)
+                .expectState(accountOf(aUserWithReserved(LIMIT), released))
+                .expectPublished(eventOf(released));
+    }
+
+    @Test
+    void a_paid_order_placed_again_gets_its_first_answer_and_reserves_nothing() {
+        given(accountOf(aUser(), aPaidReservation()))
+                .when(PLACED)
+                .expectState(accountOf(aUser(), aPaidReservation()))
+                .expectPublished(eventOf(aReservation()));
+    }
+
+    @Test
+    void a_confirmation_whose_reservation_a_restore_has_lost_is_recorded_as_paid() {
+        given(aUser())
+                .at(START)
+                .when(CONFIRMED)
+                .expectState(accountOf(aUser(), aPaidReservation()))
+                .expectPublished();
+    }
+
+    @Test
+    void a_confirmation_of_an_order_that_holds_no_credit_changes_nothing() {
+        var waived = new Reservation.Waived(ORDER, USER, TOTAL, Answer.first(START));
+        for (var reservation : List.of(
+                aPaidReservation(), waived, aRefusal(), aReleasedReservation(), anOrderCancelledBeforeItWasPlaced())) {
+            given(accountOf(aUserWithReserved(LIMIT), reservation))
+                    .when(CONFIRMED)
+                    .expectIgnored();
+        }
+    }
+
+    @Test
+    void a_free_order_is_recorded_by_its_first_event_and_gets_no_credit_event() {
+        var recorded = accountOf(aUser(), new Reservation.Paid(ORDER, USER, NOTHING, Answer.first(START)));
+        for (UserInput input :
+                List.of(new OrderConfirmed(ORDER, USER, NOTHING), new OrderCancelled(ORDER, USER, NOTHING))) {
+            given(aUser()).at(START).when(input).expectState(recorded).expectPublished();
+            given(recorded).when(input).expectIgnored();
+        }
     }
 
     @Test
@@ -222,8 +311,8 @@ class CreditDeciderTest {
 
     @Test
     void other_events_are_not_heard() {
-        assertThatThrownBy(() -> decider.toInput(new OrderEvent.OrderConfirmed(ORDER, USER, TOTAL), 3))
-                .hasMessageContaining("does not consume OrderConfirmed");
+        assertThatThrownBy(() -> decider.toInput(new OrderEvent.OrderFulfilled(ORDER, USER), 3))
+                .hasMessageContaining("does not consume OrderFulfilled");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.events.OrderId;
 import dev.warren.events.UserEvent.CreditEvent;
+import dev.warren.events.UserEvent.CreditReserved;
 import dev.warren.messaging.Decision.Contradiction;
 import dev.warren.messaging.Decision.Decided;
 import dev.warren.messaging.Decision.Ignored;
@@ -11,6 +12,7 @@ import dev.warren.messaging.PublishedEvent;
 import dev.warren.users.Fixtures;
 import dev.warren.users.domain.Reservation.Reserved;
 import dev.warren.users.domain.Reservation.Tombstone;
+import dev.warren.users.domain.UserInput.OrderConfirmed;
 import dev.warren.users.domain.UserInput.OrderPlaced;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,11 +33,19 @@ final class CreditWorld {
 
     void happens(UserInput input) {
         now = now.plusSeconds(1);
+        if (input instanceof OrderConfirmed order
+                && (account == null || account.reservation(order.orderId()) == null)) {
+            // The order had its answer before a restore, which has lost the reservation.
+            hear(new PublishedEvent(new CreditReserved(order.orderId(), order.userId(), order.total()), 1, now));
+        }
         switch (decider.decide(account, input, now)) {
             case Decided<Account, Void> decided -> {
                 account = decided.state();
                 decided.published().forEach(this::hear);
             }
+            case Ignored<Account, Void> ignored
+            when input instanceof OrderConfirmed order ->
+                assertThat(account.reservation(order.orderId())).isNotInstanceOf(Reserved.class);
             case Ignored<Account, Void> ignored ->
                 assertThat(account.reservation(((OrderPlaced) input).orderId())).isInstanceOf(Tombstone.class);
             case Contradiction<Account, Void> it -> throw new AssertionError(it.reason());

@@ -3,6 +3,7 @@ package dev.warren.users.domain;
 import static dev.warren.users.Fixtures.ADA;
 import static dev.warren.users.Fixtures.LATER;
 import static dev.warren.users.Fixtures.LIMIT;
+import static dev.warren.users.Fixtures.NOTHING;
 import static dev.warren.users.Fixtures.SOMEBODY_ELSE;
 import static dev.warren.users.Fixtures.START;
 import static dev.warren.users.Fixtures.USER;
@@ -47,6 +48,27 @@ class RegistrationTest {
         assertThat(FIRST.isOf(new RegisterUser(USER, new Profile(ADA.name(), "a@b"), LIMIT, KEY)))
                 .isFalse();
         assertThat(FIRST.isOf(new RegisterUser(USER, ADA, LIMIT.plus(1), KEY))).isFalse();
+    }
+
+    @Test
+    void a_request_without_a_limit_is_not_one_with_a_limit_of_zero() {
+        var without = new RegisterUser(USER, ADA, null, KEY);
+        var zero = new RegisterUser(USER, ADA, NOTHING, KEY);
+
+        assertThat(Registration.of(without, KEY, START).isOf(without)).isTrue();
+        assertThat(Registration.of(without, KEY, START).isOf(zero)).isFalse();
+        assertThat(Registration.of(zero, KEY, START).isOf(without)).isFalse();
+    }
+
+    @Test
+    void a_request_without_a_limit_is_recognized_in_a_row_of_data_format_13() {
+        var stored = new Registration(
+                USER, FIRST.keyHash(), "59a637ba7ca90c83a155c950c176a58d84ee6bfc51c3ad352ac20bfef0255d74", null, START);
+
+        assertThat(stored.isOf(new RegisterUser(SOMEBODY_ELSE, ADA, null, KEY))).isTrue();
+        assertThat(stored.isOf(new RegisterUser(SOMEBODY_ELSE, ADA, NOTHING, KEY)))
+                .isTrue();
+        assertThat(stored.isOf(COMMAND)).isFalse();
     }
 
     @Test

@@ -1,13 +1,17 @@
 package dev.warren.users.domain;
 
 import static dev.warren.users.Fixtures.ADA;
+import static dev.warren.users.Fixtures.CONFIRMED;
 import static dev.warren.users.Fixtures.LATER;
 import static dev.warren.users.Fixtures.LIMIT;
 import static dev.warren.users.Fixtures.NOTHING;
 import static dev.warren.users.Fixtures.TOTAL;
 import static dev.warren.users.Fixtures.USER;
+import static dev.warren.users.Fixtures.aPaidReservation;
+import static dev.warren.users.Fixtures.aReservation;
 import static dev.warren.users.Fixtures.aUser;
 import static dev.warren.users.Fixtures.aUserWithReserved;
+import static dev.warren.users.Fixtures.aUserWithoutLimit;
 import static dev.warren.users.Fixtures.accountOf;
 import static dev.warren.users.Fixtures.anErasedUserWithReserved;
 import static dev.warren.users.Fixtures.euros;
@@ -74,6 +78,33 @@ class UserChangesTest {
     @Test
     void a_limit_in_another_currency_is_impossible() {
         given(aUser()).when(limit(Money.parse("USD 100.00"))).expectRejectedContaining("uses EUR");
+    }
+
+    @Test
+    void a_removed_limit_leaves_an_open_order_its_reservation_until_it_is_paid() {
+        var unlimited = accountOf(new User(USER, ADA, new Credit(null, TOTAL), 3), aReservation());
+
+        given(accountOf(aUserWithReserved(TOTAL), aReservation()))
+                .when(limit(null))
+                .expectState(unlimited)
+                .expectPublished(new PublishedEvent(new CreditLimitChanged(USER, NOTHING, true), 3, LATER));
+        given(unlimited).when(limit(null)).expectIgnored();
+        given(unlimited).when(limit(Money.parse("USD 100.00"))).expectRejectedContaining("uses EUR");
+        given(unlimited)
+                .when(CONFIRMED)
+                .expectState(accountOf(new User(USER, ADA, Credit.upTo(null), 3), aPaidReservation()));
+    }
+
+    @Test
+    void a_first_limit_may_be_zero_or_in_any_currency_and_earlier_orders_do_not_count_against_it() {
+        var open = new Reservation.Waived(
+                aReservation().orderId(), USER, TOTAL, aReservation().answer());
+        for (Money first : List.of(NOTHING, Money.parse("USD 10.00"))) {
+            given(accountOf(aUserWithoutLimit(), open))
+                    .when(limit(first))
+                    .expectState(accountOf(new User(USER, ADA, Credit.upTo(first), 3), open))
+                    .expectPublished(new PublishedEvent(new CreditLimitChanged(USER, first), 3, LATER));
+        }
     }
 
     @Test

@@ -1,6 +1,9 @@
 package dev.warren.users.http;
 
+import static dev.warren.users.OpenOrdersReplies.ofOrderService;
+import static dev.warren.users.OpenOrdersReplies.ofPaymentService;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.warren.local.AccessMatrix;
 import dev.warren.local.AccessMatrix.Owners;
@@ -8,11 +11,14 @@ import dev.warren.local.DocumentedAccess;
 import dev.warren.local.RunningService;
 import dev.warren.local.TestClient.Answer;
 import dev.warren.local.TestTokens;
+import dev.warren.messaging.requests.Requests;
 import dev.warren.users.Surroundings;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -32,25 +38,82 @@ class AccessIT {
 
     private final RunningService service = surroundings.startService(RunningService.SECURED);
 
+    @BeforeAll
+    void awaitRequests() {
+        await().until(service.bean(Requests.class)::isOpen);
+    }
+
     @Test
-    void everybody_may_do_what_the_matrix_says_and_nothing_else() {
+    void everybody_may_do_what_the_matrix_says_and_nothing_else() throws Exception {
         String ada = register(TestTokens.operator(), SOMEBODY).id();
         String bob = register(TestTokens.operator(), SOMEBODY).id();
 
-        assertThat(new AccessMatrix(service.uri(), new Owners(ada, ada, bob, bob))
-                        .operators("POST /users", SOMEBODY)
-                        .ownList("GET /users")
-                        .owners("GET /users/{id}", 200, null)
-                        .andSupport()
-                        .operators("GET /users/{id}/notes", null)
-                        .andSupport()
-                        .operators("POST /users/{id}/notes", "{}")
-                        .andSupport()
-                        .owners("PATCH /users/{id}", 200, "{\"name\":\"Somebody Else\"}")
-                        .operators("PUT /users/{id}/credit-limit", LIMIT)
-                        .owners("DELETE /users/{id}", 202, "")
-                        .violations(service.routes()))
-                .isEmpty();
+        try (var orders = ofOrderService(surroundings.vhost());
+                var payments = ofPaymentService(surroundings.vhost())) {
+            assertThat(new AccessMatrix(service.uri(), new Owners(ada, ada, bob, bob))
+                            .operators("POST /users", SOMEBODY)
+                            .ownList("GET /users")
+                            .owners("GET /users/{id}", 200, null)
+                            .andSupport()
+                            .operators("GET /users/{id}/notes", null)
+                            .andSupport()
+                            .operators("POST /users/{id}/notes", "{}")
+                            .andSupport()
+                            .owners("PATCH /users/{id}", 200, "{\"name\":\"Somebody Else\"}")
+                            .operators("PUT /users/{id}/credit-limit", LIMIT)
+                            .operators("DELETE /users/{id}/credit-limit", "")
+                            .owners("DELETE /users/{id}", 202, "")
+                            .violations(service.routes()))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void only_an_operator_can_erase_a_customer_with_an_open_order_or_payment() throws Exception {
+        String ada = register(TestTokens.operator(), SOMEBODY).id();
+        UUID order = UUID.randomUUID();
+
+        try (var orders = ofOrderService(surroundings.vhost(), order);
+                var payments = ofPaymentService(surroundings.vhost())) {
+            assertThat(erase(ada, TestTokens.customer(ada))
+                            .problem(409, "OPEN_ORDERS")
+                            .toString())
+                    .contains("not finished: " + order)
+                    .doesNotContain("dispute");
+        }
+        try (var orders = ofOrderService(surroundings.vhost());
+                var payments = ofPaymentService(surroundings.vhost(), order)) {
+            assertThat(erase(ada, TestTokens.customer(ada))
+                            .problem(409, "OPEN_ORDERS")
+                            .toString())
+                    .contains("dispute: " + order)
+                    .doesNotContain("not finished");
+            assertThat(isErased(ada)).isFalse();
+
+            assertThat(erase(ada, TestTokens.operator()).status()).isEqualTo(202);
+            assertThat(isErased(ada)).isTrue();
+            assertThat(erase(ada, TestTokens.customer(ada)).status())
+                    .as("a repeated erasure")
+                    .isEqualTo(202);
+        }
+    }
+
+    @Test
+    void a_customer_is_not_erased_while_a_service_does_not_reply() throws Exception {
+        String ada = register(TestTokens.operator(), SOMEBODY).id();
+
+        try (var orders = ofOrderService(surroundings.vhost())) {
+            erase(ada, TestTokens.customer(ada)).problem(503, "UNAVAILABLE");
+        }
+        assertThat(isErased(ada)).isFalse();
+    }
+
+    private Answer erase(String user, String token) {
+        return service.client().send("DELETE", "/users/" + user, "", "Authorization", "Bearer " + token);
+    }
+
+    private boolean isErased(String user) {
+        return surroundings.count("accounts where name is null and user_id = '%s'".formatted(user)) == 1;
     }
 
     @Test

@@ -10,6 +10,7 @@ import dev.warren.local.Revalidation;
 import dev.warren.local.RunningService;
 import dev.warren.local.TestClient;
 import dev.warren.local.TestClient.Answer;
+import dev.warren.local.Together;
 import dev.warren.users.Fixtures;
 import dev.warren.users.Surroundings;
 import dev.warren.users.storage.Notes;
@@ -71,12 +72,47 @@ class ChangedUsersIT {
         UserId buyer = register();
         UserId other = register();
         var note = new Notes.Note(UUID.randomUUID(), placedBy(buyer).value(), "Moved house", "support", Instant.now());
-        service.bean(Notes.class).add(other.value(), note);
+        service.bean(Notes.class).add(other.value(), note, null);
         assertThat(notesOf(other)).hasSize(1);
 
         client.send("DELETE", "/users/" + buyer, "");
 
         await().until(() -> notesOf(other).isEmpty());
+    }
+
+    @Test
+    void a_free_order_accepts_notes_whether_it_is_confirmed_or_cancelled() throws Exception {
+        UserId buyer = register();
+        OrderId confirmed = Surroundings.newOrder();
+        OrderId cancelled = Surroundings.newOrder();
+
+        surroundings.confirm(confirmed, buyer, Fixtures.NOTHING);
+        surroundings.cancel(cancelled, buyer, Fixtures.NOTHING);
+
+        for (OrderId order : List.of(confirmed, cancelled)) {
+            await().until(() -> addNote(buyer, order).status() == 201);
+        }
+    }
+
+    @Test
+    void requests_with_one_idempotency_key_add_one_note() throws Exception {
+        UserId buyer = register();
+        OrderId order = placedBy(buyer);
+        String[] key = {"Idempotency-Key", UUID.randomUUID().toString()};
+
+        var answers = Together.ask(8, i -> addNote(buyer, order, key));
+
+        assertThat(answers.stream().map(it -> it.json(201)).distinct()).hasSize(1);
+        assertThat(answers)
+                .filteredOn(it -> it.header("Idempotent-Replayed") == null)
+                .hasSize(1);
+        addNote(buyer, placedBy(buyer), key).problem(422, "IDEMPOTENCY_KEY_REUSED");
+        client.post("/users/" + buyer + "/notes", "{\"orderId\":\"%s\",\"text\":\"Other\"}".formatted(order), key)
+                .problem(422, "IDEMPOTENCY_KEY_REUSED");
+        assertThat(notesOf(buyer)).hasSize(1);
+
+        client.send("DELETE", "/users/" + buyer, "");
+        addNote(buyer, order, key).problem(404, "NOT_FOUND");
     }
 
     private OrderId placedBy(UserId user) throws Exception {
@@ -86,9 +122,9 @@ class ChangedUsersIT {
         return order;
     }
 
-    private TestClient.Answer addNote(UserId user, OrderId order) {
+    private TestClient.Answer addNote(UserId user, OrderId order, String... headers) {
         return client.post(
-                "/users/" + user + "/notes", "{\"orderId\":\"%s\",\"text\":\"Wrong size\"}".formatted(order));
+                "/users/" + user + "/notes", "{\"orderId\":\"%s\",\"text\":\"Wrong size\"}".formatted(order), headers);
     }
 
     private List<String> notesOf(UserId user) {

@@ -73,6 +73,24 @@ class UsersHttpIT {
     }
 
     @Test
+    void a_user_is_registered_without_a_limit_gets_one_and_loses_it_again() throws Exception {
+        String body = "{\"name\":\"Ada\",\"email\":\"ada@example.org\"}";
+        var user = client.post("/users", body, "Idempotency-Key", "unlimited").json(201);
+        String path = "/users/%s/credit-limit".formatted(user.get("id").asText());
+
+        assertThat(user.get("credit").fieldNames()).toIterable().containsExactly("reserved");
+        assertThat(client.post("/users", body, "Idempotency-Key", "unlimited").json(201))
+                .isEqualTo(user);
+
+        var limited = client.send("PUT", path, "{\"amount\":\"5\",\"currency\":\"USD\"}")
+                .json(200);
+        assertThat(limited.at("/credit/available/amount").asText()).isEqualTo("5.00");
+
+        var unlimited = client.send("DELETE", path, "").json(200);
+        assertThat(unlimited.get("credit").fieldNames()).toIterable().containsExactly("reserved");
+    }
+
+    @Test
     void users_are_filtered_by_their_whole_email_address_in_any_case() throws Exception {
         String older = post(ADA.replace("ada@", "Ada+shop@")).id();
         String newer = post(ADA.replace("ada@", "ada+shop@")).id();
@@ -175,11 +193,13 @@ class UsersHttpIT {
                 GET    /users/ABSENT              |                          |              | 404 NOT_FOUND              |
                 PATCH  /users/ABSENT              |                          | {"name":"A"} | 404 NOT_FOUND              |
                 PUT    /users/ABSENT/credit-limit |                          | {"amount":"1","currency":"EUR"} | 404 NOT_FOUND |
+                DELETE /users/ABSENT/credit-limit |                          |              | 404 NOT_FOUND              |
+                DELETE /users/THING/credit-limit  | If-Match: "1-0"          |              | 412 PRECONDITION_FAILED    |
                 DELETE /users/ABSENT              |                          |              | 404 NOT_FOUND              |
                 GET    /users/THING/nothing       |                          |              | 404 NOT_FOUND              |
                 POST   /users/THING               |                          | {}           | 405 METHOD_NOT_ALLOWED     | Allow: DELETE, GET, HEAD, PATCH
                 PUT    /users                     |                          | {}           | 405 METHOD_NOT_ALLOWED     | Allow: GET, HEAD, POST
-                GET    /users/THING/credit-limit  |                          |              | 405 METHOD_NOT_ALLOWED     | Allow: PUT
+                GET    /users/THING/credit-limit  |                          |              | 405 METHOD_NOT_ALLOWED     | Allow: DELETE, PUT
                 GET    /users                     | Accept: text/html        |              | 406 NOT_ACCEPTABLE         |
                 GET    /users/THING               | Accept: application/xml  |              | 406 NOT_ACCEPTABLE         |
                 PUT    /users/THING/credit-limit  |                          | {"amount":"1","currency":"USD"} | 409 CONFLICT |

@@ -65,7 +65,12 @@ class AccountStatesIT {
     AccountStatesIT() throws SQLException {}
 
     static Stream<User> everyUser() {
-        return Stream.of(aUser(), aUserWithReserved(TOTAL), anErasedUserWithReserved(TOTAL));
+        return Stream.of(
+                aUser(),
+                Fixtures.aUserWithoutLimit(),
+                new User(USER, ADA, Credit.upTo(NOTHING), 2),
+                aUserWithReserved(TOTAL),
+                anErasedUserWithReserved(TOTAL));
     }
 
     @ParameterizedTest
@@ -97,6 +102,7 @@ class AccountStatesIT {
                                 USER,
                                 TOTAL,
                                 aReservation().answer()),
+                        Fixtures.aPaidReservation(),
                         aReleasedReservation(),
                         Fixtures.aReleaseAfterARefusal(),
                         anOrderCancelledBeforeItWasPlaced()));
@@ -145,6 +151,15 @@ class AccountStatesIT {
 
         assertThat(load(new OrderCancelled(ORDER, SOMEBODY_ELSE, TOTAL)))
                 .isEqualTo(Map.of(SOMEBODY_ELSE, new Account(SOMEBODY_ELSE, null, Map.of(ORDER, aReservation()))));
+    }
+
+    @Test
+    void a_limit_that_the_previous_release_sets_for_a_user_without_one_applies() throws SQLException {
+        save(null, accountOf(Fixtures.aUserWithoutLimit()));
+
+        DATABASE.executeAsOwner("update accounts set limit_minor = 10000");
+
+        assertThat(load(REGISTER)).isEqualTo(Map.of(USER, accountOf(aUser())));
     }
 
     @Test

@@ -108,7 +108,7 @@ final class Witness {
     private static Books.Account account(User user) {
         return new Books.Account(
                 user.id().value(),
-                amount(user.credit().limit()),
+                amount(user.credit().limitOrZero()),
                 amount(user.credit().reserved()),
                 user.profile() == null,
                 user.sequence());
@@ -118,6 +118,7 @@ final class Witness {
         return switch (it) {
             case Reservation.Reserved reserved -> reservation(it, "RESERVED", amount(reserved.amount()));
             case Reservation.Waived waived -> reservation(it, "WAIVED", amount(waived.amount()));
+            case Reservation.Paid paid -> reservation(it, "PAID", amount(paid.amount()));
             case Reservation.Refused refused -> reservation(it, "REFUSED", null);
             case Reservation.Released released -> reservation(it, "RELEASED", amount(released.amount()));
             case Reservation.Tombstone tombstone -> reservation(it, "TOMBSTONE", null);
