@@ -88,7 +88,7 @@ public abstract class ChannelContract {
     void a_refusal_is_told_from_a_delay_and_is_no_outage() {
         var channel = channel(PATIENCE, ALONE);
         otherSide(Manner.PUTS_OFF);
-        assertThat(channel.perform(MAIL)).isInstanceOf(MailPutOff.class);
+        assertThat(channel.perform(MAIL)).isInstanceOf(MailPutOff.class).doesNotMatch(channel::isOutage);
 
         otherSide(Manner.REFUSES);
         assertThat(channel.perform(MAIL)).isEqualTo(MAIL.refused()).doesNotMatch(channel::isOutage);

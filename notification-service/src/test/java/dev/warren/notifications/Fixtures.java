@@ -47,6 +47,7 @@ public final class Fixtures {
     public static final Notice CONFIRMATION = Notice.of(CONFIRMED, Channel.EMAIL);
     public static final Notice CANCELLATION = Notice.of(CANCELLED, Channel.EMAIL);
     public static final SendMail MAIL = mail(CONFIRMATION, START);
+    public static final SendMail RETRY = new SendMail(CONFIRMATION, MAIL.name(), MAIL.email(), START, true);
 
     public static final OrderConfirmed OTHER_CONFIRMED =
             new OrderConfirmed(OrderId.parse("019a0b1c-2d3f-7f40-8a1b-2c3d4e5f6072"), ADA, TOTAL);

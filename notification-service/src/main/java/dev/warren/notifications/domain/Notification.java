@@ -27,7 +27,7 @@ public sealed interface Notification {
      * @param attempts how many attempts ended without the mail being taken, as far as anybody knows
      * @param deadline when to try again, unless the mail is taken or refused by then
      * @param putOffSince when the mail server first refused it for the time being; null if it never did
-     * @param isAccountRefused whether the last refusal was about the shop's account
+     * @param isAccountRefused whether the last refusal may have been about the shop's account
      */
     record Sending(
             Notice notice,

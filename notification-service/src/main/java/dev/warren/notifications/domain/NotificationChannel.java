@@ -22,6 +22,7 @@ public interface NotificationChannel extends Effects<NotificationInput, SendMail
             case MailAccepted it -> "accepted";
             case MailRefused it -> "refused";
             case MailPutOff it -> "put_off";
+            case MailUnknown it -> "unknown";
             case DeadlinePassed it -> "left_alone";
             default -> Effects.super.outcome(result);
         };
@@ -30,8 +31,7 @@ public interface NotificationChannel extends Effects<NotificationInput, SendMail
     @Override
     default boolean isOutage(NotificationInput result) {
         return switch (result) {
-            case MailUnknown it -> true;
-            case MailPutOff it -> it.blamesSender();
+            case MailUnknown it -> it.isOutage();
             // The other side was not asked: it is as it was.
             case DeadlinePassed it -> isDown();
             default -> false;

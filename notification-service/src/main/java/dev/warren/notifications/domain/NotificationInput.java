@@ -96,17 +96,14 @@ public sealed interface NotificationInput {
     /**
      * The mail server does not take this mail for the time being: it may in minutes, or in days.
      *
-     * @param blamesSender whether it objects to who sends rather than to the mail: if it does so to most mails, it is as good as down
-     * @param isAccountRefused whether the cause is the shop's account, such as a used-up quota
+     * @param isAccountRefused whether the cause may be the shop's account, such as a used-up quota
      */
-    record MailPutOff(OrderId orderId, UserId userId, Topic topic, boolean blamesSender, boolean isAccountRefused)
-            implements MailResult {
+    record MailPutOff(OrderId orderId, UserId userId, Topic topic, boolean isAccountRefused) implements MailResult {}
 
-        public MailPutOff(OrderId orderId, UserId userId, Topic topic, boolean blamesSender) {
-            this(orderId, userId, topic, blamesSender, false);
-        }
-    }
-
-    /** No answer, or one that has nothing to do with this mail. */
-    record MailUnknown(OrderId orderId, UserId userId, Topic topic) implements MailResult {}
+    /**
+     * No answer, or one that has nothing to do with this mail.
+     *
+     * @param isOutage whether it counts towards opening the circuit breaker
+     */
+    record MailUnknown(OrderId orderId, UserId userId, Topic topic, boolean isOutage) implements MailResult {}
 }

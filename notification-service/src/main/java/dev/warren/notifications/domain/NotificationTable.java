@@ -199,7 +199,7 @@ final class NotificationTable {
 
     private static Decision<Notification, SendMail> send(Sending it, Contact.Known contact) {
         return become(it)
-                .perform(new SendMail(it.notice(), contact.name(), contact.email(), it.since(), it.isAccountRefused()));
+                .perform(new SendMail(it.notice(), contact.name(), contact.email(), it.since(), it.attempts() > 0));
     }
 
     private static Decision<Notification, SendMail> sent(Notice it, Instant now) {

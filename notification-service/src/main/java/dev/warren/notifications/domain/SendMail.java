@@ -14,9 +14,9 @@ import java.time.Instant;
  * Holds personal data, which its text form leaves out.
  *
  * @param since when it was asked for the first time
- * @param wasAccountRefused whether the last refusal of this email was about the shop's account
+ * @param isRetry whether an earlier attempt has failed
  */
-public record SendMail(Notice notice, String name, String email, Instant since, boolean wasAccountRefused) {
+public record SendMail(Notice notice, String name, String email, Instant since, boolean isRetry) {
 
     /** Long before anybody else can be asked for it. */
     private static final Duration CERTAIN = Sending.WINDOW.dividedBy(3);
@@ -38,18 +38,21 @@ public record SendMail(Notice notice, String name, String email, Instant since, 
         return new MailRefused(notice.orderId(), notice.userId(), notice.topic());
     }
 
-    /** @param blamesSender as in {@link MailPutOff} */
-    public MailPutOff putOff(boolean blamesSender) {
-        return new MailPutOff(notice.orderId(), notice.userId(), notice.topic(), blamesSender);
+    public MailPutOff putOff() {
+        return new MailPutOff(notice.orderId(), notice.userId(), notice.topic(), false);
     }
 
-    /** @param isOutage whether the server refuses other emails too */
-    public MailPutOff accountRefused(boolean isOutage) {
-        return new MailPutOff(notice.orderId(), notice.userId(), notice.topic(), isOutage, true);
+    public MailPutOff accountRefused() {
+        return new MailPutOff(notice.orderId(), notice.userId(), notice.topic(), true);
     }
 
     public MailUnknown unknown() {
-        return new MailUnknown(notice.orderId(), notice.userId(), notice.topic());
+        return new MailUnknown(notice.orderId(), notice.userId(), notice.topic(), true);
+    }
+
+    /** Like {@link #unknown}, for a repeated failure that this email may cause, which must not suspend the others. */
+    public MailUnknown unknownAgain() {
+        return new MailUnknown(notice.orderId(), notice.userId(), notice.topic(), false);
     }
 
     /** It was not tried, and is to be looked at again if nobody else has sent it when its deadline passes. */

@@ -40,18 +40,27 @@ final class ServerCondition {
         trouble = Optional.empty();
     }
 
-    /** It objects to who sends: to be mended if it does so to most mails. */
-    void objected(SmtpAnswer answer) {
-        trouble = Optional.of(refused(answer));
+    /** Reports a permanent refusal that blames neither the recipient nor the message. */
+    synchronized void refused(SmtpAnswer answer) {
+        var found =
+                Optional.of(("SMTP_REFUSED: %s refused an email without blaming its recipient or content (%s); if it"
+                                + " refuses others too, check the account's login, status and sending limit, that it may send"
+                                + " as notifications.from, and this machine's host name")
+                        .formatted(server, answer));
+        if (!found.equals(trouble)) {
+            log.error("{}. Such emails are retried for 5 days.", found.get());
+        }
+        down = false;
+        trouble = found;
     }
 
-    synchronized void refusedAccount(SmtpAnswer answer) {
-        var found = Optional.of(("SMTP_ACCOUNT_REFUSED: %s refuses the emails of this account or host (%s); check the"
-                        + " account's status and sending limit, that it may send as notifications.from, and this"
-                        + " machine's host name")
-                .formatted(server, answer));
+    /** Reports a failure that may concern only one email. The circuit breaker ignores it, so health needs a text. */
+    synchronized void failedAgain(SmtpAnswer answer, MessagingException failure) {
+        var found = Optional.of(trouble(answer, failure)
+                .orElseGet(() -> "SMTP_TRANSFER_FAILED: %s repeatedly failed to take an email (%s); check its log"
+                        .formatted(server, answer.equals(SmtpAnswer.NONE) ? kind(failure) : answer)));
         if (!found.equals(trouble)) {
-            log.error("{}. Emails are retried for 5 days.", found.get());
+            log.warn("{}. The email is retried until it is accepted.", found.get());
         }
         trouble = found;
     }
@@ -75,12 +84,12 @@ final class ServerCondition {
             return Optional.ofNullable(known.getMessage());
         }
         if (answer.isForGood()) {
-            return Optional.of(refused(answer));
+            return Optional.of(senderRefused(answer));
         }
         return UntrustedPeerException.of(server, failure).map(Throwable::getMessage);
     }
 
-    private String refused(SmtpAnswer answer) {
+    private String senderRefused(SmtpAnswer answer) {
         return ("SMTP_SENDER_REFUSED: %s refuses emails from this sender (%s); configure authentication"
                         + " (notifications.smtp.username) or change notifications.from")
                 .formatted(server, answer);

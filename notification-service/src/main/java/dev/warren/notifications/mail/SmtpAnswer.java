@@ -16,11 +16,10 @@ import org.jspecify.annotations.Nullable;
  * @param command what it was asked, {@code AUTH}, {@code MAIL}, {@code RCPT} or {@code DATA}, the mail itself included
  * @param code its reply, 400 to 599; or -1 if there was none
  * @param status the enhanced code (RFC 3463) without its first digit, such as {@code 1.1}; empty if there was none
- * @param isAboutAccount whether it is one of the {@link AccountReplies}
  */
-record SmtpAnswer(String command, int code, String status, boolean isAboutAccount) {
+record SmtpAnswer(String command, int code, String status) {
 
-    static final SmtpAnswer NONE = new SmtpAnswer("nothing", -1, "", false);
+    static final SmtpAnswer NONE = new SmtpAnswer("nothing", -1, "");
 
     private static final Pattern REPLY =
             Pattern.compile("([45]\\d\\d)(?:[ -][45]\\.(\\d{1,3}\\.\\d{1,3})\\b)?.*", Pattern.DOTALL);
@@ -52,7 +51,7 @@ record SmtpAnswer(String command, int code, String status, boolean isAboutAccoun
         }
         int code = Integer.parseInt(parts.group(1));
         String status = Optional.ofNullable(parts.group(2)).orElse("");
-        return new SmtpAnswer(command, code, status, AccountReplies.matches(command, code, status, parts.group()));
+        return new SmtpAnswer(command, code, status);
     }
 
     boolean isForGood() {
@@ -76,18 +75,20 @@ record SmtpAnswer(String command, int code, String status, boolean isAboutAccoun
         FOR_GOOD,
         /** This recipient, now: greylisted, over quota, unreachable. Minutes or days later it is taken. */
         FOR_NOW,
-        /** Who sends: a policy, which somebody can change or comply with. The mail is kept for that. */
-        OF_SENDER,
-        /** The shop's account or host name, such as a used-up quota. The email is kept until that is fixed. */
-        OF_ACCOUNT,
+        /** A permanent reply that blames neither, so the cause may be the shop's account, which can be fixed. */
+        UNEXPLAINED,
         /** The server or our login and sender, whatever the mail: it is as good as down. */
         OF_ANY_MAIL;
 
         /** The sender's address is bad, which servers such as Postfix say when they are told the recipient's. */
         private static final Set<String> BAD_SENDER = Set.of("1.7", "1.8");
 
-        /** RFC 7372 and 8601: neither SPF nor DKIM nor a name speaks for the sender. */
-        private static final String UNAUTHENTIC = "7\\.2\\d";
+        /**
+         * RFC 3463 and 7505: a wrong, ambiguous, moved or disabled address, a domain without mail, a message that is too
+         * large, or its content. A reply's text is no evidence, because each server has its own.
+         */
+        private static final Pattern OF_RECIPIENT_OR_MESSAGE =
+                Pattern.compile("1\\.([1-46]|10)|2\\.[13]|3\\.4|6\\.\\d+");
 
         private static final String FULL_MAILBOX = "2.2";
 
@@ -98,8 +99,7 @@ record SmtpAnswer(String command, int code, String status, boolean isAboutAccoun
             if (answer.command().equals("MAIL") || BAD_SENDER.contains(answer.status())) {
                 return OF_ANY_MAIL;
             }
-            Refusal byCode = answer.isForGood() ? forGood(answer) : forNow(answer);
-            return answer.isAboutAccount() && byCode != OF_ANY_MAIL ? OF_ACCOUNT : byCode;
+            return answer.isForGood() ? forGood(answer) : forNow(answer);
         }
 
         /** 3.x is about the server's system. After the mail, what has no other code is its own trouble; before it, greylisting often has none. */
@@ -110,17 +110,10 @@ record SmtpAnswer(String command, int code, String status, boolean isAboutAccoun
         }
 
         private static Refusal forGood(SmtpAnswer answer) {
-            boolean isAboutRecipient = answer.command().equals("RCPT");
             if (answer.status().equals(FULL_MAILBOX) || answer.status().isEmpty() && answer.code() == 552) {
                 return FOR_NOW;
             }
-            // Said of the whole mail, a policy is about what is in it, which will be the same.
-            boolean isPolicy = isAboutRecipient
-                    ? answer.status().startsWith("7.")
-                    : answer.status().matches(UNAUTHENTIC);
-            // Wrong addresses have 550, 551 and 553.
-            boolean isUnclear = isAboutRecipient && answer.status().isEmpty() && answer.code() == 554;
-            return isPolicy || isUnclear ? OF_SENDER : FOR_GOOD;
+            return OF_RECIPIENT_OR_MESSAGE.matcher(answer.status()).matches() ? FOR_GOOD : UNEXPLAINED;
         }
     }
 }

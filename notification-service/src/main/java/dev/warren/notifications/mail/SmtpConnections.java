@@ -42,6 +42,21 @@ final class SmtpConnections implements AutoCloseable {
         pool = new GenericKeyedObjectPool<>(new Factory(login, greetings), settings);
     }
 
+    /** A failure after the server was given the recipient, which the email itself may therefore have caused. */
+    static final class TransferException extends Exception {
+
+        private final MessagingException failure;
+
+        private TransferException(MessagingException failure) {
+            super(failure);
+            this.failure = failure;
+        }
+
+        MessagingException failure() {
+            return failure;
+        }
+    }
+
     private static final class Factory extends BaseKeyedPooledObjectFactory<Session, CrashableTransport> {
 
         private final SmtpLogin login;
@@ -81,10 +96,12 @@ final class SmtpConnections implements AutoCloseable {
      * Blocks until the server has taken the mail or refused it, or a time-out has passed.
      *
      * @throws UnusableAddressException if this server cannot be given the address
+     * @throws TransferException if it failed from {@code RCPT TO} on
      */
-    void send(MailMessage mail) throws MessagingException, UnusableAddressException {
+    void send(MailMessage mail) throws MessagingException, UnusableAddressException, TransferException {
         Session session = mail.session();
         CrashableTransport connection = take(session);
+        connection.hasRecipient = false;
         boolean good = false;
         try {
             if (session == sessions.international() && !connection.supportsExtension("SMTPUTF8")) {
@@ -96,6 +113,9 @@ final class SmtpConnections implements AutoCloseable {
             good = true;
         } catch (MessagingException e) {
             good = SmtpAnswer.of(e).leavesConnectionOpen();
+            if (connection.hasRecipient) {
+                throw new TransferException(e);
+            }
             throw e;
         } finally {
             giveBack(session, connection, good);
@@ -137,6 +157,7 @@ final class SmtpConnections implements AutoCloseable {
 
         private final Greetings greetings;
         private boolean isGreeted;
+        private boolean hasRecipient;
 
         CrashableTransport(Session session, Greetings greetings) {
             // Without the name of a protocol it would not look for mail.smtp.host, and take localhost.
@@ -151,6 +172,12 @@ final class SmtpConnections implements AutoCloseable {
             }
             isGreeted = true;
             return greetings.await(super::readServerResponse);
+        }
+
+        @Override
+        protected void rcptTo() throws MessagingException {
+            hasRecipient = true;
+            super.rcptTo();
         }
 
         @Override

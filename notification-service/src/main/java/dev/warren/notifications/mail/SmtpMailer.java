@@ -9,6 +9,7 @@ import dev.warren.notifications.domain.SendMail;
 import dev.warren.notifications.domain.SendingRights;
 import dev.warren.notifications.mail.MailAddresses.UnusableAddressException;
 import dev.warren.notifications.mail.SmtpAnswer.Refusal;
+import dev.warren.notifications.mail.SmtpConnections.TransferException;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
 import jakarta.mail.MessagingException;
@@ -41,7 +42,6 @@ public final class SmtpMailer implements NotificationChannel {
     private final SmtpSessions sessions;
     private final SmtpConnections connections;
     private final ServerCondition condition;
-    private final RecentRefusals refusals = new RecentRefusals();
     private final Renewals renewals;
     private final Clock clock;
 
@@ -135,21 +135,20 @@ public final class SmtpMailer implements NotificationChannel {
         try {
             connections.send(message);
         } catch (MessagingException e) {
-            return refused(mail, SmtpAnswer.of(e), e);
+            return refused(mail, e, false);
+        } catch (TransferException e) {
+            return refused(mail, e.failure(), true);
         }
-        refusals.accepted();
         condition.answered();
         return mail.accepted();
     }
 
-    private MailResult refused(SendMail mail, SmtpAnswer answer, MessagingException failure) {
+    /** @param mayBeItsFault whether the server had been given the recipient */
+    private MailResult refused(SendMail mail, MessagingException failure, boolean mayBeItsFault) {
+        var answer = SmtpAnswer.of(failure);
         var id = mail.notice().id();
         return switch (Refusal.of(answer)) {
-            case OF_ACCOUNT -> keep(mail, answer);
             case FOR_GOOD -> {
-                if (refusals.suggestsAccount(mail, answer)) {
-                    yield keep(mail, answer);
-                }
                 condition.answered();
                 log.warn("Notification {} failed because the mail server rejected it permanently ({})", id, answer);
                 yield mail.refused();
@@ -157,32 +156,23 @@ public final class SmtpMailer implements NotificationChannel {
             case FOR_NOW -> {
                 condition.answered();
                 log.info("Notification {} was deferred by the mail server ({}). It will be retried.", id, answer);
-                yield mail.putOff(false);
+                yield mail.putOff();
             }
-            case OF_SENDER -> {
-                condition.objected(answer);
-                log.warn(
-                        "SMTP_SENDER_REFUSED: the mail server refused the sender of notification {}"
-                                + " ({}). It will be retried. Check notifications.from and"
-                                + " notifications.smtp.username.",
-                        id,
-                        answer);
-                yield mail.putOff(true);
+            case UNEXPLAINED -> {
+                condition.refused(answer);
+                log.info("Notification {} was refused by the mail server ({}). It will be retried.", id, answer);
+                yield mail.accountRefused();
             }
             case OF_ANY_MAIL -> {
+                // An outage also fails first attempts, so it is noticed without these.
+                if (mayBeItsFault && mail.isRetry()) {
+                    condition.failedAgain(answer, failure);
+                    yield mail.unknownAgain();
+                }
                 condition.failed(answer, failure);
                 yield mail.unknown();
             }
         };
-    }
-
-    private MailResult keep(SendMail mail, SmtpAnswer answer) {
-        condition.refusedAccount(answer);
-        log.info(
-                "Notification {} was refused by the mail server ({}). It will be retried.",
-                mail.notice().id(),
-                answer);
-        return mail.accountRefused(refusals.isOutageWith(mail));
     }
 
     /** Takes no more mails, and waits a little for those under way; what is lost with them is sent again after the next start. */

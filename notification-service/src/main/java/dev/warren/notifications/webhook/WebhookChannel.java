@@ -49,7 +49,7 @@ final class WebhookChannel implements NotificationChannel {
             return switch (receiver.send(id.toString(), body(mail))) {
                 case ACCEPTED -> mail.accepted();
                 case REFUSED -> mail.refused();
-                case OBJECTED -> mail.putOff(true);
+                case OBJECTED -> mail.putOff();
                 case UNAVAILABLE -> mail.unknown();
             };
         } finally {

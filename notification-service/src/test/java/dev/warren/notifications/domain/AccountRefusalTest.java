@@ -23,15 +23,15 @@ class AccountRefusalTest {
     @Test
     void an_email_is_retried_at_least_every_quarter_of_an_hour_and_fails_after_five_days() {
         Instant now = START;
-        Notification state = decide(Sending.first(CONFIRMATION, now), MAIL.accountRefused(true), now)
+        Notification state = decide(Sending.first(CONFIRMATION, now), MAIL.accountRefused(), now)
                 .state();
         while (state instanceof Sending waiting) {
             assertThat(Duration.between(now, waiting.deadline()))
                     .isBetween(Duration.ofMinutes(1), Duration.ofMinutes(15));
             now = waiting.deadline();
             var retry = decide(waiting, MAIL.leftAlone(), now);
-            assertThat(retry.effects()).singleElement().matches(SendMail::wasAccountRefused);
-            state = decide(retry.state(), MAIL.accountRefused(true), now).state();
+            assertThat(retry.effects()).singleElement().matches(SendMail::isRetry);
+            state = decide(retry.state(), MAIL.accountRefused(), now).state();
         }
 
         assertThat(state).isInstanceOf(Failed.class);

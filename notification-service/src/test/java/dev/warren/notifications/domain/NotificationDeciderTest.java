@@ -72,7 +72,7 @@ class NotificationDeciderTest {
                     CONFIRMATION, START, sendingOf(state).attempts() + 1, now.plus(Duration.ofMinutes(minutes)), LATER);
             given(state)
                     .at(now)
-                    .when(MAIL.putOff(false))
+                    .when(MAIL.putOff())
                     .expectState(adaWithAddress(next))
                     .expectEffects();
             state = adaWithAddress(next);
@@ -90,14 +90,14 @@ class NotificationDeciderTest {
         var tooEarly = START.plus(Duration.ofDays(5)).minusSeconds(1);
         given(adaWithAddress(tried))
                 .at(tooEarly)
-                .when(MAIL.putOff(false))
+                .when(MAIL.putOff())
                 .expectDecided()
                 .expectEvents();
 
         var now = START.plus(Duration.ofDays(5));
         given(adaWithAddress(tried))
                 .at(now)
-                .when(MAIL.putOff(false))
+                .when(MAIL.putOff())
                 .expectState(adaWithAddress(new Failed(CONFIRMATION, NotificationFailure.REFUSED_BY_MAIL_SERVER, now)))
                 .expectPublished(failedEvent(CONFIRMATION, NotificationFailure.REFUSED_BY_MAIL_SERVER, now));
     }
@@ -107,7 +107,7 @@ class NotificationDeciderTest {
         var waited = new Sending(CONFIRMATION, START, 9_000, LATER);
         given(adaWithAddress(waited))
                 .at(START.plus(Duration.ofDays(30)))
-                .when(MAIL.putOff(false))
+                .when(MAIL.putOff())
                 .expectDecided()
                 .expectEvents();
     }
@@ -118,7 +118,7 @@ class NotificationDeciderTest {
         given(adaWithAddress(resting))
                 .when(DEADLINE)
                 .expectState(adaWithAddress(new Sending(CONFIRMATION, START, 3, LATER.plus(Sending.WINDOW))))
-                .expectEffects(MAIL);
+                .expectEffects(Fixtures.RETRY);
     }
 
     @Test

@@ -131,7 +131,7 @@ class NotificationTableTest {
             case "erased" -> Fixtures.ERASED;
             case "accepted" -> MAIL.accepted();
             case "refused" -> MAIL.refused();
-            case "put off" -> MAIL.putOff(false);
+            case "put off" -> MAIL.putOff();
             case "unknown" -> MAIL.unknown();
             case "deadline" -> Fixtures.DEADLINE;
             default -> throw new IllegalArgumentException(name);

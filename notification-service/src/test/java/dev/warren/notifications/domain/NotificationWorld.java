@@ -172,7 +172,7 @@ final class NotificationWorld {
             case ACCEPTED -> results.add(mail.accepted());
             case REFUSED -> results.add(mail.refused());
             case NOT_NOW -> results.add(mail.unknown());
-            case PUT_OFF -> results.add(mail.putOff(false));
+            case PUT_OFF -> results.add(mail.putOff());
             case REPLY_LOST -> results.add(mail.unknown());
         }
         if (fate == Fate.ACCEPTED || fate == Fate.REPLY_LOST) {
@@ -221,7 +221,7 @@ final class NotificationWorld {
                 .as("a confirmation after the cancellation")
                 .isFalse();
         assertThat(erased).as("a mail to an erased user").isFalse();
-        assertThat(mail).isEqualTo(new SendMail(notice, newest.name(), newest.email(), mail.since()));
+        assertThat(mail).isEqualTo(new SendMail(notice, newest.name(), newest.email(), mail.since(), mail.isRetry()));
     }
 
     private void hear(PublishedEvent event) {

@@ -1,18 +1,10 @@
 package dev.warren.notifications.mail;
 
 import static dev.warren.notifications.Fixtures.MAIL;
-import static dev.warren.notifications.Fixtures.START;
-import static dev.warren.notifications.Fixtures.TOTAL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.warren.events.Channel;
-import dev.warren.events.UserId;
-import dev.warren.notifications.Surroundings;
-import dev.warren.notifications.domain.Notice;
-import dev.warren.notifications.domain.NotificationInput.OrderConfirmed;
 import dev.warren.notifications.domain.NotificationSettings.SmtpSettings.Tls;
-import dev.warren.notifications.domain.SendMail;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
@@ -25,18 +17,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class AccountRefusalsIT {
 
-    private static final String UNLISTED = "550 5.7.0 Your plan has ended";
-
     @AutoClose
     private final ScriptedMailServer server = new ScriptedMailServer();
 
     @AutoClose("stop")
     private final SmtpMailer mailer = TestMailer.sendingTo(server.port());
-
-    private static SendMail to(UserId user) {
-        var order = new OrderConfirmed(Surroundings.newOrder(), user, TOTAL);
-        return new SendMail(Notice.of(order, Channel.EMAIL), "Ada", Surroundings.addressOf(user), START);
-    }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -51,88 +36,26 @@ class AccountRefusalsIT {
             .    | 550 The from address does not match a verified Sender Identity.
             RCPT | 504 5.5.2 <4f2a9c>: Helo command rejected: need fully-qualified hostname
             RCPT | 553 5.7.1 <shop@example.org>: Sender address rejected: not owned by user shop
-            RCPT | 450 4.7.25 Client host rejected: cannot find your hostname, [192.0.2.1]
+            RCPT | 550 relay not permitted
+            RCPT | 550 Unrouteable address
+            RCPT | 554 5.7.1 Relay access denied
+            RCPT | 550 5.1.90 Your message can't be sent because you've reached your daily limit
+            DATA | 554 Transaction failed
+            .    | 550 5.7.0 Your plan has ended
+            .    | 550 5.7.26 neither SPF nor DKIM
             """)
-    void the_first_email_is_kept_and_the_report_has_none_of_the_servers_words(String command, String reply) {
+    void the_email_is_kept_without_an_outage_and_the_report_has_none_of_the_servers_words(
+            String command, String reply) {
         server.answers(command, reply);
 
-        assertThat(mailer.perform(MAIL)).isEqualTo(MAIL.accountRefused(false));
+        assertThat(mailer.perform(MAIL)).isEqualTo(MAIL.accountRefused()).doesNotMatch(mailer::isOutage);
         assertThat(mailer.unavailableReason().orElseThrow())
-                .startsWith("SMTP_ACCOUNT_REFUSED")
+                .startsWith("SMTP_REFUSED")
                 .doesNotContain("@", reply.substring(reply.length() - 12));
 
         server.answersKindly();
         assertThat(mailer.perform(MAIL)).isEqualTo(MAIL.accepted());
         assertThat(mailer.unavailableReason()).isEmpty();
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            .    | 554 Message rejected: Message contains a virus
-            .    | 554 5.2.0 STOREDRV.Submission.Exception:InvalidRecipientsException
-            .    | 554 Message rejected: Illegal address
-            RCPT | 550 <SendAsDenied@example.org>: no such user
-            RCPT | 550 SendAsDenied@example.org is unknown
-            """)
-    void a_reply_about_one_email_still_fails_it(String command, String reply) {
-        server.answers(command, reply);
-
-        assertThat(mailer.perform(MAIL)).isEqualTo(MAIL.refused());
-    }
-
-    @Test
-    void the_server_is_unavailable_for_several_emails_but_not_for_the_retries_of_one() {
-        server.answers(".", "550 5.4.5 Daily user sending limit exceeded.");
-        for (int i = 0; i < 5; i++) {
-            assertThat(mailer.isOutage(mailer.perform(MAIL))).isFalse();
-        }
-
-        mailer.perform(to(Surroundings.newUser()));
-        assertThat(mailer.isOutage(mailer.perform(to(Surroundings.newUser())))).isTrue();
-    }
-
-    @Test
-    void after_the_same_refusal_for_three_recipients_emails_are_kept_until_one_is_accepted() {
-        server.answers(".", UNLISTED);
-        assertFailsForThreeRecipients();
-        assertThat(mailer.perform(MAIL)).isEqualTo(MAIL.accountRefused(false));
-
-        server.answers("RCPT", "550 5.1.1 no such user");
-        assertThat(mailer.perform(MAIL)).isEqualTo(MAIL.refused());
-
-        server.answersKindly();
-        assertThat(mailer.perform(MAIL)).isEqualTo(MAIL.accepted());
-        server.answers(".", UNLISTED);
-        assertThat(mailer.perform(MAIL)).isEqualTo(MAIL.refused());
-    }
-
-    @Test
-    void one_recipient_or_wrong_addresses_prove_nothing_about_the_account() {
-        server.answers("RCPT", "550 5.1.1 no such user");
-        assertFailsForThreeRecipients();
-        server.answersKindly();
-        server.answers(".", UNLISTED);
-
-        UserId user = Surroundings.newUser();
-        for (int i = 0; i < 5; i++) {
-            SendMail mail = to(user);
-            assertThat(mailer.perform(mail)).isEqualTo(mail.refused());
-        }
-    }
-
-    private void assertFailsForThreeRecipients() {
-        for (int i = 0; i < 3; i++) {
-            SendMail mail = to(Surroundings.newUser());
-            assertThat(mailer.perform(mail)).isEqualTo(mail.refused());
-        }
-    }
-
-    @Test
-    void an_email_that_was_kept_before_a_restart_is_kept_again() {
-        var kept = new SendMail(MAIL.notice(), MAIL.name(), MAIL.email(), START, true);
-        server.answers(".", UNLISTED);
-
-        assertThat(mailer.perform(kept)).isEqualTo(MAIL.accountRefused(false));
     }
 
     @Test

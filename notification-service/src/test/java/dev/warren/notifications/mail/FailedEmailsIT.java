@@ -113,6 +113,21 @@ class FailedEmailsIT {
     }
 
     @Test
+    void emails_that_are_being_retried_suspend_no_others() {
+        server.answers("RCPT", "550 relay not permitted");
+        UserId ada = newUser();
+        for (int i = 0; i < 25; i++) {
+            confirmed(ada);
+        }
+        await().until(() -> surroundings.count("notifications where is_account_refused") == 25);
+
+        assertThat(service.bean(MeterRegistry.class).get("warren.dependency.available").gauge().value()).isOne();
+        server.answersKindly();
+        surroundings.run("update notifications set deadline = now()");
+        awaitStatus("SENT", 25);
+    }
+
+    @Test
     void the_metrics_count_users_with_failed_and_late_emails() {
         UserId mistyped = newUser();
         confirmed(mistyped);

@@ -40,7 +40,7 @@ class MailChannelIT extends ChannelContract {
     protected void otherSide(Manner manner) {
         switch (manner) {
             case TAKES -> server.answersKindly();
-            case REFUSES -> server.answers(".", "554 5.7.1 spam");
+            case REFUSES -> server.answers(".", "554 5.6.0 malformed");
             case PUTS_OFF -> server.answers(".", "451 4.7.1 greylisted");
             case IS_BUSY -> server.answers(".", "451 4.3.0 disk full");
             case HANGS_UP -> server.answers(".", ScriptedMailServer.HANGS_UP);

@@ -121,8 +121,8 @@ class PostfixIT {
         mailer = TestMailer.sendingTo(withLogin(server.submission(), Tls.STARTTLS, PostfixServer.PASSWORD));
 
         assertThat(sendTo("nobody@example.org")).as("unknown, 550 5.1.1").isEqualTo(MAIL.refused());
-        assertThat(sendTo("greylisted@example.org")).isEqualTo(MAIL.putOff(false));
-        assertThat(sendTo("full@example.org")).isEqualTo(MAIL.putOff(false));
+        assertThat(sendTo("greylisted@example.org")).isEqualTo(MAIL.putOff());
+        assertThat(sendTo("full@example.org")).isEqualTo(MAIL.putOff());
         assertThat(sendTo("jörg@elsewhere.example")).as("with SMTPUTF8").isEqualTo(MAIL.accepted());
         assertThat(sendTo("ada@straße.example")).isEqualTo(MAIL.accepted());
         await().untilAsserted(() ->
@@ -138,9 +138,9 @@ class PostfixIT {
         assertThat(mailer.perform(MAIL)).as(server::log).isEqualTo(MAIL.accepted());
         assertThat(sendTo("ada@elsewhere.example"))
                 .as("relay access denied, 554 5.7.1")
-                .isEqualTo(MAIL.putOff(true));
+                .isEqualTo(MAIL.accountRefused());
         assertThat(mailer.unavailableReason())
-                .hasValueSatisfying(it -> assertThat(it).startsWith("SMTP_SENDER_REFUSED"));
+                .hasValueSatisfying(it -> assertThat(it).startsWith("SMTP_REFUSED"));
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.warren.notifications.mail;
 
 import static dev.warren.notifications.Fixtures.CONFIRMATION;
 import static dev.warren.notifications.Fixtures.MAIL;
+import static dev.warren.notifications.Fixtures.RETRY;
 import static dev.warren.notifications.Fixtures.START;
 import static dev.warren.notifications.mail.ScriptedMailServer.HANGS_UP;
 import static dev.warren.notifications.mail.ScriptedMailServer.SAYS_NOTHING;
@@ -41,14 +42,14 @@ class SmtpMailerIT {
 
     @ParameterizedTest(name = "{1} to {0}")
     @CsvSource({
-        "RCPT, 550 no such user",
         "RCPT, 550 5.1.1 no such user",
-        "RCPT, 550 5.4.1 no such user",
+        "RCPT, 550 5.1.2 no such domain",
         "RCPT, 501 5.1.3 what is this",
+        "RCPT, 551 5.1.6 moved",
+        "RCPT, 556 5.1.10 null MX",
         "RCPT, 550 5.2.1 closed",
-        "DATA, 554 no",
-        "., 554 spam",
-        "., 554 5.7.1 spam"
+        "., 552 5.3.4 too big",
+        "., 554 5.6.0 malformed"
     })
     void a_mail_that_will_never_be_taken_is_refused(String command, String answer) {
         server.answers(command, answer);
@@ -80,24 +81,39 @@ class SmtpMailerIT {
 
     @ParameterizedTest(name = "{1} to {0}")
     @CsvSource({
-        "RCPT, 450 greylisted, false",
-        "RCPT, 451 4.7.1 greylisted, false",
-        "RCPT, 450 4.1.2 domain not found, false",
-        "RCPT, 552 mailbox full, false",
-        "RCPT, 552 5.2.2 mailbox full, false",
-        "RCPT, 554 5.7.1 relay access denied, true",
-        "RCPT, 554 go away, true",
-        "., 451 4.7.1 greylisted, false",
-        "., 550 5.7.26 neither SPF nor DKIM, true"
+        "RCPT, 450 greylisted",
+        "RCPT, 451 4.7.1 greylisted",
+        "RCPT, 450 4.1.2 domain not found",
+        "RCPT, 450 4.2.1 receiving too fast",
+        "RCPT, 552 mailbox full",
+        "RCPT, 552 5.2.2 mailbox full",
+        "., 451 4.7.1 greylisted"
     })
-    void a_mail_that_is_refused_for_the_time_being_is_put_off(String command, String answer, boolean blamesSender) {
+    void a_mail_that_is_refused_for_the_time_being_is_put_off(String command, String answer) {
         server.answers(command, answer);
-        assertThat(mailer.perform(MAIL)).isEqualTo(MAIL.putOff(blamesSender));
-        assertThat(mailer.isOutage(MAIL.putOff(blamesSender))).isEqualTo(blamesSender);
+        assertThat(mailer.perform(MAIL)).isEqualTo(MAIL.putOff()).doesNotMatch(mailer::isOutage);
 
         server.answersKindly();
         assertThat(mailer.perform(MAIL)).isEqualTo(MAIL.accepted());
         assertThat(mailer.unavailableReason()).isEmpty();
+    }
+
+    @ParameterizedTest(name = "{1} to {0}")
+    @CsvSource({"RCPT, 451 4.3.0 lookup failure", "RCPT, 421 too busy", "., 451 filter crashed", "., " + HANGS_UP})
+    void a_failure_that_the_email_may_cause_counts_as_an_outage_only_once(String command, String answer) {
+        server.answers(command, answer);
+
+        assertThat(mailer.perform(MAIL)).matches(mailer::isOutage);
+        assertThat(mailer.perform(RETRY)).isEqualTo(MAIL.unknownAgain()).doesNotMatch(mailer::isOutage);
+        assertThat(mailer.unavailableReason().orElseThrow()).startsWith("SMTP_TRANSFER_FAILED");
+    }
+
+    @ParameterizedTest(name = "{1} to {0}")
+    @CsvSource({"GREETING, 421 too busy", "MAIL, 451 later", "MAIL, 550 who are you", "MAIL, " + HANGS_UP})
+    void a_failure_before_the_recipient_is_an_outage_for_a_retry_too(String command, String answer) {
+        server.answers(command, answer);
+
+        assertThat(mailer.perform(RETRY)).isEqualTo(MAIL.unknown()).matches(mailer::isOutage);
     }
 
     @ParameterizedTest
