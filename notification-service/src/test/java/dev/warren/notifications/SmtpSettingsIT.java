@@ -41,6 +41,7 @@ class SmtpSettingsIT {
                 "username", "shop",
                 "password-file", "/run/secrets/smtp",
                 "login", "xoauth2",
+                "connections", "8",
                 "timeout", "5s"))) {
             assertThat(service.getBean(SmtpSettings.class))
                     .isEqualTo(new SmtpSettings(
@@ -60,7 +61,7 @@ class SmtpSettingsIT {
     @Test
     void a_service_that_would_show_a_password_to_everybody_does_not_start() {
         assertThatThrownBy(() -> started(
-                        Map.of("host", "smtp.example.com", "port", "25", "username", "shop", "password", "secret")))
+                        Map.of("host", "smtp.example.com", "tls", "none", "username", "shop", "password", "secret")))
                 .hasStackTraceContaining(
                         "SMTP_PASSWORD_IN_CLEAR: notifications.smtp.tls must be starttls (port 587) or implicit (port 465)")
                 .satisfies(refused -> assertThat(refused.toString()).doesNotContain("secret"));

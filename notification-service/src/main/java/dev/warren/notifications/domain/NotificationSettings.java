@@ -44,9 +44,11 @@ public record NotificationSettings(
      * @param timeout the timeout for connecting, for each reply and for each write, 100 ms to 15 min; if unset, these
      *     are 30 s, 10 min and 3 min. A short timeout can cause duplicates, because the server may already have
      *     accepted the email
-     * @param connections the maximum number of open connections, 1 to 64
+     * @param connections the maximum number of open connections, 1 to 64; if unset, 8, or 1 for a host of Microsoft
+     *     365, which allows a mailbox only three
      * @param tls {@code implicit} uses TLS from the start (usually port 465); {@code starttls} requires STARTTLS
-     *     (usually port 587); {@code none} does not encrypt
+     *     (usually port 587); {@code none} does not encrypt. It is required unless the host is {@code localhost} or a
+     *     loopback address, where the default is {@code none}
      * @param caFile a PEM file with the CA certificates that verify the server's certificate; if unset, the JVM's trust
      *     store is used
      * @param username the SMTP user name; if unset, the service does not authenticate
@@ -60,8 +62,8 @@ public record NotificationSettings(
             @Bindable(defaultValue = "127.0.0.1") String host,
             @Bindable(defaultValue = "1025") int port,
             @Nullable Duration timeout,
-            @Bindable(defaultValue = "8") int connections,
-            @Bindable(defaultValue = "none") Tls tls,
+            @Nullable Integer connections,
+            @Nullable Tls tls,
             @Nullable Path caFile,
             @Nullable String username,
             @Nullable String password,
@@ -86,7 +88,9 @@ public record NotificationSettings(
 
         public SmtpSettings {
             Settings.between("notifications.smtp.port", port, 1, 65_535);
-            Settings.between("notifications.smtp.connections", connections, 1, 64);
+            if (connections != null) {
+                Settings.between("notifications.smtp.connections", connections, 1, 64);
+            }
             if (timeout != null) {
                 Settings.between("notifications.smtp.timeout", timeout, Duration.ofMillis(100), Duration.ofMinutes(15));
             }
@@ -99,14 +103,26 @@ public record NotificationSettings(
                                                 + " %s set and the number of password settings was %s")
                                         .formatted(username == null ? "was not" : "was", passwords));
             }
-            if (username != null
-                    && tls == Tls.NONE
-                    && !LOOPBACK.matcher(host.toLowerCase(Locale.ROOT)).matches()) {
+            boolean isRemote = !LOOPBACK.matcher(host.toLowerCase(Locale.ROOT)).matches();
+            if (isRemote && tls == null) {
+                throw new ConfigurationException(
+                        ("SMTP_TLS: notifications.smtp.tls must be set, because %s is not this machine. Set"
+                                        + " NOTIFICATIONS_SMTP_TLS to starttls (port 587) or implicit (port 465), or to"
+                                        + " none to send emails unencrypted")
+                                .formatted(host));
+            }
+            if (isRemote && tls == Tls.NONE && username != null) {
                 throw new ConfigurationException(
                         "SMTP_PASSWORD_IN_CLEAR: notifications.smtp.tls must be starttls (port 587) or implicit (port 465) when"
                                 + " notifications.smtp.username is set, but was none, and %s is not this machine"
                                         .formatted(host));
             }
+        }
+
+        /** Microsoft 365's three connections must suffice for two instances and Alertmanager. */
+        public int maxConnections() {
+            int byDefault = host.toLowerCase(Locale.ROOT).endsWith(".office365.com") ? 1 : 8;
+            return Objects.requireNonNullElse(connections, byDefault);
         }
 
         @Override

@@ -64,11 +64,11 @@ public final class SmtpMailer implements NotificationChannel {
                 sessions,
                 new SmtpLogin(settings.smtp(), clock),
                 new Greetings(settings.smtp(), condition, timer),
-                settings.smtp().connections());
+                settings.smtp().maxConnections());
         this.renewals = new Renewals(rights, clock, timer);
         this.clock = clock;
         this.threads = Executors.newFixedThreadPool(
-                settings.smtp().connections(),
+                settings.smtp().maxConnections(),
                 Thread.ofPlatform().name("smtp-", 0).daemon().factory());
     }
 
