@@ -108,9 +108,8 @@ public final class MailTemplates {
         values.put("payment", phrase(Phrase.payment(notice), values));
         values.put("reason", "");
         values.put("refund", "");
-        if (hasRefusalPhrases && notice.refusalCode() instanceof String code) {
+        if (hasRefusalPhrases && Phrase.refusalFile(notice) instanceof String own) {
             // Says nothing about money: after a restore, a refused order can have been paid.
-            String own = Phrase.refusalFile(code);
             values.put(
                     "reason",
                     fill(templates.containsKey(own) ? own : Phrase.REFUSED.file(), values)
@@ -132,8 +131,8 @@ public final class MailTemplates {
         return new MailText(subject, lines(kind + ".txt", values), lines(LAYOUT, html));
     }
 
-    private String phrase(Phrase phrase, Map<String, String> values) {
-        return fill(phrase.file(), values).strip();
+    private String phrase(@Nullable Phrase phrase, Map<String, String> values) {
+        return phrase == null ? "" : fill(phrase.file(), values).strip();
     }
 
     private String items(Notice notice, String file, UnaryOperator<String> text) {

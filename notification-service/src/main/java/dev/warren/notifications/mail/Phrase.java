@@ -4,6 +4,7 @@ import dev.warren.events.ApprovalEvent;
 import dev.warren.events.CancellationReason;
 import dev.warren.notifications.domain.Notice;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** A part of an email that depends on the order. Each has a template. */
 enum Phrase {
@@ -31,6 +32,17 @@ enum Phrase {
         return "phrase-refused-" + code + ".txt";
     }
 
+    /** Returns the most specific file for an order that was not approved, or null for any other order. */
+    static @Nullable String refusalFile(Notice notice) {
+        if (notice.refusalCode() instanceof String code) {
+            return refusalFile(code);
+        }
+        if (notice.reason() == CancellationReason.APPROVAL_TIMEOUT) {
+            return REFUSED_TIMEOUT.file();
+        }
+        return notice.reason() == CancellationReason.APPROVAL_REFUSED ? REFUSED.file() : null;
+    }
+
     static boolean isRefusalFile(String name) {
         return name.matches("phrase-refused(-" + ApprovalEvent.NAME + ")?\\.txt");
     }
@@ -39,27 +51,36 @@ enum Phrase {
         return notice.total().isZero() ? FREE : PAID;
     }
 
-    static Phrase reason(CancellationReason reason, boolean byStaff) {
+    /** Returns null for an unknown reason, about which the email then says nothing, in any language. */
+    static @Nullable Phrase reason(CancellationReason reason, boolean byStaff) {
         return switch (reason) {
             case UNKNOWN_USER -> UNKNOWN_USER;
             case INSUFFICIENT_CREDIT -> INSUFFICIENT_CREDIT;
             case CURRENCY_MISMATCH -> CURRENCY_MISMATCH;
             case CREDIT_TIMEOUT -> CREDIT_TIMEOUT;
-            case PAYMENT_TIMEOUT -> PAYMENT_TIMEOUT;
+            case PAYMENT_TIMEOUT, PAYMENT_ABANDONED -> PAYMENT_TIMEOUT;
             case PAYMENT_DECLINED -> PAYMENT_DECLINED;
+            // Events of format 13 or earlier give this reason for staff too.
             case BY_CUSTOMER -> byStaff ? BY_STAFF : BY_CUSTOMER;
-            case BY_STAFF, APPROVAL_REFUSED, APPROVAL_TIMEOUT, UNRECOGNIZED -> BY_STAFF;
-            case PAYMENT_ABANDONED -> PAYMENT_TIMEOUT;
+            // An approval's reason is asked for only if the shop's folder has no phrase for a refusal.
+            case BY_STAFF, APPROVAL_REFUSED, APPROVAL_TIMEOUT -> BY_STAFF;
+            case UNRECOGNIZED -> null;
         };
     }
 
     /** The cancellation event does not state whether a payment was captured, or was refunded before. */
     static Phrase refund(CancellationReason reason, boolean isFree) {
         return switch (reason) {
-            case UNKNOWN_USER, INSUFFICIENT_CREDIT, CURRENCY_MISMATCH, PAYMENT_DECLINED -> NOT_CHARGED;
-            // After a restore of its database, order-service can wait for the credit of a paid order.
-            case APPROVAL_REFUSED, APPROVAL_TIMEOUT, PAYMENT_ABANDONED -> NOT_CHARGED;
-            case CREDIT_TIMEOUT, PAYMENT_TIMEOUT, BY_CUSTOMER, BY_STAFF, UNRECOGNIZED -> isFree ? NOT_CHARGED : REFUND;
+            case UNKNOWN_USER, INSUFFICIENT_CREDIT, CURRENCY_MISMATCH, PAYMENT_DECLINED, PAYMENT_ABANDONED ->
+                NOT_CHARGED;
+            // After a restore of its database, order-service can wait for the credit or approval of a paid order.
+            case CREDIT_TIMEOUT,
+                    APPROVAL_REFUSED,
+                    APPROVAL_TIMEOUT,
+                    PAYMENT_TIMEOUT,
+                    BY_CUSTOMER,
+                    BY_STAFF,
+                    UNRECOGNIZED -> isFree ? NOT_CHARGED : REFUND;
         };
     }
 }

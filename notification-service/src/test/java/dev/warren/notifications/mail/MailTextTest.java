@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class MailTextTest {
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "UNRECOGNIZED")
     void every_reason_of_a_cancellation_is_said_in_words(CancellationReason reason) {
         var notice = new Notice(
                 Fixtures.CANCELLATION.id(),
@@ -39,22 +39,36 @@ class MailTextTest {
                 reason);
         var text = MailTemplates.bundled().render(notice, "Ada");
         assertThat(text.plain())
-                .containsPattern("is cancelled\\. [A-Z][^.{]+\\.\n")
+                .containsPattern("is cancelled\\.( [A-Z][^.{\n]+\\.)+\n")
                 .doesNotContain(reason.name());
         assertThat(text.html()).doesNotContain("{").doesNotContain(reason.name());
         assertThat(text.subject()).doesNotContain("\n");
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = "APPROVAL_.*")
     void a_cancellation_promises_only_a_refund_that_can_still_be_owed(CancellationReason reason) {
         var text = mailAbout(new OrderEvent.OrderCancelled(ORDER, ADA, TOTAL, reason));
-        boolean mayBePaid = reason == BY_CUSTOMER || reason.name().endsWith("_TIMEOUT");
+        boolean mayBePaid = reason.name().matches("BY_.*|.*_TIMEOUT|UNRECOGNIZED");
 
         assertThat(List.of(text.plain(), text.html()))
                 .allSatisfy(it -> assertThat(it)
                         .contains(mayBePaid ? "that you have not got back yet" : "You have not been charged")
                         .doesNotContain(mayBePaid ? "not been charged" : "refund"));
+    }
+
+    @Test
+    void an_unknown_reason_is_left_out() {
+        var text = mailAbout(new OrderEvent.OrderCancelled(ORDER, ADA, TOTAL, CancellationReason.UNRECOGNIZED, true));
+
+        assertThat(text.plain()).containsPattern("Your order is cancelled\\. *\n");
+    }
+
+    @Test
+    void an_abandoned_payment_is_not_reported_as_declined() {
+        var text = mailAbout(new OrderEvent.OrderCancelled(ORDER, ADA, TOTAL, CancellationReason.PAYMENT_ABANDONED));
+
+        assertThat(text.plain()).contains("could not be completed in time").doesNotContain("declined");
     }
 
     @Test

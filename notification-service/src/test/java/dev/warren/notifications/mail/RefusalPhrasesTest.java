@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.events.CancellationReason;
 import dev.warren.events.Channel;
+import dev.warren.events.OrderEvent;
 import dev.warren.notifications.Fixtures;
 import dev.warren.notifications.domain.Notice;
+import dev.warren.notifications.domain.NotificationDecider;
 import dev.warren.notifications.domain.NotificationInput.OrderCancelled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +45,30 @@ class RefusalPhrasesTest {
 
         assertThat(text.plain()).contains(phrase).doesNotContain("staff", "refund", "charged");
         assertThat(text.html()).contains(phrase).doesNotContain("staff", "refund", "charged");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "BY_STAFF, , ",
+        "APPROVAL_REFUSED, out-of-stock, out-of-stock",
+        "APPROVAL_REFUSED, , any",
+        "APPROVAL_TIMEOUT, timeout, timeout",
+        "APPROVAL_TIMEOUT, , timeout"
+    })
+    void an_exact_reason_gives_the_same_email_as_the_event_of_an_earlier_release(
+            CancellationReason reason, @Nullable String header, @Nullable String earlierCode) throws IOException {
+        var input = new NotificationDecider(Channel.EMAIL, Fixtures.ADDRESS_DEADLINE)
+                .toInput(
+                        new OrderEvent.OrderCancelled(Fixtures.ORDER, Fixtures.ADA, Fixtures.TOTAL, reason, true),
+                        3,
+                        header == null ? Map.of() : Map.of("order-refusal-code", header));
+        Files.writeString(folder.resolve("phrase-by-staff.txt"), "Wir haben storniert.");
+        Files.writeString(folder.resolve("phrase-refund.txt"), "Wir erstatten, was Sie bezahlt haben.");
+
+        for (var templates : List.of(MailTemplates.bundled(), new MailTemplates(new MailTemplates.Wording(folder)))) {
+            assertThat(templates.render(Notice.of((OrderCancelled) input, Channel.EMAIL), "Ada"))
+                    .isEqualTo(templates.render(refused(earlierCode), "Ada"));
+        }
     }
 
     @Test
