@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -22,6 +23,12 @@ final class UnsentEmailMeters {
 
     private static final Logger log = LoggerFactory.getLogger(UnsentEmailMeters.class);
 
+    private static final List<NotificationFailure> REASONS = List.of(
+            NotificationFailure.UNKNOWN_USER,
+            NotificationFailure.ERASED_USER,
+            NotificationFailure.NO_ADDRESS,
+            NotificationFailure.REFUSED_BY_MAIL_SERVER);
+
     private final UnsentEmails emails;
     private final Clock clock;
     private volatile boolean isFailing;
@@ -31,7 +38,7 @@ final class UnsentEmailMeters {
     UnsentEmailMeters(UnsentEmails emails, Clock clock, MeterRegistry meters) {
         this.emails = emails;
         this.clock = clock;
-        for (NotificationFailure reason : NotificationFailure.values()) {
+        for (NotificationFailure reason : REASONS) {
             Gauge.builder("warren.notifications.failed", () -> failed.getOrDefault(reason, 0L))
                     .description("Number of users for whom a notification has failed in the last hour")
                     .tag("reason", reason.name())

@@ -33,6 +33,9 @@ public record NotificationSettings(
         SmtpSettings smtp) {
 
     public NotificationSettings {
+        if (channel != Channel.EMAIL && channel != Channel.RECORD) {
+            throw new ConfigurationException("notifications.channel must be email or record but was " + channel);
+        }
         Settings.between("notifications.address-deadline", addressDeadline, Duration.ofMillis(10), Duration.ofDays(30));
     }
 
