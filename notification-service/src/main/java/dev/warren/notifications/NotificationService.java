@@ -40,7 +40,8 @@ public final class NotificationService {
                     "order.free-cancelled.v1",
                     "payment.settling.v1",
                     "payment.refund-succeeded.v1",
-                    "payment.refund-failed.v1"));
+                    "payment.refund-failed.v1",
+                    "payment.refund-cancelled.v1"));
 
     public static void main(String[] arguments) {
         Micronaut.run(NotificationService.class, arguments);

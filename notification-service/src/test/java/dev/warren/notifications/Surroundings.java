@@ -10,6 +10,7 @@ import dev.warren.events.EventContract;
 import dev.warren.events.NotificationEvent;
 import dev.warren.events.OrderEvent;
 import dev.warren.events.OrderId;
+import dev.warren.events.PaymentStep;
 import dev.warren.events.UserEvent;
 import dev.warren.events.UserId;
 import dev.warren.local.MailSink;
@@ -34,6 +35,7 @@ public final class Surroundings extends TestSurroundings {
 
     private static final Participant USERS = new Participant("user-service", "user", Set.of());
     private static final Participant ORDERS = new Participant("order-service", "order", Set.of());
+    private static final Participant PAYMENTS = new Participant("payment-service", "payment", Set.of());
     private static final Participant WITNESS =
             new Participant("witness-service", "witness", Set.of("notification.sent.v1", "notification.failed.v1"));
 
@@ -44,7 +46,10 @@ public final class Surroundings extends TestSurroundings {
 
     public Surroundings() {
         super(vhost -> Definitions.of(
-                vhost, List.of(USERS, ORDERS, WITNESS, NotificationService.PARTICIPANT), WITNESS.consumes(), Set.of()));
+                vhost,
+                List.of(USERS, ORDERS, PAYMENTS, WITNESS, NotificationService.PARTICIPANT),
+                WITNESS.consumes(),
+                Set.of()));
     }
 
     @Override
@@ -80,12 +85,16 @@ public final class Surroundings extends TestSurroundings {
         publish(messageOf(event, 3).withHeaders(Map.of("order-refusal-code", code)));
     }
 
+    public void publish(PaymentStep step, long sequence) {
+        publish(messageOf(step, sequence));
+    }
+
     public Message confirmation(OrderId order, UserId user) {
         return messageOf(new OrderEvent.OrderConfirmed(order, user, Fixtures.TOTAL), 3);
     }
 
     private static Message messageOf(Event event, long sequence) {
-        var speaker = event instanceof UserEvent ? USERS : ORDERS;
+        var speaker = event instanceof UserEvent ? USERS : event instanceof PaymentStep ? PAYMENTS : ORDERS;
         var said = new PublishedEvent(event, sequence, Instant.now().truncatedTo(ChronoUnit.MILLIS));
         return new EventMessages<>(speaker, EventContract.PERSONAL).write(said, null, SpanContext.getInvalid());
     }

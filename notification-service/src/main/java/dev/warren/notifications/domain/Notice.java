@@ -9,7 +9,10 @@ import dev.warren.events.UserId;
 import dev.warren.notifications.domain.NotificationInput.OrderCancelled;
 import dev.warren.notifications.domain.NotificationInput.OrderConfirmed;
 import dev.warren.notifications.domain.NotificationInput.PaymentNews;
+import dev.warren.notifications.domain.NotificationInput.RefundCancelled;
+import dev.warren.notifications.domain.NotificationInput.SendAgain;
 import java.util.List;
+import java.util.UUID;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param byStaff whether support or an operator cancelled the order
  * @param items of a confirmation whose event lists them; otherwise empty
  * @param refusalCode null unless an approver or the approval deadline cancelled the order
+ * @param resendKey identifies the request that created this copy, if that had an idempotency key; otherwise null
  */
 public record Notice(
         NotificationId id,
@@ -32,7 +36,8 @@ public record Notice(
         @Nullable CancellationReason reason,
         boolean byStaff,
         List<OrderItem> items,
-        @Nullable String refusalCode) {
+        @Nullable String refusalCode,
+        @Nullable UUID resendKey) {
 
     public Notice(
             NotificationId id,
@@ -44,7 +49,7 @@ public record Notice(
             @Nullable CancellationReason reason,
             boolean byStaff,
             List<OrderItem> items) {
-        this(id, orderId, userId, topic, channel, total, reason, byStaff, items, null);
+        this(id, orderId, userId, topic, channel, total, reason, byStaff, items, null, null);
     }
 
     public Notice(
@@ -84,7 +89,8 @@ public record Notice(
                 it.reason(),
                 it.byStaff(),
                 List.of(),
-                it.refusalCode());
+                it.refusalCode(),
+                null);
     }
 
     static Notice of(PaymentNews news, Channel channel) {
@@ -98,10 +104,25 @@ public record Notice(
                 null);
     }
 
+    static Notice of(RefundCancelled it, Channel channel) {
+        return of(new PaymentNews(it.orderId(), it.userId(), it.topic(), it.amount()), channel);
+    }
+
     /** Under an id of its own, or the recipient's side would drop it as one that it has. */
-    Notice again(Topic copy) {
+    Notice again(SendAgain request) {
+        Topic copy = request.topic();
         return new Notice(
-                id(orderId, copy), orderId, userId, copy, channel, total, reason, byStaff, items, refusalCode);
+                id(orderId, copy),
+                orderId,
+                userId,
+                copy,
+                channel,
+                total,
+                reason,
+                byStaff,
+                items,
+                refusalCode,
+                request.key());
     }
 
     public static NotificationId id(OrderId order, Topic topic) {

@@ -115,6 +115,6 @@ public sealed interface Notification {
 
     record Failed(Notice notice, NotificationFailure reason, Instant since) implements Notification {}
 
-    /** A confirmation that a cancellation has overtaken. */
+    /** An email that is {@linkplain Recipient#isOutdated outdated}, or the record of a cancelled refund. */
     record Skipped(Notice notice, Instant since) implements Notification {}
 }

@@ -14,9 +14,11 @@ import dev.warren.messaging.Decision.Decided;
 import dev.warren.messaging.Decision.Ignored;
 import dev.warren.notifications.domain.NotificationInput.AboutMail;
 import dev.warren.notifications.domain.NotificationInput.ContactHeard;
+import dev.warren.notifications.domain.NotificationInput.Further;
 import dev.warren.notifications.domain.NotificationInput.OrderCancelled;
 import dev.warren.notifications.domain.NotificationInput.OrderConfirmed;
 import dev.warren.notifications.domain.NotificationInput.PaymentNews;
+import dev.warren.notifications.domain.NotificationInput.RefundCancelled;
 import dev.warren.notifications.domain.NotificationInput.UserErased;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Takes each input to the notifications that it is about; {@link NotificationTable} decides what becomes of each. */
@@ -72,11 +75,15 @@ public final class NotificationDecider implements Decider<UserId, Recipient, Not
             case PaymentStep.PaymentSettling it -> news(it, Topic.Kind.PAYMENT_SETTLING, sequence);
             case PaymentStep.RefundSucceeded it -> news(it, Topic.Kind.REFUND_SUCCEEDED, sequence);
             case PaymentStep.RefundFailed it -> news(it, Topic.Kind.REFUND_FAILED, sequence);
+            case PaymentStep.RefundCancelled it ->
+                new RefundCancelled(
+                        it.orderId(), it.userId(), new Topic(Topic.Kind.REFUND_FAILED, sequence, 0), it.amount());
             default ->
                 throw new IllegalArgumentException("notification-service does not consume "
                         + event.getClass().getSimpleName()
                         + "; it consumes only user events, OrderConfirmed, OrderCancelled,"
-                        + " FreeOrderConfirmed, FreeOrderCancelled, PaymentSettling, RefundSucceeded and RefundFailed");
+                        + " FreeOrderConfirmed, FreeOrderCancelled, PaymentSettling, RefundSucceeded, RefundFailed"
+                        + " and RefundCancelled");
         };
     }
 
@@ -105,6 +112,7 @@ public final class NotificationDecider implements Decider<UserId, Recipient, Not
             case OrderConfirmed order ->
                 tell(recipient, List.of(Notice.id(order.orderId(), Topic.ORDER_CONFIRMED)), order, now);
             case OrderCancelled order -> tell(recipient, touchedBy(order, recipient), order, now);
+            case Further mail -> tell(recipient, touchedBy(mail, recipient), mail, now);
             case AboutMail mail -> tell(recipient, List.of(Notice.id(mail.orderId(), mail.topic())), mail, now);
         };
     }
@@ -121,6 +129,16 @@ public final class NotificationDecider implements Decider<UserId, Recipient, Not
         return recipient.notifications().containsKey(confirmation)
                 ? List.of(cancellation, confirmation)
                 : List.of(cancellation);
+    }
+
+    /** The email itself, and then those of its order that wait for an address, which it may make outdated. */
+    private static List<NotificationId> touchedBy(Further mail, Recipient recipient) {
+        var waiting = recipient.waiting().stream()
+                .filter(it -> it.notice().orderId().equals(mail.orderId()))
+                .map(Notification::id);
+        return Stream.concat(Stream.of(Notice.id(mail.orderId(), mail.topic())), waiting)
+                .distinct()
+                .toList();
     }
 
     private Decision<Recipient, SendMail> tell(

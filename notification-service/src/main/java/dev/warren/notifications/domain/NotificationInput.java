@@ -6,6 +6,7 @@ import dev.warren.events.OrderId;
 import dev.warren.events.OrderItem;
 import dev.warren.events.UserId;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,14 @@ public sealed interface NotificationInput {
                     .distinct()
                     .map(it -> Notice.id(orderId(), it));
         }
+
+        /** Whether it looks at all of the order's notifications, because the ids of the other refunds are unknown. */
+        default boolean touchesRefunds() {
+            return this instanceof AboutMail it
+                    && !(this instanceof MailResult)
+                    && (it.topic().kind() == Topic.Kind.REFUND_SUCCEEDED
+                            || it.topic().kind() == Topic.Kind.REFUND_FAILED);
+        }
     }
 
     /** About one notification. */
@@ -47,8 +56,20 @@ public sealed interface NotificationInput {
 
     record PaymentNews(OrderId orderId, UserId userId, Topic topic, Money amount) implements Further {}
 
-    /** @param topic of the copy */
-    record SendAgain(OrderId orderId, UserId userId, Topic topic) implements Further {}
+    /** The shop has cancelled a refund. It is recorded as a failed refund whose email is skipped. */
+    record RefundCancelled(OrderId orderId, UserId userId, Topic topic, Money amount) implements Further {}
+
+    /**
+     * Creates a copy of an email.
+     *
+     * @param topic of the copy
+     * @param key as {@link Notice#resendKey}
+     */
+    record SendAgain(
+            OrderId orderId,
+            UserId userId,
+            Topic topic,
+            @Nullable UUID key) implements Further {}
 
     /** What order-service says. It repeats what the order costs, which never changes. */
     sealed interface OrderNews extends AboutOrder {

@@ -31,6 +31,7 @@ import dev.warren.notifications.domain.NotificationInput.OrderCancelled;
 import dev.warren.notifications.domain.NotificationInput.OrderConfirmed;
 import dev.warren.notifications.domain.NotificationInput.OrderNews;
 import dev.warren.notifications.domain.NotificationInput.PaymentNews;
+import dev.warren.notifications.domain.NotificationInput.RefundCancelled;
 import dev.warren.notifications.domain.NotificationInput.SendAgain;
 import dev.warren.notifications.domain.NotificationInput.UserNews;
 import java.time.Duration;
@@ -72,9 +73,10 @@ final class NotificationTable {
         return switch (state) {
             case null ->
                 switch (input) {
-                    case OrderConfirmed order -> confirm(order, recipient, now);
+                    case OrderConfirmed order -> tellUnlessOutdated(Notice.of(order, channel), recipient, now);
                     case OrderCancelled order -> cancel(order, recipient, now);
-                    case PaymentNews news -> tellUnlessOver(Notice.of(news, channel), recipient, now);
+                    case PaymentNews news -> tellUnlessOutdated(Notice.of(news, channel), recipient, now);
+                    case RefundCancelled news -> become(new Skipped(Notice.of(news, channel), now));
                     case SendAgain wish -> sendAgain(wish, recipient, now);
                     case UserNews news -> ignore();
                     case MailResult result -> impossible(result, "there is no such notification");
@@ -83,8 +85,8 @@ final class NotificationTable {
             case WaitingForAddress it ->
                 switch (input) {
                     case OrderConfirmed again -> ignore();
-                    case Further again -> ignore();
-                    case OrderCancelled order -> isOvertaken(it, recipient) ? skip(it, now) : ignore();
+                    case Further news -> recipient.isOutdated(it.notice()) ? skip(it, now) : ignore();
+                    case OrderCancelled order -> recipient.isOutdated(it.notice()) ? skip(it, now) : ignore();
                     case UserNews news -> tell(it.notice(), recipient, now);
                     case MailResult result ->
                         impossible(result, "the notification is still waiting for an email address and was never sent");
@@ -119,30 +121,20 @@ final class NotificationTable {
         };
     }
 
-    private Decision<Notification, SendMail> confirm(OrderConfirmed order, Recipient recipient, Instant now) {
-        var notice = Notice.of(order, channel);
-        return recipient.knowsOfCancellation(order.orderId())
-                ? become(new Skipped(notice, now))
-                : tell(notice, recipient, now);
-    }
-
-    /** That a debit takes days is no news once the order has ended. */
-    private Decision<Notification, SendMail> tellUnlessOver(Notice notice, Recipient recipient, Instant now) {
-        boolean hasEnded = recipient.knowsOfCancellation(notice.orderId())
-                || recipient.notification(notice.orderId(), Topic.ORDER_CONFIRMED) != null;
-        return hasEnded && notice.topic().kind() == Topic.Kind.PAYMENT_SETTLING
-                ? become(new Skipped(notice, now))
-                : tell(notice, recipient, now);
+    private Decision<Notification, SendMail> tellUnlessOutdated(Notice notice, Recipient recipient, Instant now) {
+        return recipient.isOutdated(notice) ? become(new Skipped(notice, now)) : tell(notice, recipient, now);
     }
 
     private Decision<Notification, SendMail> sendAgain(SendAgain wish, Recipient recipient, Instant now) {
         var first = recipient.notification(wish.orderId(), wish.topic().copy(0));
-        if (first == null || !(first instanceof Sent || first instanceof Failed) || isOvertaken(first, recipient)) {
+        if (first == null
+                || !(first instanceof Sent || first instanceof Failed)
+                || recipient.isOutdated(first.notice())) {
             return Decision.reject(
                     "the email cannot be resent because it is still being sent or no longer applies to the order");
         }
         return recipient.contact() instanceof Contact.Known
-                ? tellUnlessOver(first.notice().again(wish.topic()), recipient, now)
+                ? tell(first.notice().again(wish), recipient, now)
                 : Decision.reject(
                         "the email cannot be resent because user %s has no email address".formatted(wish.userId()));
     }
@@ -160,10 +152,7 @@ final class NotificationTable {
         return switch (recipient.contact()) {
             case Contact.Unknown contact -> become(new WaitingForAddress(notice, now, now.plus(addressDeadline)));
             case Contact.Known contact ->
-                switch (notice.channel()) {
-                    case EMAIL -> send(Sending.first(notice, now), contact);
-                    default -> sent(notice, now);
-                };
+                notice.channel() == Channel.RECORD ? sent(notice, now) : send(Sending.first(notice, now), contact);
             case Contact.Erased contact -> fail(notice, ERASED_USER, now);
         };
     }
@@ -175,7 +164,7 @@ final class NotificationTable {
     }
 
     private Decision<Notification, SendMail> askAgain(Sending it, Recipient recipient, Instant now) {
-        if (isOvertaken(it, recipient)) {
+        if (recipient.isOutdated(it.notice())) {
             return skip(it, now);
         }
         return switch (recipient.contact()) {
@@ -190,11 +179,6 @@ final class NotificationTable {
             return fail(it.notice(), REFUSED_BY_MAIL_SERVER, now);
         }
         return become(result.isAccountRefused() ? it.accountRefused(now) : it.putOff(now));
-    }
-
-    private static boolean isOvertaken(Notification it, Recipient recipient) {
-        return it.notice().topic().kind() == Topic.Kind.ORDER_CONFIRMED
-                && recipient.knowsOfCancellation(it.notice().orderId());
     }
 
     private static Decision<Notification, SendMail> send(Sending it, Contact.Known contact) {

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A user as somebody to be told.
  *
- * @param notifications those that the inputs at hand may touch: both of each order they are about, and after news of the user
- *     also all that wait for an address
+ * @param notifications those that the inputs at hand may touch: both of each order they are about, or all of them for
+ *     a refund, and after news of the user also all that wait for an address
  */
 public record Recipient(UserId userId, Contact contact, Map<NotificationId, Notification> notifications) {
 
@@ -39,8 +39,24 @@ public record Recipient(UserId userId, Contact contact, Map<NotificationId, Noti
         return notifications.get(Notice.id(order, topic));
     }
 
-    boolean knowsOfCancellation(OrderId order) {
-        return notification(order, Topic.ORDER_CANCELLED) != null;
+    /** Whether a later event of its order has made an email untrue. {@code ResendRules} has the same rule in SQL. */
+    boolean isOutdated(Notice notice) {
+        OrderId order = notice.orderId();
+        boolean isCancelled = notification(order, Topic.ORDER_CANCELLED) != null;
+        return switch (notice.topic().kind()) {
+            case ORDER_CONFIRMED -> isCancelled;
+            case PAYMENT_SETTLING -> isCancelled || notification(order, Topic.ORDER_CONFIRMED) != null;
+            case REFUND_SUCCEEDED -> notifications.values().stream().anyMatch(it -> undoes(it.notice(), notice));
+            case ORDER_CANCELLED, REFUND_FAILED -> false;
+        };
+    }
+
+    /** A failure does not name its refund, so it may be that of any earlier refund of the same amount. */
+    private static boolean undoes(Notice other, Notice refund) {
+        return other.topic().kind() == Topic.Kind.REFUND_FAILED
+                && other.orderId().equals(refund.orderId())
+                && other.total().equals(refund.total())
+                && other.topic().step() > refund.topic().step();
     }
 
     List<WaitingForAddress> waiting() {

@@ -1,5 +1,6 @@
 package dev.warren.notifications.http;
 
+import dev.warren.edge.idempotency.IdempotencyKeys;
 import dev.warren.edge.paging.Page;
 import dev.warren.edge.paging.PageRequest;
 import dev.warren.edge.problem.Codes;
@@ -19,6 +20,7 @@ import dev.warren.notifications.storage.NotificationSummary;
 import dev.warren.notifications.storage.Notifications;
 import dev.warren.notifications.storage.Notifications.Which;
 import io.micronaut.core.annotation.Introspected;
+import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MediaType;
@@ -30,9 +32,16 @@ import io.micronaut.http.annotation.QueryValue;
 import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
 import io.micronaut.security.annotation.Secured;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.enums.ParameterIn;
+import io.swagger.v3.oas.annotations.headers.Header;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -76,18 +85,31 @@ final class NotificationController {
         return new MailView(text.subject(), text.plain());
     }
 
-    /** Resends an email to the user's current address. The copy is recorded as a new notification. */
+    /**
+     * Resends an email to the user's current address. The copy is recorded as a new notification. If the caller has
+     * already resent this email with the same {@code Idempotency-Key}, nothing is sent.
+     */
     @Post("/{id}/resend")
     @Consumes(MediaType.ALL)
     @Secured({Roles.SUPPORT, Roles.OPERATOR})
-    @ApiResponse(responseCode = "202", description = "The email is queued for sending.")
+    @Parameter(name = "Idempotency-Key", in = ParameterIn.HEADER)
+    @ApiResponse(
+            responseCode = "202",
+            description = "The email is queued for sending.",
+            headers = @Header(name = "Idempotent-Replayed"))
     @ApiResponse(
             responseCode = "409",
             description = "The email is still being sent, no longer applies to the order or was already resent 15"
                     + " times, or the user has no email address.")
-    CompletionStage<HttpResponse<?>> resendMail(String id, Caller caller) throws SQLException {
+    CompletionStage<HttpResponse<?>> resendMail(HttpRequest<?> http, String id, Caller caller) throws SQLException {
         Notice notice = own(id, caller);
-        int copy = notifications.copies(notice);
+        UUID key = resendKey(http, caller);
+        List<Notice> copies = notifications.copies(notice);
+        if (key != null && copies.stream().anyMatch(it -> key.equals(it.resendKey()))) {
+            return CompletableFuture.completedFuture(HttpResponse.accepted().header("Idempotent-Replayed", "true"));
+        }
+        // Concurrent requests ask for the same copy, which the decider creates once.
+        int copy = copies.size();
         if (copy > Topic.MOST_COPIES) {
             throw new ProblemException(
                     HttpStatus.CONFLICT,
@@ -96,8 +118,15 @@ final class NotificationController {
                             .formatted(Topic.MOST_COPIES));
         }
         return commands.submit(new SendAgain(
-                        notice.orderId(), notice.userId(), notice.topic().copy(copy)))
+                        notice.orderId(), notice.userId(), notice.topic().copy(copy), key))
                 .thenApply(done -> HttpResponse.accepted());
+    }
+
+    private static @Nullable UUID resendKey(HttpRequest<?> http, Caller caller) {
+        String key = IdempotencyKeys.of(http);
+        return key == null
+                ? null
+                : UUID.nameUUIDFromBytes((caller.name() + " " + key).getBytes(StandardCharsets.UTF_8));
     }
 
     private Notice own(String id, Caller caller) throws SQLException {

@@ -3,7 +3,6 @@ package dev.warren.notifications.storage;
 import static dev.warren.messaging.database.Table.column;
 import static dev.warren.messaging.database.Table.fixed;
 
-import dev.warren.events.CancellationReason;
 import dev.warren.events.Channel;
 import dev.warren.events.NotificationFailure;
 import dev.warren.events.NotificationId;
@@ -26,6 +25,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.UUID;
 import org.joda.money.CurrencyUnit;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
@@ -47,10 +47,15 @@ final class NotificationRows {
                             "currency",
                             "text",
                             it -> it.notice().total().getCurrencyUnit().getCode()),
-                    fixed("cancellation_reason", "text", it -> it.notice().reason()),
+                    fixed(
+                            "cancellation_reason",
+                            "text",
+                            it -> StoredReason.nearest(it.notice().reason())),
+                    fixed("exact_reason", "text", it -> it.notice().reason()),
                     fixed("cancelled_by_staff", "boolean", it -> it.notice().byStaff()),
                     fixed("items", "text", it -> StoredItems.write(it.notice().items())),
                     fixed("refusal_code", "text", it -> it.notice().refusalCode()),
+                    fixed("resend_key", "uuid", it -> it.notice().resendKey()),
                     column("status", "text", NotificationStatus::of),
                     column("failure", "text", it -> it instanceof Failed failed ? failed.reason() : null),
                     column("attempts", "int", it -> it instanceof Sending sending ? sending.attempts() : null),
@@ -74,7 +79,16 @@ final class NotificationRows {
             union all
             select %s from notifications where user_id = any(?) and status = 'WAITING_FOR_ADDRESS'""".formatted(TABLE.names());
 
+    /** Selects the notifications of one order, with the parameters of {@link #range}. */
+    static final String OF_ORDER = "notification_id between ? and ? and order_id = ?";
+
     private NotificationRows() {}
+
+    /** The ids of an order's notifications begin alike. */
+    static List<UUID> range(OrderId order) {
+        long beginning = Notice.id(order, Topic.ORDER_CONFIRMED).value().getMostSignificantBits();
+        return List.of(new UUID(beginning, 0), new UUID(beginning, -1), order.value());
+    }
 
     static @Nullable Instant deadline(Notification notification) {
         return switch (notification) {
@@ -127,7 +141,6 @@ final class NotificationRows {
     }
 
     private static Notice notice(Row row) throws SQLException {
-        String reason = row.text("cancellation_reason");
         return new Notice(
                 new NotificationId(row.id("notification_id")),
                 new OrderId(row.id("order_id")),
@@ -135,9 +148,10 @@ final class NotificationRows {
                 topic(row),
                 Channel.valueOf(row.text("channel")),
                 Money.ofMinor(CurrencyUnit.of(row.text("currency")), row.number("total_minor")),
-                reason == null ? null : CancellationReason.valueOf(reason),
+                StoredReason.read(row),
                 row.flag("cancelled_by_staff"),
                 StoredItems.read(row.text("items")),
-                row.text("refusal_code"));
+                row.text("refusal_code"),
+                row.id("resend_key"));
     }
 }

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason why the notification failed; null unless it failed
  * @param sentAt when the notification was sent; null if it was not sent
  * @param updatedAt when the notification entered its current status
+ * @param resendable whether staff can resend the email now
  */
 @Introspected
 @JsonInclude(JsonInclude.Include.ALWAYS)
@@ -28,4 +29,5 @@ public record NotificationSummary(
         NotificationStatus status,
         @Nullable String reason,
         @Nullable Instant sentAt,
-        Instant updatedAt) {}
+        Instant updatedAt,
+        boolean resendable) {}

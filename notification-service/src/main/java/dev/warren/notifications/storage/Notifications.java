@@ -22,10 +22,9 @@ import javax.sql.DataSource;
 public final class Notifications {
 
     private static final String SELECT = """
-            select notification_id, order_id, user_id, channel, template, status, failure, updated_at
-            from notifications where notification_id < ?""";
+            select notification_id, order_id, user_id, channel, template, status, failure, updated_at, (%s) as resendable
+            from notifications email where notification_id < ?""".formatted(ResendRules.BY_STAFF);
 
-    private static final String OF_ORDER = "notification_id between ? and ? and order_id = ?";
     private static final UUID ABOVE_ALL = new UUID(-1, -1);
 
     private final DataSource database;
@@ -51,18 +50,12 @@ public final class Notifications {
             parameters.add(owner);
         });
         which.order().ifPresent(order -> {
-            sql.append(" and " + OF_ORDER);
-            parameters.addAll(range(order));
+            sql.append(" and " + NotificationRows.OF_ORDER);
+            parameters.addAll(NotificationRows.range(order));
         });
         parameters.add(limit);
         return Sql.select(
                 database, sql + " order by notification_id desc limit ?", Notifications::summary, parameters.toArray());
-    }
-
-    /** The ids of an order's notifications begin alike. */
-    private static List<UUID> range(OrderId order) {
-        long beginning = Notice.id(order, Topic.ORDER_CONFIRMED).value().getMostSignificantBits();
-        return List.of(new UUID(beginning, 0), new UUID(beginning, -1), order.value());
     }
 
     public Optional<Notice> find(UUID id) throws SQLException {
@@ -71,13 +64,17 @@ public final class Notifications {
                 .findFirst();
     }
 
-    /** How many there are of this mail, the first one included. */
-    public int copies(Notice notice) throws SQLException {
-        return (int) NotificationRows.TABLE
-                .select(database, OF_ORDER, range(notice.orderId()).toArray())
+    /** Returns the original of this email and its copies. */
+    public List<Notice> copies(Notice notice) throws SQLException {
+        return NotificationRows.TABLE
+                .select(
+                        database,
+                        NotificationRows.OF_ORDER,
+                        NotificationRows.range(notice.orderId()).toArray())
                 .stream()
-                .filter(it -> it.notice().topic().copy(0).equals(notice.topic().copy(0)))
-                .count();
+                .map(Notification::notice)
+                .filter(it -> it.topic().copy(0).equals(notice.topic().copy(0)))
+                .toList();
     }
 
     /** Empty if the user is unknown or erased. */
@@ -103,6 +100,7 @@ public final class Notifications {
                 status,
                 row.text("failure"),
                 status == NotificationStatus.SENT ? updatedAt : null,
-                updatedAt);
+                updatedAt,
+                row.flag("resendable"));
     }
 }

@@ -80,15 +80,23 @@ public final class RecipientStates implements States<UserId, Recipient, Notifica
         var users = new HashSet<UUID>();
         var news = new HashSet<UserId>();
         var notifications = new HashSet<NotificationId>();
+        var refunded = new HashSet<OrderId>();
         for (var input : inputs) {
             users.add(input.userId().value());
             switch (input) {
                 case UserNews user -> news.add(user.userId());
+                case AboutOrder order when order.touchesRefunds() -> refunded.add(order.orderId());
                 case AboutOrder order -> order.touches().forEach(notifications::add);
             }
         }
         var locked = RECIPIENTS.deferLock(transaction, users);
-        var found = NotificationRows.load(transaction, notifications, news);
+        var found = new ArrayList<>(NotificationRows.load(transaction, notifications, news));
+        for (OrderId order : refunded) {
+            found.addAll(NotificationRows.TABLE.select(
+                    transaction,
+                    NotificationRows.OF_ORDER,
+                    NotificationRows.range(order).toArray()));
+        }
         var recipients = locked.get().stream().collect(toMap(Recipient::userId, it -> it));
         // A notification of somebody who is not asked for belongs to an order with two users; saving it will be
         // refused.

@@ -19,29 +19,9 @@ import javax.sql.DataSource;
 @Singleton
 public final class UnsentEmails {
 
-    /**
-     * The last copy of each email of which all copies have failed, unless it no longer applies. The ids of an order's
-     * notifications share their first half, and {@code serial} is that of {@link Topic}.
-     */
-    private static final String RESENDABLE = """
-            from notifications failed
-            where status = 'FAILED' and updated_at >= ? and updated_at < ? and serial % 16 < 15
-                and exists (select from recipients where user_id = failed.user_id and email is not null)
-                and not exists (
-                    select from notifications other
-                    where other.notification_id
-                            between (left(failed.notification_id::text, 19) || '0000-000000000000')::uuid
-                            and (left(failed.notification_id::text, 19) || 'ffff-ffffffffffff')::uuid
-                        and other.order_id = failed.order_id
-                        and (other.template = failed.template and other.serial / 16 = failed.serial / 16
-                                and (other.serial > failed.serial or other.status <> 'FAILED')
-                            or (failed.template, other.template) in (
-                                ('ORDER_CONFIRMED', 'ORDER_CANCELLED'),
-                                ('PAYMENT_SETTLING', 'ORDER_CANCELLED'),
-                                ('PAYMENT_SETTLING', 'ORDER_CONFIRMED')))
-                    -- Keeps this an index lookup for each failed email, and no join with the whole table.
-                    offset 0)
-            """;
+    private static final String RESENDABLE =
+            "from notifications email where status = 'FAILED' and updated_at >= ? and updated_at < ? and "
+                    + ResendRules.AFTER_FAILURE;
 
     private static final String FAILED = """
             select failure, count(distinct user_id) as users from notifications
@@ -79,7 +59,7 @@ public final class UnsentEmails {
     private static Resendable resendable(Row row) throws SQLException {
         Topic failed = NotificationRows.topic(row);
         var resend = new SendAgain(
-                new OrderId(row.id("order_id")), new UserId(row.id("user_id")), failed.copy(failed.copy() + 1));
+                new OrderId(row.id("order_id")), new UserId(row.id("user_id")), failed.copy(failed.copy() + 1), null);
         return new Resendable(resend, row.time("updated_at"));
     }
 

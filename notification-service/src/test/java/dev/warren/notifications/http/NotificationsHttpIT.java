@@ -59,7 +59,7 @@ class NotificationsHttpIT {
         assertThat(page)
                 .hasToString("""
                 {"items":[{"id":"%s","orderId":"%s","userId":"%s","channel":"email","template":"order-confirmed",\
-                "status":"SENT","reason":null,"sentAt":"%s","updatedAt":"%4$s"}],"nextCursor":null}""".formatted(Notice.id(confirmed, Topic.ORDER_CONFIRMED), confirmed, ada, sentAt));
+                "status":"SENT","reason":null,"sentAt":"%s","updatedAt":"%4$s","resendable":true}],"nextCursor":null}""".formatted(Notice.id(confirmed, Topic.ORDER_CONFIRMED), confirmed, ada, sentAt));
         assertThat(page.toString()).doesNotContain("Lovelace").doesNotContain("@");
     }
 

@@ -1,11 +1,17 @@
 package dev.warren.notifications.mail;
 
+import static dev.warren.notifications.Fixtures.TOTAL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.events.CancellationReason;
+import dev.warren.events.NotificationId;
 import dev.warren.events.OrderId;
+import dev.warren.events.PaymentId;
+import dev.warren.events.PaymentStep.RefundCancelled;
+import dev.warren.events.PaymentStep.RefundFailed;
+import dev.warren.events.PaymentStep.RefundSucceeded;
 import dev.warren.events.UserId;
 import dev.warren.local.RunningService;
 import dev.warren.messaging.Commands;
@@ -101,6 +107,53 @@ class FailedEmailsIT {
     }
 
     @Test
+    void a_repeated_resend_with_the_same_key_sends_nothing() {
+        server.answersKindly();
+        UserId ada = newUser();
+        OrderId order = confirmed(ada);
+        awaitStatus("SENT", 1);
+        NotificationId id = Notice.id(order, Topic.ORDER_CONFIRMED);
+
+        for (String key : List.of("first", "first", "second", "first")) {
+            assertThat(resend(id, key)).isEqualTo(202);
+        }
+        assertThat(resend(id, "with a space")).isEqualTo(400);
+        assertThat(surroundings.count("notifications")).isEqualTo(3);
+        awaitStatus("SENT", 3);
+
+        surroundings.cancel(order, ada, CancellationReason.BY_CUSTOMER);
+        awaitStatus("SENT", 4);
+        assertThat(resend(id, "second")).isEqualTo(202);
+        assertThat(resend(id, "third")).isEqualTo(409);
+        assertThat(resendable(order))
+                .containsExactly(Notice.id(order, Topic.ORDER_CANCELLED).toString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void the_email_about_a_refund_cannot_be_resent_once_the_refund_is_undone(boolean isCancelled) {
+        UserId ada = newUser();
+        OrderId order = Surroundings.newOrder();
+        var payment = new PaymentId(order.value());
+        NotificationId refunded = Notice.id(order, new Topic(Topic.Kind.REFUND_SUCCEEDED, 2, 0));
+        surroundings.publish(new RefundSucceeded(payment, order, ada, TOTAL, "re_1"), 2);
+        awaitStatus("FAILED", 1);
+        assertThat(resendable(order)).containsExactly(refunded.toString());
+        server.answersKindly();
+
+        surroundings.publish(
+                isCancelled
+                        ? new RefundCancelled(payment, order, ada, TOTAL, "re_1")
+                        : new RefundFailed(payment, order, ada, TOTAL),
+                3);
+        awaitStatus(isCancelled ? "SKIPPED" : "SENT", 1);
+
+        assertThat(resendable(order)).doesNotContain(refunded.toString());
+        assertThat(resend(refunded, "key")).isEqualTo(409);
+        assertThat(request(LONG_AGO + "&dryRun=true").get("emails").asInt()).isZero();
+    }
+
+    @Test
     void a_resent_refusal_keeps_the_phrase_of_its_code() {
         OrderId order = Surroundings.newOrder();
         surroundings.refuse(order, newUser(), "timeout");
@@ -121,7 +174,11 @@ class FailedEmailsIT {
         }
         await().until(() -> surroundings.count("notifications where is_account_refused") == 25);
 
-        assertThat(service.bean(MeterRegistry.class).get("warren.dependency.available").gauge().value()).isOne();
+        assertThat(service.bean(MeterRegistry.class)
+                        .get("warren.dependency.available")
+                        .gauge()
+                        .value())
+                .isOne();
         server.answersKindly();
         surroundings.run("update notifications set deadline = now()");
         awaitStatus("SENT", 25);
@@ -176,6 +233,23 @@ class FailedEmailsIT {
         OrderId order = Surroundings.newOrder();
         surroundings.confirm(order, user);
         return order;
+    }
+
+    private int resend(NotificationId id, String key) {
+        return service.client()
+                .send("POST", "/notifications/%s/resend".formatted(id), "", "Idempotency-Key", key)
+                .status();
+    }
+
+    private List<String> resendable(OrderId order) {
+        return service.client()
+                .get("/notifications?orderId=" + order)
+                .json(200)
+                .get("items")
+                .valueStream()
+                .filter(it -> it.get("resendable").asBoolean())
+                .map(it -> it.get("id").asText())
+                .toList();
     }
 
     private int resendAll() {

@@ -56,6 +56,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -111,6 +113,36 @@ class RecipientStatesIT {
                         waiting(Notice.of(confirmed, Channel.EMAIL)), waiting(Notice.of(cancelled, Channel.EMAIL))));
 
         assertThat(load(CONFIRMED)).isEqualTo(saved);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void every_reason_is_kept_in_a_row_that_format_13_can_read(CancellationReason reason) throws SQLException {
+        var saved = save(null, adaWithAddress(sending(Notice.of(Fixtures.cancelled(reason), Channel.EMAIL))));
+
+        assertThat(load(CONFIRMED)).isEqualTo(saved);
+        assertThat(Sql.select(
+                        connection,
+                        "select cancellation_reason from notifications",
+                        row -> row.text("cancellation_reason")))
+                .isSubsetOf(
+                        "UNKNOWN_USER",
+                        "INSUFFICIENT_CREDIT",
+                        "CURRENCY_MISMATCH",
+                        "CREDIT_TIMEOUT",
+                        "PAYMENT_TIMEOUT",
+                        "PAYMENT_DECLINED",
+                        "BY_CUSTOMER");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', PAYMENT_DECLINED", "OF_A_LATER_RELEASE, UNRECOGNIZED"})
+    void the_reason_of_another_release_is_read(String stored, CancellationReason read) throws SQLException {
+        save(null, adaWithAddress(sending(CANCELLATION)));
+        Sql.update(connection, "update notifications set exact_reason = nullif(?, '')", stored);
+
+        assertThat(load(CONFIRMED))
+                .isEqualTo(adaWithAddress(sending(Notice.of(Fixtures.cancelled(read), Channel.EMAIL))));
     }
 
     @ParameterizedTest

@@ -1,0 +1,104 @@
+package dev.warren.notifications.domain;
+
+import static dev.warren.notifications.Fixtures.ADA;
+import static dev.warren.notifications.Fixtures.ORDER;
+import static dev.warren.notifications.Fixtures.START;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.warren.events.CancellationReason;
+import dev.warren.events.Channel;
+import dev.warren.events.OrderEvent;
+import dev.warren.events.OrderItem;
+import dev.warren.events.PaymentId;
+import dev.warren.events.PaymentStep;
+import dev.warren.messaging.Decision.Decided;
+import dev.warren.notifications.Fixtures;
+import dev.warren.notifications.domain.Topic.Kind;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.joda.money.Money;
+import org.junit.jupiter.api.Test;
+
+/** Which emails are sent when several events of an order meet. */
+class EmailsOfOneOrderTest {
+
+    private static final PaymentId PAYMENT = new PaymentId(ORDER.value());
+    private static final Money TEN = Money.parse("EUR 10");
+    private static final Object SUCCEEDED = new PaymentStep.RefundSucceeded(PAYMENT, ORDER, ADA, TEN, "re_1");
+    private static final Object FAILED = new PaymentStep.RefundFailed(PAYMENT, ORDER, ADA, TEN);
+    private static final Object CANCELLED = new PaymentStep.RefundCancelled(PAYMENT, ORDER, ADA, TEN, "re_1");
+
+    private final NotificationDecider decider = new NotificationDecider(Channel.EMAIL, Fixtures.ADDRESS_DEADLINE);
+    private final List<SendMail> sent = new ArrayList<>();
+    private Recipient ada = Fixtures.adaWithAddress();
+    private Instant now = START;
+
+    @Test
+    void a_free_order_gets_one_email_for_both_types_of_an_event() {
+        Money zero = Money.parse("EUR 0");
+        var items = List.of(new OrderItem("SAMPLE", 1, zero));
+
+        receive(new OrderEvent.FreeOrderConfirmed(ORDER, ADA, items, zero, "DE"), 1);
+        receive(new OrderEvent.OrderConfirmed(ORDER, ADA, zero, items), 1);
+        receive(new OrderEvent.OrderCancelled(ORDER, ADA, zero, CancellationReason.BY_STAFF, true), 3);
+        receive(new OrderEvent.FreeOrderCancelled(ORDER, ADA, zero, CancellationReason.BY_CUSTOMER, true), 2);
+
+        assertThat(kinds()).containsExactly(Kind.ORDER_CONFIRMED, Kind.ORDER_CANCELLED);
+    }
+
+    @Test
+    void a_refund_whose_failure_arrived_first_is_not_announced() {
+        receive(FAILED, 3);
+        receive(SUCCEEDED, 2);
+
+        assertThat(kinds()).containsExactly(Kind.REFUND_FAILED);
+    }
+
+    @Test
+    void the_refund_that_replaces_a_failed_one_and_a_refund_of_another_amount_are_announced() {
+        receive(FAILED, 3);
+        receive(new PaymentStep.RefundSucceeded(PAYMENT, ORDER, ADA, Money.parse("EUR 5"), "re_0"), 2);
+        receive(SUCCEEDED, 4);
+
+        assertThat(kinds()).containsExactly(Kind.REFUND_FAILED, Kind.REFUND_SUCCEEDED, Kind.REFUND_SUCCEEDED);
+    }
+
+    @Test
+    void the_email_about_a_refund_is_not_retried_once_the_refund_is_cancelled() {
+        receive(SUCCEEDED, 2);
+        SendMail first = sent.getFirst();
+        decide(first.putOff());
+        receive(CANCELLED, 3);
+
+        now = START.plusSeconds(3600);
+        decide(first.leftAlone());
+
+        assertThat(sent).containsExactly(first);
+    }
+
+    @Test
+    void the_email_about_a_refund_stops_waiting_for_an_address_once_the_refund_is_cancelled() {
+        ada = Fixtures.adaWithoutAddress();
+        receive(SUCCEEDED, 2);
+        receive(CANCELLED, 3);
+
+        decide(Fixtures.REGISTERED);
+
+        assertThat(sent).isEmpty();
+    }
+
+    private void receive(Object event, long sequence) {
+        decide(decider.toInput(event, sequence));
+    }
+
+    private void decide(NotificationInput input) {
+        var decided = (Decided<Recipient, SendMail>) decider.decide(ada, input, now);
+        ada = decided.state();
+        sent.addAll(decided.effects());
+    }
+
+    private List<Kind> kinds() {
+        return sent.stream().map(it -> it.notice().topic().kind()).toList();
+    }
+}
