@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.warren.messaging.settings.Misspellings;
 import dev.warren.messaging.settings.WrongSettingsException;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.context.env.PropertySource;
 import io.micronaut.context.env.PropertySource.PropertyConvention;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -87,6 +89,24 @@ class SettingsTest {
                 .contains(written + " is not a setting of this service; the closest match is " + nearest);
     }
 
+    @Test
+    void a_variable_that_is_one_letter_from_a_setting_is_refused_by_the_service_and_before_its_start() {
+        Map<String, String> intended = Map.of(
+                "EDGES_FEED_READERS", "EDGE_FEED_READERS",
+                "MESAGING_PREFETCH", "MESSAGING_PREFETCH",
+                "EGDE_PROXIES_TRUSTED_0", "EDGE_PROXIES_TRUSTED",
+                "WARREN_GATEWAI_TIMEOUT", "WARREN_GATEWAY_TIMEOUT",
+                "MICRONAUT_SECURITY_ENABLE", "MICRONAUT_SECURITY_ENABLED",
+                "MICRONAUT_SERVERS_PORT", "MICRONAUT_SERVER_PORT");
+        List<String> expected = intended.entrySet().stream()
+                .map(it -> "%s is not a setting, but is one letter from %s. Correct its name, or unset it"
+                        .formatted(it.getKey(), it.getValue()))
+                .toList();
+
+        assertThat(refusal(Map.copyOf(intended))).contains(expected);
+        assertThat(Misspellings.in(intended)).containsExactlyInAnyOrderElementsOf(expected);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"EDGE_FEED_HEARTBEAT", "edge.feed.heart.beat", "edge.feed.heartbeats"})
     void a_file_has_names_of_its_own(String written) {
@@ -102,6 +122,11 @@ class SettingsTest {
                         "EDGE_SERVICE_PORT_HTTP", "8080",
                         "EDGE_PORT", "tcp://10.0.0.7:8080",
                         "EDGE_PORT_8080_TCP_PROTO", "tcp"),
+                Map.of(
+                        "MICRONAUT_SERVERS_PORT", "tcp://10.0.0.7:8080",
+                        "ORDER_SERVICE_PORT", "tcp://10.0.0.7:8080",
+                        "RABBITMQ_VHOST", "shop",
+                        "RABBITMQ_URL", "amqp://broker"),
                 Map.of("MESSAGING_URL", "http://messaging", "MESSAGING_DB_PASSWORD", "word"),
                 Map.of("WARREN_AMQP_URI", "amqp://broker", "WARREN_HOME", "/opt/warren", "EDGE", "1", "EDGER_X", "1"));
     }

@@ -3,8 +3,10 @@ package dev.warren.messaging.settings;
 import static dev.warren.messaging.settings.Written.variable;
 
 import io.micronaut.context.env.PropertySource;
+import io.micronaut.core.naming.NameUtils;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -30,9 +32,11 @@ final class Names {
 
     private final List<KnownSetting> known;
     private final Set<String> groups;
+    private final Misspellings misspellings;
 
     Names(List<KnownSetting> known) {
         this.known = known;
+        misspellings = new Misspellings(known.stream().map(KnownSetting::name).toList());
         groups = known.stream().map(it -> variable(group(it.name()))).collect(Collectors.toSet());
     }
 
@@ -40,17 +44,32 @@ final class Names {
         return name.substring(0, name.indexOf('.', name.startsWith(SHARED) ? SHARED.length() : 0) + 1);
     }
 
-    /** A sentence about each name within our groups that no setting has. */
+    /** A sentence about each name that no setting has, and that is within our groups or one letter from a setting. */
     Stream<String> unknown(PropertySource source) {
+        boolean areVariables = Written.areVariables(source);
         return StreamSupport.stream(source.spliterator(), false)
-                .filter(written -> groups.stream().anyMatch(variable(written)::startsWith))
-                .filter(written -> known.stream().noneMatch(it -> Written.is(it.name(), it.isList(), written, source)))
                 .filter(written -> !written.equals(OF_THE_LOG))
-                .filter(written -> !Written.areVariables(source)
-                        || !OF_OTHERS.matcher(variable(written)).matches())
                 .sorted()
-                .map(written -> "%s is not a setting of this service; the closest match is %s"
-                        .formatted(written, nearest(written, Written.areVariables(source))));
+                .flatMap(written -> isUnknownInGroup(written, source)
+                        ? Stream.of("%s is not a setting of this service; the closest match is %s"
+                                .formatted(written, nearest(written, areVariables)))
+                        : misspelt(written, source).stream());
+    }
+
+    private Optional<String> misspelt(String written, PropertySource source) {
+        boolean isVariable = Written.areVariables(source);
+        // A file may write orders.creditDeadline, which differs from the variable by one underscore.
+        return misspellings
+                .intended(
+                        isVariable ? written : NameUtils.hyphenate(written, true), String.valueOf(source.get(written)))
+                .map(name -> Misspellings.refusal(written, isVariable ? variable(name) : name));
+    }
+
+    private boolean isUnknownInGroup(String written, PropertySource source) {
+        return groups.stream().anyMatch(variable(written)::startsWith)
+                && known.stream().noneMatch(it -> Written.is(it.name(), it.isList(), written, source))
+                && !(Written.areVariables(source)
+                        && OF_OTHERS.matcher(variable(written)).matches());
     }
 
     private String nearest(String written, boolean isVariable) {
