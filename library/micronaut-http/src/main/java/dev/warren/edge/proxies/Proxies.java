@@ -95,7 +95,8 @@ public final class Proxies {
         return Optional.ofNullable(said).filter(form.asMatchPredicate());
     }
 
-    private boolean trusts(InetAddress address) {
+    /** Whether {@code edge.proxies.trusted} has this address. */
+    public boolean trusts(InetAddress address) {
         return trusted.stream().anyMatch(network -> network.has(address));
     }
 
