@@ -7,6 +7,7 @@ import io.micronaut.core.bind.annotation.Bindable;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param roles The claim that lists the caller's roles. The claims {@code scope} and {@code scp} can be a
  *     space-separated string.
- * @param user The claim that holds a customer's user ID.
+ * @param user The claim that holds a customer's user ID. The customer must not be able to change it.
  * @param customer The name of the customer role.
  * @param operator The name of the operator role.
  * @param support The name of the role that can read and cancel the orders of any customer.
@@ -38,9 +39,13 @@ record ClaimSettings(
     /** Strings by their definition (RFC 8693, 4.2). Elsewhere a name may have a space in it, and must not become two. */
     private static final Set<String> SEPARATED_BY_SPACES = Set.of("scope", "scp");
 
+    /** OpenID Connect's profile claims, and the metadata that Auth0, Supabase and Clerk let a user edit. */
+    private static final Pattern EDITABLE_BY_USER = Pattern.compile(
+            "name|(given|middle|family)_name|nickname|profile|picture|website|(.*[./])?(user|unsafe)_metadata(\\..*)?");
+
     ClaimSettings {
-        requireName("roles", roles);
-        requireName("user", user);
+        requireReadOnly("roles", roles);
+        requireReadOnly("user", user);
         requireName("customer", customer);
         requireName("operator", operator);
         requireOwn("support", support, customer, operator);
@@ -52,6 +57,16 @@ record ClaimSettings(
             throw new ConfigurationException(("SECURITY_CLAIMS: edge.security.claims.customer and .operator"
                             + " must be different roles but both were \"%s\"")
                     .formatted(customer));
+        }
+    }
+
+    private static void requireReadOnly(String setting, String claim) {
+        requireName(setting, claim);
+        if (EDITABLE_BY_USER.matcher(claim).matches()) {
+            throw new ConfigurationException(
+                    ("SECURITY_CLAIMS: edge.security.claims.%s was \"%s\", which users can edit"
+                                    + " to act as another user. Use a claim that only the issuer's administrators can set")
+                            .formatted(setting, claim));
         }
     }
 

@@ -42,8 +42,7 @@ final class MisdirectedTokens {
     void report(String token) {
         JWTClaimsSet claims = lines.getAvailableTokens() > 0 ? signedClaims(token) : null;
         if (claims == null
-                || (settings.issuer().equals(claims.getIssuer())
-                        && claims.getAudience().contains(settings.audience()))
+                || (settings.issuer().equals(claims.getIssuer()) && settings.isAudienceOf(claims))
                 || !lines.tryConsume(1)) {
             return;
         }
@@ -52,9 +51,17 @@ final class MisdirectedTokens {
                         + " edge.security.issuer is {} and edge.security.audience is {}. Correct these settings or the"
                         + " issuer's. This is logged at most once a minute.",
                 quoted(claims.getIssuer()),
-                quoted(claims.getAudience().isEmpty() ? null : String.join(", ", claims.getAudience())),
+                audienceOf(claims),
                 quoted(settings.issuer()),
                 quoted(settings.audience()));
+    }
+
+    private static String audienceOf(JWTClaimsSet claims) {
+        if (!claims.getAudience().isEmpty()) {
+            return quoted(String.join(", ", claims.getAudience()));
+        }
+        return quoted(null)
+                + (claims.getClaim("client_id") instanceof String id ? " with the client_id " + quoted(id) : "");
     }
 
     private @Nullable JWTClaimsSet signedClaims(String token) {

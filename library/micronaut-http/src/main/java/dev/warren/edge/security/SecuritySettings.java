@@ -2,6 +2,7 @@ package dev.warren.edge.security;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import com.nimbusds.jwt.JWTClaimsSet;
 import dev.warren.messaging.database.Failures;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.context.annotation.Requires;
@@ -13,6 +14,7 @@ import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -27,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param jwksUrl The URL of the issuer's public keys, for RS256, PS256 and ES256. The keys are cached, so the URL can
  *     be temporarily unavailable.
  * @param issuer The required value of a token's {@code iss} claim.
- * @param audience A value that a token's {@code aud} claim must contain.
+ * @param audience A value that a token's {@code aud} claim must contain, or several accepted values separated by
+ *     commas. An access token of Amazon Cognito that has no {@code aud} must have one of them as its {@code client_id}.
  */
 @ConfigurationProperties("edge.security")
 @Requires(beans = SecurityConfiguration.class)
@@ -53,6 +56,17 @@ public record SecuritySettings(
         }
         // Now, not with the first request.
         signingSecret(secret, secretFile);
+    }
+
+    /** Whether a token was issued for this service. */
+    boolean isAudienceOf(JWTClaimsSet token) {
+        // With an aud, client_id names the caller and not the recipient. Only Cognito sets token_use.
+        List<?> recipients = token.getAudience().isEmpty() && "access".equals(token.getClaim("token_use"))
+                ? Stream.ofNullable(token.getClaim("client_id")).toList()
+                : token.getAudience();
+        return Stream.of(audience.split(","))
+                .map(String::strip)
+                .anyMatch(it -> !it.isEmpty() && recipients.contains(it));
     }
 
     /** Returns the HMAC-SHA256 of a text in hexadecimal, or empty if the issuer publishes its keys. */

@@ -81,9 +81,15 @@ final class TokenVerifier {
                         : new JWSVerificationKeySelector<>(BY_PUBLIC_KEY, (wanted, context) -> issuer.cached(wanted)));
         var claims =
                 new DefaultJWTClaimsVerifier<>(
-                        settings.audience(),
-                        new JWTClaimsSet.Builder().issuer(settings.issuer()).build(),
-                        Set.of("sub", "exp", "iat")) {
+                        new JWTClaimsSet.Builder().issuer(settings.issuer()).build(), Set.of("sub", "exp", "iat")) {
+                    @Override
+                    public void verify(JWTClaimsSet token, SecurityContext context) throws BadJWTException {
+                        if (!settings.isAudienceOf(token)) {
+                            throw new BadJWTException("The token is for another audience");
+                        }
+                        super.verify(token, context);
+                    }
+
                     @Override
                     protected Date currentTime() {
                         return Date.from(clock.instant());

@@ -104,6 +104,46 @@ class TokenVerifierTest {
     }
 
     @Test
+    void only_a_cognito_access_token_without_an_audience_is_matched_by_its_client() {
+        var settings = new SecuritySettings(TestTokens.SECRET, null, null, "warren", "storefront, backend");
+        var verifier = new TokenVerifier(settings, USUAL, null, InstantSource.system());
+
+        assertThat(List.of(
+                        token(null, "access", "backend"),
+                        token(null, "access", "storefront"),
+                        token("backend", null, "other")))
+                .allSatisfy(it -> assertThat(verifier.verify(it).getName()).isEqualTo(TestTokens.USER));
+        assertThat(List.of(
+                        token(null, "access", "other"),
+                        token(null, "access", null),
+                        token(null, "id", "backend"),
+                        token(null, null, "backend"),
+                        token("another-api", "access", "backend")))
+                .allSatisfy(it -> assertThatThrownBy(() -> verifier.verify(it)).hasMessageContaining("TOKEN_INVALID"));
+    }
+
+    private static String token(String audience, String use, String client) {
+        return TestTokens.signed(
+                it -> it.audience(audience).claim("token_use", use).claim("client_id", client));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nickname", "user_metadata.warren", "https://shop.example/user_metadata.id"})
+    void a_claim_that_users_can_edit_names_no_user(String claim) {
+        assertThatThrownBy(() -> new ClaimSettings(
+                        "roles",
+                        claim,
+                        "customer",
+                        "operator",
+                        Roles.SUPPORT,
+                        Roles.LISTENER,
+                        Roles.REGISTRANT,
+                        Roles.READER))
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContaining("edge.security.claims.user was \"%s\", which users can edit", claim);
+    }
+
+    @Test
     void settings_that_would_let_in_anybody_are_refused() {
         assertThatThrownBy(() -> new ClaimSettings(
                         "roles", "sub", "customer", " ", Roles.SUPPORT, Roles.LISTENER, Roles.REGISTRANT, Roles.READER))
