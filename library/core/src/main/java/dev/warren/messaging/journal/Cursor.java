@@ -23,13 +23,6 @@ final class Cursor implements AutoCloseable {
 
     private static final String OFFSET = "x-stream-offset";
 
-    /** Longer than the broker takes to say what the last entry is. */
-    private static final Duration END_IS_TOLD = Duration.ofSeconds(2);
-
-    private static final int CHUNK = 500;
-    private static final Duration CHUNK_IS_READ = Duration.ofMillis(500);
-    private static final Duration BREAK = Duration.ofMillis(30);
-
     private final Channel channel;
     private final int prefetch;
     private final BlockingQueue<Delivery> arrived = new LinkedBlockingQueue<>();
@@ -47,29 +40,6 @@ final class Cursor implements AutoCloseable {
         } catch (IOException | ShutdownSignalException e) {
             channel.abort();
             throw e;
-        }
-    }
-
-    /**
-     * The last offset there is, or -1 if there is none. Blocks for as long as entries follow upon each other, half a second at the most.
-     *
-     * @throws IOException if the broker has some and does not tell
-     */
-    static long end(Connection connection) throws IOException, InterruptedException {
-        // The broker begins with the whole chunk that holds the last entry.
-        try (var last = new Cursor(connection, "last", CHUNK)) {
-            long until = System.nanoTime() + CHUNK_IS_READ.toNanos();
-            Entry entry = last.next(END_IS_TOLD);
-            if (entry == null && last.channel.messageCount(Definitions.JOURNAL) > 0) {
-                throw new IOException("the broker did not deliver the last entry of the journal within "
-                        + END_IS_TOLD.toSeconds() + " s");
-            }
-            long end = -1;
-            while (entry != null) {
-                end = entry.offset();
-                entry = System.nanoTime() < until ? last.next(BREAK) : null;
-            }
-            return end;
         }
     }
 

@@ -133,7 +133,7 @@ public final class JournalReader implements AutoCloseable {
     }
 
     private void readOn(Connection connection) throws IOException, InterruptedException {
-        long end = Cursor.end(connection);
+        long end = JournalScan.end(connection);
         Start.Request request = start.request(end, knowsIds ? 0 : REMEMBERED);
         try (var journal = new Cursor(connection, request.argument(), prefetch)) {
             trouble = null;

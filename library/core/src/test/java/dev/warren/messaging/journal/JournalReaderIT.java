@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -186,6 +187,25 @@ class JournalReaderIT {
             world.goOn();
             await().until(() -> reader.given.contains("caught up"));
             assertThat(reader.given).hasSize(101).endsWith("99", "caught up");
+        }
+    }
+
+    @Test
+    void a_pause_within_the_last_chunk_is_not_the_end() throws Exception {
+        try (var world = new JournalWorld(Map.of())) {
+            int written = 0;
+            do {
+                world.write(
+                        new byte[4_000],
+                        IntStream.range(written, written + 50).boxed().toArray());
+                written += 50;
+            } while (world.startOfLastChunk() > written - 8);
+            world.fallSilentAfter(20_000);
+            var reader = world.reader(new First());
+            await().during(Duration.ofSeconds(1)).until(reader.given::isEmpty);
+            world.goOn();
+            await().until(() -> reader.given.contains("caught up"));
+            assertThat(reader.given.indexOf("caught up")).isEqualTo(written);
         }
     }
 

@@ -86,6 +86,13 @@ final class JournalWorld implements AutoCloseable {
         write(LongStream.rangeClosed(from, to).boxed().toArray());
     }
 
+    /** Returns the first offset of the entries that the broker has stored, and delivers, as its last chunk. */
+    long startOfLastChunk() throws IOException, InterruptedException {
+        try (var last = new Cursor(connection, "last", 1)) {
+            return last.next(Await.LIMIT).offset();
+        }
+    }
+
     /** From now on readers' connections are open and silent. */
     void fallSilent() {
         silence.after(0);
