@@ -4,11 +4,8 @@ import dev.warren.edge.feed.EventPage;
 import dev.warren.edge.feed.Feed;
 import dev.warren.edge.feed.Selection;
 import dev.warren.edge.paging.PageRequest;
-import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
-import dev.warren.events.EventType;
-import dev.warren.events.ShopEvents;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.QueryValue;
@@ -16,7 +13,6 @@ import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
 import io.micronaut.security.annotation.Secured;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the feed's events in pages. The path is below {@code /orders}, so that it hides no added service's route. */
@@ -37,8 +33,8 @@ class EventPagesController {
      *
      * @param after the position of the previous page, or the id of an event of the live feed. Omit it to begin with
      *     the oldest retained event
-     * @param types a comma-separated list of event types: {@code order.placed.v1} for one version, {@code order.placed}
-     *     for all versions, or a wildcard such as {@code order.*}
+     * @param types a comma-separated list of event types: {@code order.placed.v2} for one version, {@code order.placed}
+     *     for all versions, or a wildcard such as {@code order.*}. An entry that can match no new event is refused
      * @param subject only events whose subject is this id
      * @param order only events that belong to the order with this id
      */
@@ -56,26 +52,6 @@ class EventPagesController {
             Caller caller)
             throws InterruptedException {
         Selection selection = EventsController.selection(types, subject, order, caller);
-        selection.types().forEach(EventPagesController::requireKnown);
         return feed.page(after, selection, PageRequest.parse(limit, null).limit());
-    }
-
-    /** Any other prefix may belong to an added service. Events with personal data are not in the journal. */
-    private static void requireKnown(String type) {
-        String prefix = type.substring(0, type.indexOf('.') + 1);
-        List<String> known = ShopEvents.types().stream()
-                .filter(it -> !it.personal() && it.name().startsWith(prefix))
-                .map(EventType::name)
-                .sorted()
-                .toList();
-        if (!known.isEmpty()
-                && !type.endsWith("*")
-                && known.stream().noneMatch(it -> it.equals(type) || it.startsWith(type + ".v"))) {
-            throw ProblemException.invalid(
-                    "types",
-                    type,
-                    "must name events of the journal but has %s. Use one of %s"
-                            .formatted(type, String.join(", ", known)));
-        }
     }
 }

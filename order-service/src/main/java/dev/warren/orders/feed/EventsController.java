@@ -1,14 +1,11 @@
 package dev.warren.orders.feed;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.edge.feed.Feed;
-import dev.warren.edge.feed.Owners;
 import dev.warren.edge.feed.Selection;
 import dev.warren.edge.problem.Ids;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
-import dev.warren.orders.saga.Approvals;
 import io.micronaut.core.io.buffer.ReadBufferFactory;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
@@ -23,10 +20,8 @@ import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
-import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
@@ -46,12 +41,13 @@ final class EventsController {
 
     /**
      * Streams the events of all services as server-sent events. Personal data is omitted. The {@code event} field is
-     * the event type, and {@code data} is the CloudEvent in structured JSON. Customers receive only the events of their
-     * own orders. A client that reconnects with {@code Last-Event-ID} receives the events it missed. The feed also
-     * sends the control events {@code reset}, {@code closing} and {@code live}, which have no id.
+     * the event type, and {@code data} is the CloudEvent in structured JSON. Customers receive only the shop's own
+     * events about them. A client that reconnects with {@code Last-Event-ID} receives the events it missed. The feed also
+     * sends the control events {@code reset}, {@code closing} and {@code live}, which have no id, and
+     * {@code position}.
      *
-     * @param types a comma-separated list of event types: {@code order.placed.v1} for one version, {@code order.placed}
-     *     for all versions, or a wildcard such as {@code order.*}
+     * @param types a comma-separated list of event types: {@code order.placed.v2} for one version, {@code order.placed}
+     *     for all versions, or a wildcard such as {@code order.*}. An entry that can match no new event is refused
      * @param subject only events whose subject is this id
      * @param order only events that belong to the order with this id
      * @param recent how many of the latest events to send first, 0 to 1,000. They come from the memory of the
@@ -59,7 +55,7 @@ final class EventsController {
      *     {@code Last-Event-ID}
      * @param lastEventId the id of the last event that the client received
      * @param positions whether to send the control event {@code position}, whose id is a place to resume from, at the
-     *     start and as each heartbeat. Use it with a client that takes an id only from an event with data
+     *     start and as each heartbeat. With false, the id comes in a message without data, which some clients ignore
      */
     @Get(produces = MediaType.TEXT_EVENT_STREAM, headRoute = false)
     @ApiResponse(
@@ -73,7 +69,7 @@ final class EventsController {
             @Nullable @QueryValue String order,
             @QueryValue(defaultValue = "0") @Schema(minimum = "0", maximum = "1000") int recent,
             @Parameter(name = "Last-Event-ID") @Nullable @Header("Last-Event-ID") String lastEventId,
-            @QueryValue(defaultValue = "false") boolean positions,
+            @QueryValue(defaultValue = "true") boolean positions,
             Caller caller) {
         if (recent < 0 || recent > MAX_RECENT) {
             throw ProblemException.invalid(
@@ -99,29 +95,5 @@ final class EventsController {
                 .contentType(MediaType.TEXT_EVENT_STREAM_TYPE)
                 // Proxies that collect answers before they pass them on are asked not to.
                 .header("X-Accel-Buffering", "no");
-    }
-
-    /** Every event of the shop names its user, except the answers of approvers, which customers must not see. */
-    @Singleton
-    static final class EventOwners implements Owners {
-
-        private final boolean hasApprovers;
-
-        EventOwners(Approvals approvals) {
-            hasApprovers = !approvals.approvers().isEmpty();
-        }
-
-        @Override
-        public Optional<UUID> of(JsonNode data) {
-            // An approver may copy the request, and with it the user, into its answer. The type is not known here.
-            if (hasApprovers && data.has("approver") && data.has("orderId")) {
-                return Optional.empty();
-            }
-            try {
-                return Optional.of(UUID.fromString(data.path("userId").asText()));
-            } catch (IllegalArgumentException nobodys) {
-                return Optional.empty();
-            }
-        }
     }
 }

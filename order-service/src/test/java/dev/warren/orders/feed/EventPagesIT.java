@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.local.EventSource;
 import dev.warren.orders.RunningOrderService;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +38,7 @@ class EventPagesIT {
                 .json();
         assertThat(empty.get("items")).isEmpty();
         position = empty.get("position").asText();
-        assertThat(positionOfQuietFeed()).isEqualTo(position);
+        assertThat(positionOfQuietFeed("")).isEqualTo(position);
 
         String id = publish(SENT);
 
@@ -67,7 +66,7 @@ class EventPagesIT {
 
     @Test
     void a_quiet_feed_gives_a_position_that_the_feed_and_the_pages_accept() throws Exception {
-        String quiet = positionOfQuietFeed();
+        String quiet = positionOfQuietFeed("&positions=true");
         String id = publish(SENT);
 
         try (var resumed = FeedClient.of(service.uri(), "?types=" + SENT, null, quiet)) {
@@ -85,25 +84,16 @@ class EventPagesIT {
         service.get("/orders/events?after=" + offset + "-" + UUID.randomUUID()).problem(410, "POSITION_NOT_RETAINED");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"after=7", "types=order.confirm", "types=order.confirmed.v9", "types=user.registered"})
-    void a_malformed_position_or_a_type_that_cannot_occur_is_refused(String query) {
-        service.get("/orders/events?" + query).problem(400, "INVALID_VALUE");
-    }
-
     @Test
-    void the_types_of_an_added_service_and_wildcards_are_accepted() {
-        service.get("/orders/events?types=points.earned.v1,order.*,order-approval.granted")
-                .json(200);
+    void a_malformed_position_is_refused() {
+        service.get("/orders/events?after=7").problem(400, "INVALID_VALUE");
     }
 
     /** Returns the id of an event with data, which is all that some clients look at. */
-    private String positionOfQuietFeed() throws InterruptedException {
-        try (var feed = FeedClient.of(service.uri(), "?types=order.fulfilled&positions=true")) {
-            await().until(() -> !feed.events.isEmpty());
-            EventSource.Event first = feed.events.getFirst();
-            assertThat(first.type()).isEqualTo("position");
-            return first.id();
+    private String positionOfQuietFeed(String query) throws InterruptedException {
+        try (var feed = FeedClient.of(service.uri(), "?types=order.fulfilled" + query)) {
+            await().until(() -> !feed.positions.isEmpty());
+            return feed.positions.getFirst().id();
         }
     }
 

@@ -109,7 +109,7 @@ class EventsIT {
     @Test
     void types_subject_and_order_select() throws Exception {
         String order = UUID.randomUUID().toString();
-        try (var exact = FeedClient.of(service.uri(), "?types=order.placed.v1");
+        try (var exact = FeedClient.of(service.uri(), "?types=order.fulfilled.v1");
                 var anyVersion = FeedClient.of(service.uri(), "?types=payment.captured,notification.failed.v1");
                 var nouns = FeedClient.of(service.uri(), "?types=notification.*");
                 var subject = FeedClient.of(service.uri(), "?subject=" + order);
@@ -190,11 +190,12 @@ class EventsIT {
 
     @Test
     void whoever_waits_for_little_keeps_its_place_all_the_same() throws Exception {
-        try (var quiet = FeedClient.of(service.uri(), "?order=" + UUID.randomUUID())) {
+        try (var quiet = FeedClient.of(service.uri(), "?positions=false&order=" + UUID.randomUUID())) {
             String other = say("notification.sent.v1", UUID.randomUUID().toString());
 
             await().untilAsserted(() -> assertThat(quiet.lastId()).endsWith(other));
             assertThat(quiet.events).isEmpty();
+            assertThat(quiet.positions).isEmpty();
         }
     }
 

@@ -17,6 +17,7 @@ public final class FeedClient implements EventSource.Listener, AutoCloseable {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     public final List<Event> events = new CopyOnWriteArrayList<>();
+    final List<Event> positions = new CopyOnWriteArrayList<>();
     final List<String> interruptions = new CopyOnWriteArrayList<>();
     private final CountDownLatch opened = new CountDownLatch(1);
     private final EventSource source;
@@ -52,7 +53,7 @@ public final class FeedClient implements EventSource.Listener, AutoCloseable {
 
     @Override
     public void event(Event event) {
-        events.add(event);
+        (event.type().equals("position") ? positions : events).add(event);
     }
 
     @Override

@@ -41,7 +41,7 @@ import reactor.core.publisher.Flux;
  * here blocks.
  */
 @Singleton
-@Requires(beans = {Messaging.class, Owners.class})
+@Requires(beans = {Messaging.class, Owners.class, SelectionCheck.class})
 @API(status = INTERNAL)
 public final class Feed implements GracefulShutdownCapable {
 
@@ -52,6 +52,7 @@ public final class Feed implements GracefulShutdownCapable {
 
     private final Messaging messaging;
     private final FeedEvents events;
+    private final SelectionCheck check;
     private final FeedSettings settings;
     private final MeterRegistry meters;
     private final Tracing tracing;
@@ -69,12 +70,14 @@ public final class Feed implements GracefulShutdownCapable {
     Feed(
             Messaging messaging,
             Owners owners,
+            SelectionCheck check,
             FeedSettings settings,
             MeterRegistry meters,
             Tracing tracing,
             Clock clock) {
         this.messaging = messaging;
         this.events = new FeedEvents(owners);
+        this.check = check;
         this.settings = settings;
         this.meters = meters;
         this.tracing = tracing;
@@ -104,38 +107,26 @@ public final class Feed implements GracefulShutdownCapable {
      * Begins to give events to a reader.
      *
      * @param lastEventId where it was last, as it was told; null for what comes from now on
-     * @return what to send, once it is settled where it begins, or after five seconds
-     * @throws ProblemException 429 {@code TOO_MANY_READERS}, 400 {@code INVALID_VALUE} of {@code lastEventId}
-     * @throws UnavailableException if this instance has too many readers, or stops
-     */
-    public CompletionStage<Flux<byte[]>> open(Caller caller, Selection selection, @Nullable String lastEventId) {
-        return open(caller, selection, lastEventId, 0);
-    }
-
-    /**
-     * Like {@link #open(Caller, Selection, String)}.
-     *
      * @param recent how many of the latest events in memory a client without {@code lastEventId} receives first. Unless
      *     it is 0, the control event {@code live} follows them.
-     */
-    public CompletionStage<Flux<byte[]>> open(
-            Caller caller, Selection selection, @Nullable String lastEventId, int recent) {
-        return open(caller, selection, lastEventId, recent, false);
-    }
-
-    /**
-     * Like {@link #open(Caller, Selection, String, int)}.
-     *
      * @param positions whether to send the control event {@code position} at the start and as each heartbeat
+     * @return what to send, once it is settled where it begins, or after five seconds. It fails with a
+     *     {@link ProblemException} (429 {@code TOO_MANY_READERS}, 400 {@code INVALID_VALUE}), or with an
+     *     {@link UnavailableException} if this instance has too many readers, or stops
      */
     public CompletionStage<Flux<byte[]>> open(
             Caller caller, Selection selection, @Nullable String lastEventId, int recent, boolean positions) {
-        Mark wanted = lastEventId == null ? null : Blocks.mark("Last-Event-ID", lastEventId);
-        FeedReader reader = enter(caller, selection, wanted, recent, positions);
-        return reader.placed()
-                .copy()
-                .completeOnTimeout(null, PLACED.toMillis(), TimeUnit.MILLISECONDS)
-                .thenApply(settled -> reader.flux());
+        return CompletableFuture.supplyAsync(
+                        () -> {
+                            Mark wanted = lastEventId == null ? null : Blocks.mark("Last-Event-ID", lastEventId);
+                            check.requireMatchable(selection);
+                            return enter(caller, selection, wanted, recent, positions);
+                        },
+                        Thread::startVirtualThread)
+                .thenCompose(reader -> reader.placed()
+                        .copy()
+                        .completeOnTimeout(null, PLACED.toMillis(), TimeUnit.MILLISECONDS)
+                        .thenApply(settled -> reader.flux()));
     }
 
     /**
@@ -162,12 +153,13 @@ public final class Feed implements GracefulShutdownCapable {
      * Returns the selected events that follow a position. Blocks as {@link #around} does.
      *
      * @param after the id of an event of the feed or the position of a page; null for the oldest retained event
-     * @throws ProblemException 410 {@code POSITION_NOT_RETAINED}, 400 {@code INVALID_VALUE} of {@code after}
+     * @throws ProblemException 410 {@code POSITION_NOT_RETAINED}, 400 {@code INVALID_VALUE}
      * @throws UnavailableException if the journal cannot be read, or has too many readers
      */
     @ApiStatus.Internal
     public EventPage page(@Nullable String after, Selection selection, int limit) throws InterruptedException {
         Mark mark = after == null ? null : Blocks.mark("after", after);
+        check.requireMatchable(selection);
         var reader = new PageReader(messaging, events, selection, limit);
         return excerpts.run(selection.owner().isPresent(), () -> reader.read(mark));
     }

@@ -69,7 +69,7 @@ final class FeedEvents {
                     event.getType(),
                     event.getSubject(),
                     order == null ? null : order.toString(),
-                    owners.of(data).orElse(null),
+                    owners.of(event.getType(), data).orElse(null),
                     Blocks.event(entry.mark(), event.getType(), format.serialize(whole))));
         } catch (UnreadableMessageException | JsonProcessingException | EventSerializationException e) {
             return Optional.empty();

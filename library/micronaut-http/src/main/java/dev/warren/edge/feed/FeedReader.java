@@ -181,8 +181,8 @@ final class FeedReader {
 
     private String heartbeat(Window window) {
         Mark mark = isPlaced ? window.markUpTo(passed) : null;
-        if (sendsPositions && isPlaced && passed < 0) {
-            return Blocks.position(Blocks.START);
+        if (isPlaced && passed < 0) {
+            mark = Blocks.START;
         }
         return sendsPositions && mark != null ? Blocks.position(mark) : Blocks.heartbeat(mark);
     }

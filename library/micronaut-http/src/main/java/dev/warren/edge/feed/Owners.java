@@ -12,6 +12,6 @@ import org.apiguardian.api.API;
 @API(status = INTERNAL)
 public interface Owners {
 
-    /** @param data of an event of any type, of any JSON; never fails */
-    Optional<UUID> of(JsonNode data);
+    /** Never fails, whatever the type and the JSON are. */
+    Optional<UUID> of(String type, JsonNode data);
 }

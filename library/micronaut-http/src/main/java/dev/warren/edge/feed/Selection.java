@@ -23,7 +23,9 @@ public record Selection(List<String> types, Optional<UUID> subject, Optional<UUI
         implements Predicate<FeedEvent> {
 
     private static final Pattern TYPE =
-            Pattern.compile("[a-z][a-z0-9-]{0,62}\\.(\\*|[a-z][a-z0-9-]{0,62}(\\.v[1-9][0-9]{0,3})?)");
+            Pattern.compile("(?=.{1,200}$)[a-z][a-z0-9-]*(\\.[a-z0-9-]+)*\\.(\\*|[a-z0-9-]+)");
+
+    private static final Pattern VERSION = Pattern.compile("\\.v[0-9]+");
 
     private static final int MOST_TYPES = 50;
 
@@ -61,10 +63,13 @@ public record Selection(List<String> types, Optional<UUID> subject, Optional<UUI
                 && (types.isEmpty() || types.stream().anyMatch(type -> covers(type, event.type())));
     }
 
-    private static boolean covers(String wanted, String type) {
+    /** Whether an entry of {@link #types} selects events of this type. */
+    public static boolean covers(String wanted, String type) {
         if (wanted.endsWith("*")) {
             return type.startsWith(wanted.substring(0, wanted.length() - 1));
         }
-        return type.startsWith(wanted) && (type.length() == wanted.length() || type.startsWith(".v", wanted.length()));
+        return type.startsWith(wanted)
+                && (type.length() == wanted.length()
+                        || VERSION.matcher(type.substring(wanted.length())).matches());
     }
 }

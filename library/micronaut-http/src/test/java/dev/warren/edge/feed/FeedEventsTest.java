@@ -22,7 +22,7 @@ class FeedEventsTest {
     private static final String ID = "019b2f4e-6a10-7c3d-9f21-0b5e8d4c7a62";
     private static final UUID OWNER = new UUID(7, 7);
 
-    private final FeedEvents events = new FeedEvents(data -> Optional.of(OWNER));
+    private final FeedEvents events = new FeedEvents((type, data) -> Optional.of(OWNER));
 
     @Test
     void an_event_is_given_as_it_was_said() {

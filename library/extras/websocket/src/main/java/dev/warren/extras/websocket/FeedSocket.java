@@ -21,6 +21,7 @@ import io.micronaut.websocket.annotation.OnOpen;
 import io.micronaut.websocket.annotation.ServerWebSocket;
 import io.netty.channel.Channel;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -103,15 +104,29 @@ final class FeedSocket {
                 }
                 Wish wish = told.get();
                 // Subscribed to even if the reader has gone on since: only then the feed lets go of it at once.
-                feed.open(caller, wish.selection(caller), wish.place(reached))
+                feed.open(caller, wish.selection(caller), wish.place(reached), 0, /* positions= */ false)
                         .thenAccept(blocks -> turn.update(blocks.map(Frame::of)
                                 .startWith(Mono.just(List.of(new Frame(null, "selected", null))))
                                 .concatMap(frames -> Mono.fromFuture(send(frames, turn)), 0)
-                                .subscribe(null, this::broken, () -> session.close(CloseReason.GOING_AWAY))));
+                                .subscribe(null, this::broken, () -> session.close(CloseReason.GOING_AWAY))))
+                        .exceptionally(failure -> {
+                            refuse(Objects.requireNonNullElse(failure.getCause(), failure));
+                            return null;
+                        });
             } catch (ProblemException e) {
-                refuse(e.problem().code(), e.problem().detail());
-            } catch (UnavailableException e) {
-                refuse(Codes.UNAVAILABLE, String.valueOf(e.getMessage()));
+                refuse(e);
+            }
+        }
+
+        private synchronized void refuse(Throwable failure) {
+            switch (failure) {
+                case ProblemException e ->
+                    refuse(e.problem().code(), e.problem().detail());
+                case UnavailableException e -> refuse(Codes.UNAVAILABLE, String.valueOf(e.getMessage()));
+                default -> {
+                    log.error("Could not open the live feed for a WebSocket", failure);
+                    session.close(CloseReason.INTERNAL_ERROR);
+                }
             }
         }
 
