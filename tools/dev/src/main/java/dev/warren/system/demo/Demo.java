@@ -240,7 +240,7 @@ public final class Demo {
                         "pm_card_slow",
                         BEFORE_PAYMENT,
                         "CANCELLED",
-                        "BY_CUSTOMER"),
+                        "BY_STAFF"),
                 new Story(
                         "cancelled after payment",
                         RICH,
@@ -248,7 +248,7 @@ public final class Demo {
                         "pm_card_visa",
                         AFTER_PAYMENT,
                         "CANCELLED",
-                        "BY_CUSTOMER"),
+                        "BY_STAFF"),
             };
         }
     }
