@@ -84,7 +84,10 @@ public final class CheckCommand extends WritingCommand {
             out.println(violation);
         };
         new Quiescence(system, Duration.ofSeconds(interval), allowsWaiting)
-                .await(Duration.ofSeconds(seconds))
+                .await(
+                        Duration.ofSeconds(seconds),
+                        pending -> err().printf("Waiting at most %s s for pending work: %s%n", seconds, pending)
+                                .flush())
                 .forEach(found);
         List<WaitingOrder> waiting = WaitingOrder.in(system);
         Set<String> allowed = new HashSet<>();

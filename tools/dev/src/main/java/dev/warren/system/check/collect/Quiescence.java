@@ -7,10 +7,12 @@ import dev.warren.system.check.Invariant;
 import dev.warren.system.check.Violation;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +45,17 @@ public final class Quiescence {
      * @return what was still under way after that time; empty if it came to rest
      */
     public List<Violation> await(Duration atMost) {
-        if (Await.until(atMost, LOOK, this::isQuietForLong)) {
+        return await(atMost, pending -> {});
+    }
+
+    /** @param progress receives each kind of pending work once, when it is first seen */
+    public List<Violation> await(Duration atMost, Consumer<String> progress) {
+        var seen = new HashSet<String>();
+        if (Await.until(atMost, LOOK, () -> {
+            boolean isQuiet = isQuietForLong();
+            underWay.keySet().stream().filter(seen::add).forEach(progress);
+            return isQuiet;
+        })) {
             return List.of();
         }
         underWay.putAll(underWay(Integer.MAX_VALUE));
