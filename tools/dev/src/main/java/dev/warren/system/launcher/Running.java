@@ -103,7 +103,7 @@ public final class Running implements DeadLetterSource {
     public EventSource events(String query, EventSource.Listener listener) {
         return new EventSource(
                 HttpClient.newHttpClient(),
-                URI.create(url(Service.ORDER) + "/events" + query),
+                URI.create(url(Service.ORDER) + "/events" + query + (query.isEmpty() ? "?" : "&") + "positions=false"),
                 // Each time a new one: a feed ends with its token.
                 request -> token().ifPresent(token -> request.header("Authorization", "Bearer " + token)),
                 listener);
