@@ -125,6 +125,9 @@ public final class Rig implements AutoCloseable {
         environment.put("MESSAGING_MIGRATIONS_BY_OWNER_ONLY", Boolean.toString(rowsOnly));
         if (paysWithStripe()) {
             environment.putAll(StripeStandIn.environment(stripe.uri()));
+        } else {
+            // A secured payment-service has no default.
+            environment.put("PAYMENTS_PROVIDER", "simulated");
         }
         environment.putAll(site.environment());
         return new ServiceProcess(
