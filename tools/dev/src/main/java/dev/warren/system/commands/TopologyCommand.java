@@ -101,7 +101,7 @@ public final class TopologyCommand extends WritingCommand {
     }
 
     private void complete(RabbitAdmin admin, String definitions) {
-        admin.importDefinitions(Definitions.withPasswords(definitions, this::password));
+        Definitions.importInto(admin, definitions, this::password);
     }
 
     private void requireNodes(RabbitAdmin admin) {

@@ -1,10 +1,14 @@
 package dev.warren.system.launcher;
 
+import static dev.warren.messaging.topology.Definitions.JOURNAL;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.warren.local.LocalException;
+import dev.warren.local.RabbitAdmin;
 import dev.warren.local.Secrets;
 import dev.warren.system.text.TextFile;
 import java.nio.file.Path;
@@ -33,22 +37,48 @@ public final class Definitions {
     }
 
     /**
+     * Imports the definitions with a password for every user. A policy of the journal that the broker already has is
+     * kept, because an operator may have raised its limits, and resetting them would delete events.
+     *
+     * @throws LocalException {@code DEFINITIONS_UNREADABLE} when they are no JSON
+     */
+    public static void importInto(RabbitAdmin admin, String definitions, UnaryOperator<String> passwordOf) {
+        JsonNode all = parse(withPasswords(definitions, passwordOf));
+        if (all.path("policies") instanceof ArrayNode policies) {
+            policies.removeIf(it -> it.path("name").asText().equals(JOURNAL) && exists(it, admin));
+        }
+        admin.importDefinitions(all.toString());
+    }
+
+    /** Of two policies with one pattern and one priority, the broker applies either. */
+    private static boolean exists(JsonNode policy, RabbitAdmin admin) {
+        return admin.get("policies/" + RabbitAdmin.encoded(policy.path("vhost").asText()))
+                .valueStream()
+                .anyMatch(it -> it.path("name").equals(policy.path("name"))
+                        || it.path("pattern").equals(policy.path("pattern")));
+    }
+
+    /**
      * The same definitions with a password for every user.
      *
      * @throws LocalException {@code DEFINITIONS_UNREADABLE} when they are no JSON
      */
     public static String withPasswords(String definitions, UnaryOperator<String> passwordOf) {
+        JsonNode complete = parse(definitions);
+        for (JsonNode user : complete.path("users")) {
+            ((ObjectNode) user)
+                    .put(
+                            "password_hash",
+                            Secrets.rabbitHash(
+                                    passwordOf.apply(user.path("name").asText())))
+                    .put("hashing_algorithm", Secrets.RABBIT_HASHING_ALGORITHM);
+        }
+        return complete.toString();
+    }
+
+    private static JsonNode parse(String definitions) {
         try {
-            JsonNode complete = JSON.readTree(definitions);
-            for (JsonNode user : complete.path("users")) {
-                ((ObjectNode) user)
-                        .put(
-                                "password_hash",
-                                Secrets.rabbitHash(
-                                        passwordOf.apply(user.path("name").asText())))
-                        .put("hashing_algorithm", Secrets.RABBIT_HASHING_ALGORITHM);
-            }
-            return JSON.writeValueAsString(complete);
+            return JSON.readTree(definitions);
         } catch (JsonProcessingException e) {
             throw new LocalException(
                     "DEFINITIONS_UNREADABLE",
