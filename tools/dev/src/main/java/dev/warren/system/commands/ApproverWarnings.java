@@ -1,6 +1,7 @@
 package dev.warren.system.commands;
 
 import dev.warren.events.ApprovalEvent;
+import dev.warren.system.launcher.Approvers;
 import dev.warren.system.load.Edge;
 import dev.warren.system.topology.DescribedService;
 import java.io.IOException;
@@ -9,10 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
-import java.util.stream.Stream;
 
-/** Compares the approvers that order-service waits for with the services of the system. */
+/** Reports a listed approver that no service of the system answers for. It is no error, because it may run elsewhere. */
 final class ApproverWarnings {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
@@ -33,27 +32,11 @@ final class ApproverWarnings {
     }
 
     private static List<String> listedIn(Map<String, String> environment) {
-        return Stream.of(environment.getOrDefault("ORDERS_APPROVALS", "").split(","))
-                .map(String::strip)
-                .filter(name -> !name.isEmpty())
-                .toList();
+        return Approvers.names(environment.getOrDefault(Approvers.VARIABLE, ""));
     }
 
     static List<String> of(List<String> listed, List<DescribedService> services) {
         var warnings = new ArrayList<String>();
-        List<String> unlisted = services.stream()
-                .filter(DescribedService::isApprover)
-                .map(it -> it.participant().name())
-                .filter(name -> !listed.contains(name))
-                .toList();
-        var all = new TreeSet<>(listed);
-        all.addAll(unlisted);
-        for (String name : unlisted) {
-            warnings.add(
-                    ("Warning: %s is an approver, but ORDERS_APPROVALS does not list it, so orders are paid without its"
-                                    + " approval. Run ORDERS_APPROVALS=%s ./warren up")
-                            .formatted(name, String.join(",", all)));
-        }
         for (String name : listed) {
             whyItCannotAnswer(name, services)
                     .ifPresent(reason -> warnings.add(

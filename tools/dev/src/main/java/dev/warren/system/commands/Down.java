@@ -1,11 +1,9 @@
 package dev.warren.system.commands;
 
 import dev.warren.local.Folders;
-import dev.warren.local.LocalException;
 import dev.warren.local.Together;
 import dev.warren.system.launcher.CacheWriter;
 import dev.warren.system.launcher.ContainerBroker;
-import dev.warren.system.launcher.ForeignBroker;
 import dev.warren.system.launcher.Handover;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.Instance;
@@ -18,16 +16,12 @@ import dev.warren.system.launcher.State;
 import dev.warren.system.launcher.StateFile;
 import dev.warren.system.launcher.Steps;
 import dev.warren.system.launcher.StripePart;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import picocli.CommandLine.Command;
@@ -56,29 +50,27 @@ public final class Down implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (forget && !yes) {
-            confirm();
+            Confirmation.require(
+                    "Delete all orders, users, queues, passwords and logs in %s?".formatted(home.local()),
+                    "nothing was stopped or deleted. To confirm, answer y or add --yes.");
         }
         OneAtATime turn = OneAtATime.in(home);
         try {
             State state = file.read();
-            stopAll(state);
-            List<String> lacked;
+            PreviousStart previous;
             try {
-                lacked = forget ? List.of() : PreviousStart.record(home, state);
+                previous = forget ? PreviousStart.NONE : PreviousStart.load(home);
             } finally {
+                stopAll(state);
                 LaunchSettings.delete(home);
             }
             state.all().stream().filter(parts.services()::isOutside).forEach(it -> reportIfStillRunning(it, state));
             Folders.delete(home.ide());
             if (forget) {
-                Optional<String> keptQueues = keptQueues(state);
                 deleteData(home);
-                keptQueues.ifPresent(it -> System.out.println(it + " To empty them, run ./warren up --fresh"));
+            } else if (Files.exists(PreviousStart.file(home))) {
+                System.out.println("To start it as it was:\n" + previous.instructions());
             }
-            String heading = lacked.isEmpty()
-                    ? "To start it as it was:"
-                    : "It ran without %s. To start it with them:".formatted(String.join(", ", lacked));
-            PreviousStart.read(home).ifPresent(it -> System.out.println(heading + "\n" + it.instructions()));
             return 0;
         } finally {
             turn.close();
@@ -89,29 +81,6 @@ public final class Down implements Callable<Integer> {
         new Handover(home, service)
                 .process(state.ports())
                 .ifPresent(it -> System.out.printf("%s still runs in your IDE, as %s.%n", service.label(), it));
-    }
-
-    /** After an earlier {@code down}, only a local node's data shows which broker was used. */
-    private Optional<String> keptQueues(State state) {
-        if (state.startedBroker() == null
-                ? new ForeignBroker(home, System.getenv()).isNamed()
-                : !state.broker().isOurs()) {
-            return Optional.of("Warren's queues were not deleted, because the broker is external.");
-        }
-        return state.startedBroker() == null && Files.exists(home.secrets()) && !Files.exists(home.broker())
-                ? Optional.of("If Warren used a broker that ./warren up did not start, its queues are still there.")
-                : Optional.empty();
-    }
-
-    private void confirm() throws IOException {
-        System.out
-                .printf("Delete all orders, users, queues, passwords and logs in %s? [y/N] ", home.local())
-                .flush();
-        String answer = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
-        if (answer == null || !answer.strip().matches("(?i)y|yes")) {
-            throw new LocalException(
-                    "NOT_CONFIRMED", "nothing was stopped or deleted. To confirm, answer y or add --yes.");
-        }
     }
 
     /** Of a system that does not run. */

@@ -8,6 +8,7 @@ import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.Instance;
 import dev.warren.system.launcher.LaunchSettings;
 import dev.warren.system.launcher.Parts;
+import dev.warren.system.launcher.PreviousStart;
 import dev.warren.system.launcher.Running;
 import dev.warren.system.launcher.Scale;
 import dev.warren.system.launcher.Service;
@@ -44,11 +45,15 @@ final class Launch {
     private final Optional<LaunchSettings> stored;
     private final LaunchSettings given;
     private final Parts parts;
+    private final boolean isUpgrade;
     private State state;
     private @Nullable Service handedOver;
 
-    /** @param wanted the state before, with the custom services and the ports from now on */
-    Launch(Home home, State before, State wanted, Steps steps) {
+    /**
+     * @param wanted the state before, with the custom services and the ports from now on
+     * @param environment that of this command, with what stays with the data
+     */
+    Launch(Home home, State before, State wanted, Map<String, String> environment, Steps steps) {
         this.home = home;
         this.file = StateFile.of(home);
         this.steps = steps;
@@ -56,8 +61,9 @@ final class Launch {
         this.state = wanted;
         this.stored =
                 Parts.of(home, System.getenv()).anythingRuns(before) ? LaunchSettings.read(home) : Optional.empty();
-        this.given = LaunchSettings.in(System.getenv(), state.all());
-        this.parts = Parts.of(home, earlier().overriddenBy(System.getenv()));
+        this.given = LaunchSettings.in(environment, state.all());
+        this.parts = Parts.of(home, earlier().overriddenBy(environment));
+        this.isUpgrade = !parts.database().isNew() && PreviousStart.load(home).isOfEarlierFormat();
     }
 
     private LaunchSettings earlier() {
@@ -65,8 +71,9 @@ final class Launch {
     }
 
     /** Returns the exit code. */
-    int up(Scale wanted, boolean fresh) {
-        requireSameServers();
+    int up(Scale wanted) {
+        refuseBeforeStopping();
+        stopRemoved();
         shrink(wanted);
         boolean wasRunning = parts.anythingRuns(original);
         stop(reconfigured());
@@ -81,7 +88,7 @@ final class Launch {
             System.out.println("Starting the missing components: " + String.join(", ", missing));
         }
         boolean restartsMember = wasRunning && state.instances().stream().anyMatch(it -> missing.contains(it.label()));
-        return start(wanted, fresh, StartOptions.NONE, new StartFailures(restartsMember));
+        return start(wanted, StartOptions.NONE, new StartFailures(restartsMember));
     }
 
     /**
@@ -90,7 +97,7 @@ final class Launch {
      * @param debugger the user's own JDWP option, or null
      */
     int restart(List<Instance> instances, boolean isDebugged, @Nullable Debugger debugger) {
-        requireSameServers();
+        refuseBeforeStopping();
         Set<Service> edited = instances.stream()
                 .filter(it -> state.started(it).isPresent() && parts.services().isOutdated(it, state))
                 .map(Instance::service)
@@ -98,7 +105,7 @@ final class Launch {
         stopWithReconfigured(instances);
         instances.forEach(it -> new Handover(home, it.service()).delete());
         var options = new StartOptions(edited, isDebugged ? instances : List.of(), debugger);
-        int exitCode = start(Scale.of(state), false, options, new StartFailures(true));
+        int exitCode = start(Scale.of(state), options, new StartFailures(true));
         options.debugged().stream()
                 .filter(state::runs)
                 .forEach(it -> Debugger.notice(it, state).ifPresent(notice -> System.out.println("\n" + notice)));
@@ -107,13 +114,13 @@ final class Launch {
 
     /** Stops all instances of a service, so that an IDE can run it. Returns the exit code. */
     int handOver(Service service) {
-        requireSameServers();
+        refuseBeforeStopping();
         stopWithReconfigured(state.instances().stream()
                 .filter(it -> it.service().equals(service))
                 .toList());
         parts.services().handOver(service, state);
         handedOver = service;
-        return start(Scale.of(state), false, StartOptions.NONE, new StartFailures(true));
+        return start(Scale.of(state), StartOptions.NONE, new StartFailures(true));
     }
 
     private void stopWithReconfigured(List<Instance> instances) {
@@ -124,6 +131,14 @@ final class Launch {
 
     private List<Instance> running() {
         return state.instances().stream().filter(state::runs).toList();
+    }
+
+    private void refuseBeforeStopping() {
+        requireSameServers();
+        // The import refuses queues that this release would no longer fill.
+        if (isUpgrade && !running().isEmpty() && !parts.missing(state).contains("broker")) {
+            parts.broker().importDefinitions(state);
+        }
     }
 
     /** The data of a running service would stay behind on its earlier server. */
@@ -139,20 +154,34 @@ final class Launch {
         }
     }
 
+    private void stopRemoved() {
+        List<String> names = state.all().stream().map(Service::label).toList();
+        for (Instance instance : original.instances()) {
+            if (!names.contains(instance.service().label())) {
+                remove(instance);
+                new Handover(home, instance.service()).delete();
+            }
+        }
+    }
+
     /** Stops the instances that are not wanted any more, gracefully. */
     private void shrink(Scale wanted) {
         for (Instance instance : state.instances()) {
             if (instance.number() > wanted.of(instance.service())) {
-                if (state.runs(instance)) {
-                    State.ServiceRun run = state.run(instance);
-                    steps.step(
-                            instance.label(),
-                            () -> parts.services().stop(run) ? "stopped" : "killed after the shutdown timeout");
-                }
-                state = state.without(instance);
+                remove(instance);
                 file.write(state);
             }
         }
+    }
+
+    private void remove(Instance instance) {
+        if (state.runs(instance)) {
+            State.ServiceRun run = state.run(instance);
+            steps.step(
+                    instance.label(),
+                    () -> parts.services().stop(run) ? "stopped" : "killed after the shutdown timeout");
+        }
+        state = state.without(instance);
     }
 
     /** Returns the running instances that lack a given setting, and notes those settings as not stored yet. */
@@ -191,7 +220,7 @@ final class Launch {
         });
     }
 
-    private int start(Scale wanted, boolean fresh, StartOptions options, StartFailures failures) {
+    private int start(Scale wanted, StartOptions options, StartFailures failures) {
         State before = state.with(original.guests()).with(original.ports());
         // An interrupted command stores nothing and stops the servers that it has started. Its services may therefore
         // stay only if it starts no server, adds no instance and changes no setting.
@@ -202,7 +231,7 @@ final class Launch {
                 && earlier().values().entrySet().containsAll(given.values().entrySet());
         Undo undo = Undo.armed(() -> restore(keepsReady ? file.read() : before), keepsReady);
         try {
-            state = new Startup(parts, file, steps, undo, wanted, state, options, failures).run(fresh);
+            state = new Startup(parts, file, steps, undo, wanted, state, options, failures).run(isUpgrade);
             undo.keepAll();
             return failures.instances().isEmpty() ? finish("Warren is up.") : finishPartly(failures);
         } catch (RuntimeException e) {
@@ -258,7 +287,9 @@ final class Launch {
 
     /** Settings are stored only after the start, so that a plain {@code up} undoes one that a service has refused. */
     private void store(LaunchSettings applied) {
-        new LaunchSettings(earlier().overriddenBy(applied.values())).write(home);
+        var settings = new LaunchSettings(earlier().overriddenBy(applied.values()));
+        settings.write(home);
+        PreviousStart.record(home, state, settings, given);
         var unstored = new TreeSet<>(UnstoredSettings.read(home).names());
         unstored.removeAll(applied.values().keySet());
         new UnstoredSettings(unstored).write(home);

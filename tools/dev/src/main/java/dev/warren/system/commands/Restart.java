@@ -1,13 +1,17 @@
 package dev.warren.system.commands;
 
 import dev.warren.local.LocalException;
+import dev.warren.system.launcher.AddedServices;
+import dev.warren.system.launcher.Approvers;
 import dev.warren.system.launcher.Debugger;
 import dev.warren.system.launcher.Guests;
 import dev.warren.system.launcher.Handover;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.Instance;
+import dev.warren.system.launcher.LaunchSettings;
 import dev.warren.system.launcher.OneAtATime;
 import dev.warren.system.launcher.Parts;
+import dev.warren.system.launcher.PreviousStart;
 import dev.warren.system.launcher.Service;
 import dev.warren.system.launcher.ServiceBuild;
 import dev.warren.system.launcher.State;
@@ -56,6 +60,7 @@ public final class Restart implements Callable<Integer> {
         if ((debug || ide) && (name == null || debug == ide)) {
             throw new ParameterException(spec.commandLine(), "Give one SERVICE, and either --debug or --ide.");
         }
+        LaunchSettings.refuseMisspelt(System.getenv());
         Home home = Home.here();
         OneAtATime turn = OneAtATime.in(home);
         try {
@@ -64,10 +69,21 @@ public final class Restart implements Callable<Integer> {
                     || !Parts.of(home, System.getenv()).anythingRuns(before)) {
                 throw new LocalException("NOT_RUNNING", "Warren is not running. Start it with ./warren up");
             }
+            PreviousStart previous = PreviousStart.load(home);
+            if (previous.secured() && !before.secured()) {
+                throw new LocalException(
+                        "RUNS_UNSECURED",
+                        "this secured shop is running without --secure. Run ./warren down and ./warren up, or leave it"
+                                + " open with ./warren up --no-secure");
+            }
             before.trustHere(home);
             var steps = new Steps();
             List<Service> services =
                     selected(before).stream().map(Instance::service).distinct().toList();
+            services.stream()
+                    .filter(Service::isGuest)
+                    .forEach(it -> AddedServices.requireFolder(
+                            it.label(), it.described().folder()));
             List<Path> folders = services.stream()
                     .filter(Service::isGuest)
                     .map(it -> it.described().folder())
@@ -82,7 +98,8 @@ public final class Restart implements Callable<Integer> {
             // A new build of a custom service may consume or publish other events.
             List<Service> guests = Guests.of(before.guests(), folders);
             List<Instance> instances = selected(before.with(guests));
-            var launch = new Launch(home, before, before.with(guests), steps);
+            var environment = Approvers.environment(System.getenv(), previous, guests, List.of());
+            var launch = new Launch(home, before, before.with(guests), environment, steps);
             // The script has taken the option out of JAVA_TOOL_OPTIONS.
             String agent = System.getProperty("warren.debugger", "");
             return ide

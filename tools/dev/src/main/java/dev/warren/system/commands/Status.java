@@ -182,10 +182,11 @@ public final class Status extends WritingCommand {
             node.set("urls", JSON.valueToTree(state.database().urls()));
             row("database", database, state.database().urls().get("order-service") + " (one database per service)");
         }
-        if (new StripePart(Home.here()).isWanted()) {
+        if (parts.stripe().isWanted()) {
+            String url = parts.stripe().url().toString();
             String stripe = missing.contains(StripePart.NAME) ? "DOWN" : "UP";
-            status.putObject("stripe").put("state", stripe).put("url", StripePart.URL.toString());
-            row(StripePart.NAME, stripe, StripePart.URL.toString());
+            status.putObject("stripe").put("state", stripe).put("url", url);
+            row(StripePart.NAME, stripe, url);
         }
         if (state.startedMail() != null) {
             String mail = missing.contains("mail sink") ? "DOWN" : "UP";

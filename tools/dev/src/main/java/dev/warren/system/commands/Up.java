@@ -4,8 +4,10 @@ import dev.warren.local.Certificates;
 import dev.warren.local.Folders;
 import dev.warren.local.LocalException;
 import dev.warren.local.PrivateFile;
+import dev.warren.system.launcher.AddedServices;
+import dev.warren.system.launcher.Approvers;
 import dev.warren.system.launcher.ChosenPorts;
-import dev.warren.system.launcher.Guests;
+import dev.warren.system.launcher.DefaultProvider;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.LaunchSettings;
 import dev.warren.system.launcher.OneAtATime;
@@ -17,13 +19,14 @@ import dev.warren.system.launcher.ServiceBuild;
 import dev.warren.system.launcher.State;
 import dev.warren.system.launcher.StateFile;
 import dev.warren.system.launcher.Steps;
+import dev.warren.system.launcher.UsedVhost;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -36,7 +39,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "up",
         description = "Start all components that are not running yet, and print their addresses. A running service is"
-                + " restarted if the environment changes one of its settings.")
+                + " restarted if the environment changes one of its settings. The options --secure, --tls and --with,"
+                + " and the variable ORDERS_APPROVALS, stay with the data.")
 public final class Up implements Callable<Integer> {
 
     @Option(
@@ -46,15 +50,28 @@ public final class Up implements Callable<Integer> {
     private boolean fresh;
 
     @Option(
+            names = "--yes",
+            description = "Do not ask before deleting the used virtual host of a broker that ./warren up did not start."
+                    + " New databases need an empty one.")
+    private boolean yes;
+
+    @Option(
             names = "--secure",
-            description = "Require access tokens for the HTTP API. Create them with ./warren token.")
+            description = "Require access tokens for the HTTP API. Create them with ./warren token. Stays in effect"
+                    + " until --no-secure or --fresh.")
     private boolean secure;
+
+    @Option(names = "--no-secure", description = "End --secure, so that every caller is an operator.")
+    private boolean noSecure;
 
     @Option(
             names = "--tls",
-            description =
-                    "Use TLS for all connections, with certificates from a locally generated certificate authority.")
+            description = "Use TLS for all connections, with certificates from a locally generated certificate"
+                    + " authority. Stays in effect until --no-tls or --fresh.")
     private boolean tls;
+
+    @Option(names = "--no-tls", description = "End --tls.")
+    private boolean noTls;
 
     @Option(
             names = "--cluster",
@@ -81,9 +98,16 @@ public final class Up implements Callable<Integer> {
             names = "--with",
             paramLabel = "FOLDER",
             description = "Also build and start the custom service in this folder, on the next port after the other"
-                    + " services. Can be repeated. The service is part of the system until ./warren"
-                    + " down.")
+                    + " services. Can be repeated. The service is part of the system until --without"
+                    + " or --fresh.")
     private List<Path> with = List.of();
+
+    @Option(
+            names = "--without",
+            paramLabel = "NAME",
+            description = "Stop this custom service, and remove it from the system and from the stored"
+                    + " ORDERS_APPROVALS. Its database and its queue are kept. Can be repeated.")
+    private List<String> without = List.of();
 
     @Option(
             names = "--port",
@@ -110,90 +134,128 @@ public final class Up implements Callable<Integer> {
     private final Steps steps = new Steps();
 
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
+        LaunchSettings.refuseMisspelt(System.getenv());
         OneAtATime turn = OneAtATime.in(home);
         try {
-            State before = file.read();
-            ChosenPorts ports = (fresh ? ChosenPorts.DEFAULT : before.ports()).with(port, smtpPort, mailboxPort);
-            // Before --fresh deletes anything. The custom services are known only after their build.
-            ports.requireValid(Service.ALL);
-            if (fresh) {
-                empty(before);
-                before = State.NOTHING;
-            }
-            if (!parts.anythingRuns(before)) {
-                // The system may have stopped without down, as in a reboot.
-                PreviousStart.record(home, before);
-            }
-            Optional<PreviousStart> previous = PreviousStart.read(home);
-            if (stripe && !parts.stripe().isWanted()) {
-                if (parts.anythingRuns(before)) {
-                    throw new LocalException(
-                            "STILL_RUNNING", "Warren is already running without --stripe. Run ./warren down first.");
-                }
-                PrivateFile.createFolders(parts.stripe().folder());
-            }
-            if (cluster) {
-                parts.broker().becomeCluster();
-            }
-            if (before.equals(State.NOTHING)) {
-                before = new State(null, null, null, Map.of(), List.of(), secure, tls, ports);
-            } else if (secure && !before.secured()) {
-                throw new LocalException(
-                        "RUNS_UNSECURED", "Warren is already running without --secure. Run ./warren down first.");
-            } else if (tls && !before.tls()) {
-                throw new LocalException(
-                        "RUNS_WITHOUT_TLS", "Warren is already running without --tls. Run ./warren down first.");
-            }
-            if (!parts.anythingRuns(before)) {
-                Folders.delete(home.ide());
-            }
-            if (!ports.equals(before.ports()) && parts.usesPortsOf(before)) {
+            State stored = file.read();
+            boolean runs = parts.anythingRuns(stored);
+            if (fresh && runs) {
                 throw new LocalException(
                         "STILL_RUNNING",
-                        "Warren is already running with %s. To use other ports, run ./warren down first."
-                                .formatted(before.ports().asOptions()));
+                        "--fresh cannot delete the data while Warren is running. Run ./warren down first.");
             }
-            buildUnlessRunning(before);
-            List<Service> guests = Guests.of(before.guests(), with);
+            PreviousStart previous = fresh ? PreviousStart.NONE : PreviousStart.load(home);
+            State before = withOptions(fresh ? State.NOTHING : stored, runs, previous);
+            ChosenPorts ports = choosePorts(before);
+            List<Service> guests = new AddedServices(previous.folders(home), before.guests())
+                    .choose(with, without, folder -> buildUnlessRunning(folder, before));
             State next = before.with(guests).with(ports);
             ports.requireValid(next.all());
-            new Certification(home, steps).prepare(before.tls(), parts.anythingRuns(before));
-            before.trustHere(home);
             Scale wanted = Scale.of(next).with(scale);
-            int exitCode = new Launch(home, before, next, steps).up(wanted, fresh);
-            if (exitCode != Launch.INTERRUPTED) {
-                Set<String> variables = LaunchSettings.read(home)
-                        .orElseThrow()
-                        .overriddenBy(System.getenv())
-                        .keySet();
-                previous.flatMap(it -> it.warning(next, variables)).ifPresent(System.out::println);
+            Map<String, String> environment = Approvers.environment(System.getenv(), previous, guests, without);
+            boolean keepsSettings = runs && LaunchSettings.read(home).isPresent();
+            if (next.secured() && !keepsSettings && !stripe && !parts.stripe().isWanted()) {
+                DefaultProvider.requireChoiceAfterStripe(previous, environment);
             }
-            return exitCode;
+            // Nothing is deleted before this point, so a refused command loses no data.
+            prepareData(next, runs);
+            before.trustHere(home);
+            return new Launch(home, before, next, environment, steps).up(wanted);
         } finally {
             turn.close();
         }
     }
 
-    private void buildUnlessRunning(State before) {
-        List<Path> running = before.instances().stream()
-                .filter(it -> before.runs(it) || parts.services().isOutside(it.service()))
-                .map(it -> it.service().described().folder())
-                .toList();
-        with.stream()
-                .map(it -> it.toAbsolutePath().normalize())
-                .filter(it -> !running.contains(it))
-                .distinct()
-                .forEach(new ServiceBuild(home, steps, System.getenv())::run);
-    }
-
-    private void empty(State before) {
-        if (parts.anythingRuns(before)) {
+    /** Returns the state to start from. A system can have stopped without {@code down}, as in a reboot. */
+    private State withOptions(State stored, boolean runs, PreviousStart previous) {
+        boolean isFixed = runs && !stored.equals(State.NOTHING);
+        boolean secured = choose("secure", secure, noSecure, previous.secured());
+        boolean encrypted = choose("tls", tls, noTls, isFixed ? stored.tls() : previous.tls());
+        if (!isFixed) {
+            return stored.with(List.of()).withSecurity(secured, encrypted);
+        }
+        if (secured && !stored.secured()) {
+            throw new LocalException(
+                    "RUNS_UNSECURED",
+                    "Warren is already running without --secure. Run ./warren down first."
+                            + (secure ? "" : " To leave this secured shop open instead, add --no-secure."));
+        }
+        if (encrypted && !stored.tls()) {
+            throw new LocalException(
+                    "RUNS_WITHOUT_TLS", "Warren is already running without --tls. Run ./warren down first.");
+        }
+        if (secured != stored.secured() || encrypted != stored.tls()) {
             throw new LocalException(
                     "STILL_RUNNING",
-                    "--fresh cannot delete the data while Warren is running. Run ./warren down first.");
+                    "Warren is already running with %s. Run ./warren down first."
+                            .formatted(secured != stored.secured() ? "--secure" : "--tls"));
         }
-        Down.deleteData(home);
+        return stored;
+    }
+
+    private static boolean choose(String option, boolean on, boolean off, boolean otherwise) {
+        if (on && off) {
+            throw new LocalException("BAD_OPTION", "give either --%s or --no-%1$s".formatted(option));
+        }
+        return on || (otherwise && !off);
+    }
+
+    private ChosenPorts choosePorts(State before) {
+        ChosenPorts ports = before.ports().with(port, smtpPort, mailboxPort);
+        // The custom services are known only after their build.
+        ports.requireValid(Service.ALL);
+        if (!ports.equals(before.ports()) && parts.usesPortsOf(before)) {
+            throw new LocalException(
+                    "STILL_RUNNING",
+                    "Warren is already running with %s. To use other ports, run ./warren down first."
+                            .formatted(before.ports().asOptions()));
+        }
+        return ports;
+    }
+
+    private void buildUnlessRunning(Path folder, State before) {
+        boolean runs = before.instances().stream()
+                .filter(it -> before.runs(it) || parts.services().isOutside(it.service()))
+                .anyMatch(it -> it.service().described().folder().equals(folder));
+        if (!runs) {
+            new ServiceBuild(home, steps, System.getenv()).run(folder);
+        }
+    }
+
+    private void prepareData(State next, boolean runs) throws IOException {
+        boolean needsLocalNode = next.tls() || cluster;
+        // A running system may have external databases that only its stored settings name.
+        boolean hasBroker = runs && next.startedBroker() != null;
+        Optional<UsedVhost> used =
+                !needsLocalNode && !hasBroker && (fresh || parts.database().isNew())
+                        ? parts.broker().usedForeignVhost(fresh)
+                        : Optional.empty();
+        if (used.isPresent() && !yes) {
+            Confirmation.require(
+                    "New databases need an empty virtual host. Delete %s?".formatted(used.get()),
+                    "nothing was started or deleted. To delete that virtual host, answer y or add --yes. To keep it,"
+                            + " name another broker in WARREN_AMQP_URI.");
+        }
+        if (fresh) {
+            Down.deleteData(home);
+        }
+        used.ifPresent(UsedVhost::delete);
+        if (stripe && !parts.stripe().isWanted()) {
+            if (runs) {
+                throw new LocalException(
+                        "STILL_RUNNING", "Warren is already running without --stripe. Run ./warren down first.");
+            }
+            PrivateFile.createFolders(parts.stripe().folder());
+        }
+        if (cluster) {
+            parts.broker().becomeCluster();
+        }
+        if (!runs) {
+            Folders.delete(home.ide());
+            LaunchSettings.delete(home);
+        }
+        new Certification(home, steps).prepare(next.tls(), runs);
     }
 
     /** Gives broker and database their certificates, or takes them away, before they are started: what runs keeps what it has. */

@@ -29,7 +29,7 @@ record UrlTable(Home home, State state) {
                 "mail sink",
                 state.mail().url() + "  SMTP on port " + state.mail().smtpPort());
         if (new StripePart(home).isWanted()) {
-            rows.put(StripePart.NAME, StripePart.URL + "  act as the customer or the bank");
+            rows.put(StripePart.NAME, new StripePart(home).url() + "  act as the customer or the bank");
         }
         if (state.tls()) {
             rows.put(
@@ -39,9 +39,6 @@ record UrlTable(Home home, State state) {
         }
         if (state.secured()) {
             rows.put("tokens", "./warren token --operator, --support NAME, --listener NAME or --user ID");
-            rows.put(
-                    "added services",
-                    "behind a proxy on this host, close their consoles with WARREN_CONSOLE_ENABLED=false");
         }
         return rows.entrySet().stream()
                 .map(row -> "  %-22s %s".formatted(row.getKey(), row.getValue()))
@@ -58,6 +55,6 @@ record UrlTable(Home home, State state) {
     }
 
     private static String whence(Service service) {
-        return service.isGuest() ? "  from " + service.described().folder() + ", until ./warren down" : "";
+        return service.isGuest() ? "  from " + service.described().folder() : "";
     }
 }

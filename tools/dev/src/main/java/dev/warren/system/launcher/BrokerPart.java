@@ -9,6 +9,7 @@ import dev.warren.local.RabbitCluster;
 import dev.warren.local.RabbitNode;
 import dev.warren.system.launcher.BrokerSearch.TakenBroker;
 import dev.warren.system.launcher.State.Broker;
+import dev.warren.system.topology.FreeOrderBindings;
 import dev.warren.system.topology.SystemTopology;
 import java.net.URI;
 import java.util.List;
@@ -108,14 +109,28 @@ public final class BrokerPart {
                 : search.ensure(cluster(), known, undo, progress, booting);
     }
 
+    /**
+     * Returns the virtual host that {@link #ensure} would take on a broker that is not ours, if it has queues.
+     *
+     * @param fresh whether the local data, which can bind the system to our own broker, is deleted first
+     */
+    public Optional<UsedVhost> usedForeignVhost(boolean fresh) {
+        boolean takesOurs = !foreign.isNamed() && !fresh && (cluster().isPresent() || search.prefersOurs());
+        return takesOurs ? Optional.empty() : foreign.administrator().flatMap(it -> UsedVhost.find(it, VHOST));
+    }
+
     /** Makes users, rights and topology for every service. */
     public String importDefinitions(State state) {
         Broker broker = state.broker();
         RabbitAdmin admin = admin(broker).duringStartup();
         admin.createVhost(broker.vhost());
+        FreeOrderBindings.check(
+                admin,
+                broker.vhost(),
+                state.all().stream().map(Service::described).toList());
         String definitions = SystemTopology.definitions(
                 broker.vhost(), state.all().stream().map(Service::described).toList());
-        admin.importDefinitions(Definitions.withPasswords(definitions, home::secret));
+        Definitions.importInto(admin, definitions, home::secret);
         return admin.queues(broker.vhost()).size() + " queues";
     }
 

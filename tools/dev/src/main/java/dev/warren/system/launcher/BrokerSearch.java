@@ -68,6 +68,11 @@ record BrokerSearch(Home home, ForeignBroker foreign, ContainerBroker container)
                 : start(choice, ports(known), undo, progress, booting);
     }
 
+    /** Returns whether {@link #ensure} takes our own broker without looking for another. */
+    boolean prefersOurs() {
+        return RabbitNode.attach(home.broker()).isPresent() || data().belongsToCachedBroker() || container.isRunning();
+    }
+
     /** Deletes the reason, because for every later command the node is already running. */
     private Optional<String> takeReasonForEarlyStart() {
         Path file = EarlyStart.reasonForNode(home.local());

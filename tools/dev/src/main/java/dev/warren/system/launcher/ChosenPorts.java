@@ -66,7 +66,7 @@ public record ChosenPorts(int firstService, int smtp, int mailbox) {
                 EarlyStart.AMQP_PORT, "the broker",
                 EarlyStart.MANAGEMENT_PORT, "the broker's management API",
                 EarlyStart.DATABASE_PORT, "PostgreSQL"));
-        purposes.put(StripePart.URL.getPort(), "the " + StripePart.NAME);
+        purposes.put(StripePart.USUAL_PORT, "the " + StripePart.NAME);
         for (Use use : uses(services, true)) {
             if (use.port() < LOWEST || use.port() > HIGHEST) {
                 throw new LocalException(

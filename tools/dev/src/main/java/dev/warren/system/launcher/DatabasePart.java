@@ -7,6 +7,7 @@ import dev.warren.local.Ports;
 import dev.warren.system.launcher.State.Database;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,19 @@ public final class DatabasePart {
 
     public boolean isOursRunning() {
         return postgres.isRunning();
+    }
+
+    /**
+     * Returns whether the shop needs local databases and has none yet. The server's folder cannot tell, because the
+     * script starts the server during the build. A database gets its password when it is created.
+     */
+    public boolean isNew() {
+        List<Service> local = Service.ALL.stream()
+                .filter(service -> !environment.containsKey(service.databaseVariable()))
+                .toList();
+        return !local.isEmpty()
+                && (!Files.exists(home.postgres())
+                        || local.stream().noneMatch(it -> home.hasSecret("database-" + it.database())));
     }
 
     /** Returns once every database of these services is there. Whatever it starts, it starts through the undo. */

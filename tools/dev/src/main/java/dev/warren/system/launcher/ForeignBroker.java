@@ -25,6 +25,10 @@ public record ForeignBroker(Home home, Map<String, String> environment) {
 
     /** @throws LocalException that says which setting is wrong: {@code BROKER_URI}, {@code BROKER_ADMIN_URI}, {@code BROKER_UNREACHABLE} */
     Broker named() {
+        return take(BrokerKind.NAMED, namedAccess());
+    }
+
+    private Access namedAccess() {
         URI uri = uri(URI_SETTING, "BROKER_URI", "amqp://host:5672");
         if (!"amqp".equals(uri.getScheme()) || uri.getHost() == null) {
             throw new LocalException(
@@ -47,7 +51,7 @@ public record ForeignBroker(Home home, Map<String, String> environment) {
                     "cannot connect to the broker at " + uri.getHost() + ":" + port + ". Check " + URI_SETTING
                             + " and that the broker is running.");
         }
-        return admitted(BrokerKind.NAMED, uri.getHost(), port, namedAdmin());
+        return admitted(uri.getHost(), port, namedAdmin());
     }
 
     /**
@@ -56,15 +60,24 @@ public record ForeignBroker(Home home, Map<String, String> environment) {
      * @throws LocalException {@code BROKER_ADMIN_URI} when somebody is named there who is not admitted
      */
     Optional<Broker> found() {
+        return foundAccess().map(it -> take(BrokerKind.FOUND, it));
+    }
+
+    /** Returns the administrator of the named or the found broker, and stores nothing. */
+    Optional<RabbitAdmin> administrator() {
+        return (isNamed() ? Optional.of(namedAccess()) : foundAccess()).map(Access::admin);
+    }
+
+    private Optional<Access> foundAccess() {
         int port = BrokerPorts.USUAL.amqp();
         if (!Ports.answers(port)) {
             return Optional.empty();
         }
         if (environment.containsKey(ADMIN_SETTING)) {
-            return Optional.of(admitted(BrokerKind.FOUND, "127.0.0.1", port, namedAdmin()));
+            return Optional.of(admitted("127.0.0.1", port, namedAdmin()));
         }
         var guest = new RabbitAdmin(URI.create(BrokerPorts.USUAL.managementUrl()), "guest", "guest");
-        return guest.admitsUs() ? Optional.of(admitted(BrokerKind.FOUND, "127.0.0.1", port, guest)) : Optional.empty();
+        return guest.admitsUs() ? Optional.of(admitted("127.0.0.1", port, guest)) : Optional.empty();
     }
 
     /** Of the named broker, which need not have anything to do with {@code up}. */
@@ -103,7 +116,7 @@ public record ForeignBroker(Home home, Map<String, String> environment) {
         }
     }
 
-    private Broker admitted(BrokerKind kind, String host, int port, RabbitAdmin admin) {
+    private static Access admitted(String host, int port, RabbitAdmin admin) {
         try {
             admin.version();
         } catch (RabbitAdminException e) {
@@ -119,7 +132,22 @@ public record ForeignBroker(Home home, Map<String, String> environment) {
                                                     + ". Check the user name and password."),
                     e);
         }
-        home.keepSecret(BrokerPart.ADMIN_SECRET, admin.password());
-        return new Broker(kind, host, port, BrokerPart.VHOST, admin.uri().toString(), admin.user(), null, List.of());
+        return new Access(host, port, admin);
     }
+
+    private Broker take(BrokerKind kind, Access access) {
+        RabbitAdmin admin = access.admin();
+        home.keepSecret(BrokerPart.ADMIN_SECRET, admin.password());
+        return new Broker(
+                kind,
+                access.host(),
+                access.port(),
+                BrokerPart.VHOST,
+                admin.uri().toString(),
+                admin.user(),
+                null,
+                List.of());
+    }
+
+    private record Access(String host, int port, RabbitAdmin admin) {}
 }

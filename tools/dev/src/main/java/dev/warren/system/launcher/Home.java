@@ -68,6 +68,10 @@ public record Home(Path project) {
         }
     }
 
+    boolean hasSecret(String name) {
+        return Files.exists(secrets().resolve(name));
+    }
+
     /** Explains how to sign in to the management UI. It omits the password, because output is often shared or logged. */
     public String brokerSignIn(String user) {
         return "sign in as %s with the password in %s"

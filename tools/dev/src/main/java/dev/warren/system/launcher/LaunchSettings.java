@@ -1,7 +1,9 @@
 package dev.warren.system.launcher;
 
 import dev.warren.local.Folders;
+import dev.warren.local.LocalException;
 import dev.warren.local.PrivateFile;
+import dev.warren.messaging.settings.Misspellings;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -38,6 +40,18 @@ public record LaunchSettings(Map<String, String> values) {
         var values = new HashMap<>(environment);
         values.keySet().removeIf(name -> services.stream().noneMatch(it -> isRead(name, it) || namesServer(name, it)));
         return new LaunchSettings(values);
+    }
+
+    /**
+     * A service refuses such a variable only when it starts, and an unknown prefix restarts none.
+     *
+     * @throws LocalException {@code SETTINGS} if a variable is one letter from a setting
+     */
+    public static void refuseMisspelt(Map<String, String> environment) {
+        List<String> problems = Misspellings.in(environment);
+        if (!problems.isEmpty()) {
+            throw new LocalException("SETTINGS", String.join("\n  ", problems));
+        }
     }
 
     /** Returns the variables that are settings of this service. They include no administrator's credentials. */

@@ -24,6 +24,10 @@ public record LocalTokens(Home home) {
         return home.secrets().resolve(SECRET);
     }
 
+    boolean hasSecret() {
+        return home.hasSecret(SECRET);
+    }
+
     /** @throws LocalException {@code NO_SECRET} if the file cannot be read, or holds one that services refuse */
     public static TokenSigner signer(Path secretFile) {
         try {

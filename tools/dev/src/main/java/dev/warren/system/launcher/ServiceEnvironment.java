@@ -34,7 +34,7 @@ record ServiceEnvironment(Home home, DatabasePart databases) {
             }
         }
         if (new StripePart(home).isWanted()) {
-            environment.putAll(StripeStandIn.environment(StripePart.URL));
+            environment.putAll(StripeStandIn.environment(new StripePart(home).url()));
         }
         if (state.secured()) {
             environment.put("MICRONAUT_SECURITY_ENABLED", "true");

@@ -74,8 +74,7 @@ public final class ServicePart {
         Service service = instance.service();
         int port = instance.isFirst() ? state.ports().of(service) : freePort(state.started(instance));
         long now = System.currentTimeMillis();
-        var environment = new HashMap<>(variables);
-        environment.putAll(environments.of(service, port, state));
+        Map<String, String> environment = environment(variables, service, port, state);
         Optional<Debugger> debugger = options.debugger(instance, state);
         debugger.ifPresent(
                 it -> environment.merge("JAVA_TOOL_OPTIONS", it.jvmOptions(), (own, added) -> own + " " + added));
@@ -104,13 +103,25 @@ public final class ServicePart {
      * @return whether that has changed
      */
     public boolean handOver(Service service, State state) {
-        var environment = new HashMap<>(LaunchSettings.readBy(service, variables));
-        environment.putAll(environments.of(service, state.ports().of(service), state));
+        Map<String, String> environment = environment(
+                LaunchSettings.readBy(service, variables),
+                service,
+                state.ports().of(service),
+                state);
         var options = new ArrayList<>(List.of(Debugger.LONG_PAUSES));
         if (state.tls() && service.described().isOfEngine()) {
             options.add("-XX:VMOptionsFile=" + home.certificates().jvmOptions());
         }
         return new Handover(home, service).write(environment, options);
+    }
+
+    private Map<String, String> environment(Map<String, String> given, Service service, int port, State state) {
+        var environment = new HashMap<>(given);
+        environment.putAll(environments.of(service, port, state));
+        if (service.equals(Service.PAYMENT)) {
+            environment.putAll(DefaultProvider.variables(home, environment));
+        }
+        return environment;
     }
 
     /** Returns those of the variables that have no effect on the instance, because the launcher sets them itself. */

@@ -45,8 +45,8 @@ public final class Startup {
         this.state = before;
     }
 
-    /** @param forgetful whether a broker that is not ours must forget what it holds of earlier runs */
-    public State run(boolean forgetful) {
+    /** @param isUpgrade whether the services wait for the import of the definitions, which can refuse an upgrade */
+    public State run(boolean isUpgrade) {
         boolean mailIsMissing = before.startedMail() == null || !parts.mail().isRunning(before.mail());
         List<Instance> launched = scale.instances().stream()
                 .filter(instance -> !parts.services().isOutside(instance.service()))
@@ -69,7 +69,7 @@ public final class Startup {
                 }
                 // It runs from the same copy of a jar as the mail sink.
                 if (stripeIsMissing) {
-                    undo.starting(() -> parts.stripe().start(state), StripePart::stop);
+                    undo.starting(() -> parts.stripe().start(state, !known().equals(State.NOTHING)), StripePart::stop);
                 }
             });
             var services = CompletableFuture.allOf(database, mail, brokerAddress, inBackground(caches::await))
@@ -79,15 +79,17 @@ public final class Startup {
                                     .forEach(this::start),
                             Thread::startVirtualThread);
 
-            steps.step("broker", this::broker);
-            steps.step("definitions", () -> definitions(forgetful));
+            steps.step("broker", () -> broker(!isUpgrade));
+            steps.step("definitions", this::definitions);
             brokerAddress.complete(true);
             steps.step("database", () -> after(database, this::databaseAddress));
             if (mailIsMissing) {
                 steps.step("mail sink", () -> after(mail, () -> state.mail().url()));
             }
             if (stripeIsMissing) {
-                steps.step(StripePart.NAME, () -> after(mail, StripePart.URL::toString));
+                steps.step(
+                        StripePart.NAME,
+                        () -> after(mail, () -> parts.stripe().url().toString()));
             }
             if (caches.isRunning()) {
                 steps.step("AOT caches", () -> after(services, () -> "written since the last ./warren down"));
@@ -132,13 +134,15 @@ public final class Startup {
         }
     }
 
-    private String broker() {
+    private String broker(boolean startsServices) {
         TakenBroker taken = parts.broker().ensure(known().startedBroker(), undo, steps::note, booting -> {
             reached(it -> it.with(booting));
-            brokerAddress.complete(true);
+            if (startsServices) {
+                brokerAddress.complete(true);
+            }
         });
         reached(it -> it.with(taken.broker()));
-        if (taken.broker().isOurs()) {
+        if (startsServices && taken.broker().isOurs()) {
             brokerAddress.complete(true);
         }
         if (state.tls() && !taken.broker().isOurs()) {
@@ -156,10 +160,7 @@ public final class Startup {
         return before.instances().stream().anyMatch(before::runs) ? before : State.NOTHING;
     }
 
-    private String definitions(boolean forgetful) {
-        if (forgetful && !state.broker().isOurs()) {
-            parts.broker().admin(state.broker()).deleteVhost(state.broker().vhost());
-        }
+    private String definitions() {
         String imported = parts.broker().importDefinitions(state);
         String queues = state.broker().managementUrl() + "/#/queues";
         parts.broker()

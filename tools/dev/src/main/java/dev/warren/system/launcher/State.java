@@ -165,6 +165,10 @@ public record State(
         return new State(startedBroker, startedDatabase, startedMail, services, guests, secured, tls, newPorts);
     }
 
+    public State withSecurity(boolean isSecured, boolean hasTls) {
+        return new State(startedBroker, startedDatabase, startedMail, services, guests, isSecured, hasTls, ports);
+    }
+
     /** Has this JVM trust what runs. To be called before it asks anything. */
     public void trustHere(Home home) {
         if (tls) {

@@ -11,7 +11,6 @@ import dev.warren.local.stripe.StripeBooks;
 import dev.warren.local.stripe.StripeStandIn;
 import dev.warren.system.load.Edge;
 import java.net.URI;
-import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** The stand-in for Stripe, in a small process of its own. Its books belong to the databases: it is wanted as long as they are there. */
 public record StripePart(Home home) {
@@ -27,7 +27,8 @@ public record StripePart(Home home) {
     /** The value in {@code missing} of {@code status --json}, which scripts may compare. */
     public static final String NAME_IN_JSON = "Stripe's stand-in";
 
-    public static final URI URL = URI.create("http://127.0.0.1:12111");
+    static final int USUAL_PORT = 12111;
+
     private static final Duration STOP = Duration.ofSeconds(20);
 
     public Path folder() {
@@ -36,6 +37,34 @@ public record StripePart(Home home) {
 
     public boolean isWanted() {
         return Files.isDirectory(folder());
+    }
+
+    /** Returns the address of its last start. */
+    public URI url() {
+        return URI.create("http://127.0.0.1:" + lastPort());
+    }
+
+    private int lastPort() {
+        return PrivateFile.readJson(portFile(), Integer.class, "STATE_UNREADABLE")
+                .orElse(USUAL_PORT);
+    }
+
+    private Path portFile() {
+        return folder().resolve("port.json");
+    }
+
+    /** @param servicesRun whether running services know the last port */
+    int choosePort(boolean servicesRun) {
+        if (servicesRun) {
+            PortHolder.requireFree(lastPort(), NAME + " (the running services are configured to use this port)");
+        } else {
+            int port = IntStream.of(USUAL_PORT, lastPort())
+                    .filter(Ports::isFree)
+                    .findFirst()
+                    .orElseGet(Ports::anyFree);
+            PrivateFile.writeJson(portFile(), port);
+        }
+        return lastPort();
     }
 
     boolean isMissing() {
@@ -58,15 +87,15 @@ public record StripePart(Home home) {
         }
     }
 
-    RunningProcess start(State state) {
-        PortHolder.requireFree(Map.of(URL.getPort(), NAME));
+    RunningProcess start(State state, boolean servicesRun) {
+        int port = choosePort(servicesRun);
         var arguments = new ArrayList<>(List.of(
                 "-Xmx512m",
                 "-XX:+UseSerialGC",
                 "-cp",
                 home.tools().copied().toString(),
                 StripeStandIn.class.getName(),
-                Integer.toString(URL.getPort()),
+                Integer.toString(port),
                 state.url(Service.ORDER) + "/webhooks/stripe",
                 folder().resolve("events.jsonl").toString()));
         if (state.tls()) {
@@ -75,8 +104,7 @@ public record StripePart(Home home) {
         Path log = home.log("stripe");
         RunningProcess process = Detached.start(Jvm.command(arguments), Path.of("."), Map.of(), log);
         PrivateFile.writeJson(folder().resolve("process.json"), process);
-        if (!StartupWait.of(process).until(() -> !process.isAlive() || Ports.answers(URL.getPort()))
-                || !process.isAlive()) {
+        if (!StartupWait.of(process).until(() -> !process.isAlive() || Ports.answers(port)) || !process.isAlive()) {
             stop(process);
             throw new LocalException(
                     "STRIPE_NOT_STARTED", NAME + " did not start. Last lines of " + log + ":" + Detached.logTail(log));
@@ -90,7 +118,7 @@ public record StripePart(Home home) {
 
     List<StripeBooks.Line> books() {
         return isWanted()
-                ? List.of(new ObjectMapper().convertValue(new Edge(URL).read("/books"), StripeBooks.Line[].class))
+                ? List.of(new ObjectMapper().convertValue(new Edge(url()).read("/books"), StripeBooks.Line[].class))
                 : List.of();
     }
 }

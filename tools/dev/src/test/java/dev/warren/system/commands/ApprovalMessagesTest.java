@@ -42,14 +42,6 @@ class ApprovalMessagesTest {
     }
 
     @Test
-    void up_prints_the_command_that_lists_a_forgotten_approver() throws IOException {
-        assertThat(ApproverWarnings.of(List.of("stock"), List.of(approver("stock"), approver("fraud"))))
-                .singleElement()
-                .asString()
-                .contains("fraud is an approver", "ORDERS_APPROVALS=fraud,stock ./warren up");
-    }
-
-    @Test
     void up_says_why_a_listed_approver_cannot_answer() throws IOException {
         var services =
                 List.of(service("fraud", ApprovalEvent.REQUESTED, ""), service("tax", "", ApprovalEvent.GRANTED));

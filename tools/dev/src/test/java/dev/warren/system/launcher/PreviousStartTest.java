@@ -1,7 +1,9 @@
 package dev.warren.system.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
 
+import dev.warren.local.PrivateFile;
 import dev.warren.local.RunningProcess;
 import dev.warren.system.topology.DescribedService;
 import java.io.IOException;
@@ -9,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,87 +19,114 @@ class PreviousStartTest {
 
     private static final State PLAIN = State.NOTHING.with(
             new State.Broker(State.BrokerKind.FOUND, "127.0.0.1", 5672, "warren", "", "", null, List.of()));
-    private static final LaunchSettings SETTINGS = new LaunchSettings(Map.of("PAYMENTS_STRIPE_KEY", "rk_live_1"));
+    private static final LaunchSettings SETTINGS =
+            new LaunchSettings(Map.of("PAYMENTS_STRIPE_KEY", "rk_live_1", "ORDERS_APPROVALS", "stock"));
 
     @TempDir
     Path project;
 
+    private Home home;
+
+    @BeforeEach
+    void a_checkout() {
+        home = new Home(project);
+    }
+
     @Test
-    void the_command_has_every_option_and_no_value_of_a_setting() throws IOException {
-        var home = new Home(project);
-        SETTINGS.write(home);
+    void the_command_has_every_option_and_the_file_has_no_secret() throws IOException {
+        PreviousStart.record(home, customized(), SETTINGS, SETTINGS);
 
-        PreviousStart.record(home, customized());
-
-        assertThat(PreviousStart.read(home).orElseThrow().instructions())
+        PreviousStart previous = PreviousStart.load(home);
+        assertThat(previous.instructions())
                 .isEqualTo("  ./warren up --secure --tls --port 9080 --smtp-port 1025 --mailbox-port 8025"
-                        + " --with \"%s\" --scale stock=2\n  with your values of PAYMENTS_STRIPE_KEY"
-                                .formatted(project.resolve("my stock")));
+                        + " --with \"my stock\" --scale stock=2\n  with your values of PAYMENTS_STRIPE_KEY");
+        assertThat(previous.approvals()).isEqualTo("stock");
+        assertThat(previous.isOfEarlierFormat()).isFalse();
         assertThat(PreviousStart.file(home)).content().doesNotContain("rk_live_1");
     }
 
     @Test
-    void the_warning_names_only_what_is_missing() throws IOException {
-        State before = customized();
-        var previous = PreviousStart.of(before, SETTINGS);
+    void a_service_inside_the_checkout_moves_with_it() throws IOException {
+        PreviousStart.record(home, customized(), SETTINGS, SETTINGS);
 
-        assertThat(previous.warning(PLAIN, Set.of()).orElseThrow())
-                .contains("- --secure", "- --tls", "- the added service stock", "- the setting PAYMENTS_STRIPE_KEY");
-        assertThat(previous.warning(before, Set.of()).orElseThrow()).containsOnlyOnce("  - ");
-        assertThat(previous.warning(before, Set.of("PAYMENTS_STRIPE_KEY"))).isEmpty();
-        assertThat(PreviousStart.of(PLAIN, LaunchSettings.NONE).warning(before, Set.of()))
-                .isEmpty();
+        assertThat(PreviousStart.load(home).folders(new Home(Path.of("/moved"))))
+                .containsExactly(entry("stock", Path.of("/moved/my stock")));
     }
 
     @Test
-    void only_a_finished_start_drops_a_setting() {
-        var home = new Home(project);
+    void a_new_approver_is_not_accepted_if_its_list_was_not_stored() throws IOException {
+        var earlier = new LaunchSettings(Map.of("ORDERS_APPROVALS", "fraud"));
+        PreviousStart.record(home, PLAIN, earlier, earlier);
+
+        PreviousStart.record(home, customized(), earlier, SETTINGS);
+
+        assertThat(PreviousStart.load(home).approvers()).isEmpty();
+    }
+
+    @Test
+    void a_secured_start_that_was_killed_leaves_the_shop_secured() {
+        PreviousStart.record(home, PLAIN, SETTINGS, SETTINGS);
+        StateFile.of(home).write(PLAIN.withSecurity(true, false));
+
+        PreviousStart.load(home);
+        StateFile.of(home).delete();
+
+        assertThat(PreviousStart.load(home).secured()).isTrue();
+    }
+
+    @Test
+    void a_shop_of_format_13_stays_secured_even_if_its_last_start_forgot_the_option() {
+        writeFormat13(true);
+        PreviousStart stopped = PreviousStart.load(home);
+        assertThat(stopped.secured()).isTrue();
+        assertThat(stopped.tls()).isTrue();
+        assertThat(stopped.isOfEarlierFormat()).isTrue();
+        assertThat(stopped.folders(home)).containsExactly(entry("depot", Path.of("/srv/depot")));
+
+        StateFile.of(home).write(PLAIN);
+        LaunchSettings.NONE.write(home);
+
+        assertThat(PreviousStart.load(home)).isEqualTo(stopped);
+    }
+
+    @Test
+    void a_shop_of_format_13_that_was_not_stopped_keeps_what_it_ran_with() throws IOException {
+        writeFormat13(false);
+        StateFile.of(home).write(customized());
         SETTINGS.write(home);
-        PreviousStart.record(home, PLAIN);
+
+        PreviousStart.load(home);
+        StateFile.of(home).delete();
         LaunchSettings.delete(home);
 
-        PreviousStart.record(home, PLAIN);
-        assertThat(PreviousStart.read(home).orElseThrow().settings()).containsExactly("PAYMENTS_STRIPE_KEY");
-
-        LaunchSettings.NONE.write(home);
-        PreviousStart.record(home, PLAIN);
-        assertThat(PreviousStart.read(home).orElseThrow().instructions()).isEqualTo("  ./warren up");
+        PreviousStart previous = PreviousStart.load(home);
+        assertThat(previous.secured()).isTrue();
+        assertThat(previous.services()).containsOnlyKeys("stock");
+        assertThat(previous.approvals()).isEqualTo("stock");
+        assertThat(previous.isOfEarlierFormat()).isTrue();
     }
 
     @Test
-    void a_start_that_lacks_something_only_adds_to_the_record_of_a_secured_shop() throws IOException {
-        var home = new Home(project);
-        SETTINGS.write(home);
-        PreviousStart.record(home, customized());
-        new LaunchSettings(Map.of("ORDERS_APPROVALS", "stock")).write(home);
+    void data_without_a_record_is_secured_if_it_has_a_signing_secret() {
+        assertThat(PreviousStart.load(home)).isEqualTo(PreviousStart.NONE);
 
-        assertThat(PreviousStart.record(home, PLAIN)).hasSize(4);
-        assertThat(PreviousStart.record(home, customized())).containsExactly("the setting PAYMENTS_STRIPE_KEY");
+        new LocalTokens(home).secretFile();
 
-        assertThat(PreviousStart.read(home).orElseThrow().instructions())
-                .contains("--secure --tls --port 9080", "ORDERS_APPROVALS, PAYMENTS_STRIPE_KEY");
+        assertThat(PreviousStart.load(home).secured()).isTrue();
     }
 
-    @Test
-    void a_renamed_service_takes_the_place_of_its_old_name() throws IOException {
-        var home = new Home(project);
-        SETTINGS.write(home);
-        PreviousStart.record(home, customized());
-        Path description = project.resolve("my stock/service.yml");
-        Files.writeString(description, Files.readString(description).replace("name: stock", "name: depot"));
-        var depot = new Service(DescribedService.in(description.getParent()), Service.ALL.size());
-
-        assertThat(PreviousStart.record(home, PLAIN.with(List.of(depot)))).noneMatch(it -> it.contains("service"));
-
-        assertThat(PreviousStart.read(home).orElseThrow().instructions())
-                .containsOnlyOnce("--with")
-                .doesNotContain("--scale");
+    private void writeFormat13(boolean secured) {
+        PrivateFile.write(PreviousStart.file(home), """
+                {"secured": %s, "tls": true, "ports": {"firstService": 8080, "smtp": 1025, "mailbox": 8025},
+                 "services": {"depot": "/srv/depot"}, "scale": {}, "settings": ["ORDERS_APPROVALS"]}
+                """.formatted(secured));
     }
 
     private State customized() throws IOException {
         Path folder = Files.createDirectories(project.resolve("my stock"));
         Files.writeString(
-                folder.resolve("service.yml"), "name: stock\nnoun: item\nconsumes: order.placed.v2\nrun: ./stock\n");
+                folder.resolve("service.yml"),
+                "{name: stock, noun: item, publishes: order-approval.granted.v1, run: ./stock}");
         var stock = new Service(DescribedService.in(folder), Service.ALL.size());
         var run = new State.ServiceRun(
                 1, RunningProcess.of(ProcessHandle.current().pid()).orElseThrow(), 0);

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.warren.local.Command;
 import dev.warren.local.EarlyStart;
 import dev.warren.local.Jvm;
@@ -19,8 +20,10 @@ import dev.warren.local.TestDatabase;
 import dev.warren.system.launcher.DatabasePart;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.LaunchSettings;
+import dev.warren.system.launcher.PreviousStart;
 import dev.warren.system.launcher.Running;
 import dev.warren.system.launcher.Service;
+import dev.warren.system.launcher.StateFile;
 import dev.warren.system.rig.NeedsNoSystem;
 import dev.warren.system.topology.Listeners;
 import java.io.IOException;
@@ -124,10 +127,15 @@ class UpAndDownIT {
         JsonNode granted = broker.get(rights);
         // As an earlier release left it.
         broker.grant("order-service", "warren", "^$", "^$", "^$");
+        String journal = "policies/warren/events.journal";
+        JsonNode raised = broker.get(journal);
+        raised.withObject("definition").put("max-age", "90D");
+        broker.put(journal, raised);
         assertThat(warren(Map.of(), "up"))
                 .satisfies(UpAndDownIT::succeeded)
                 .satisfies(says("Warren is already running."));
         assertThat(broker.get(rights)).isEqualTo(granted);
+        assertThat(broker.get(journal)).isEqualTo(raised);
         assertThat(status.path("running").asBoolean()).isTrue();
         assertThat(status.path("broker").path("amqp").path("uri").asText()).isEqualTo("amqp://127.0.0.1:5672/warren");
         assertThat(status.path("broker").path("management").path("password").asText())
@@ -158,13 +166,13 @@ class UpAndDownIT {
         assertThat(warren(Map.of(), "down")).satisfies(UpAndDownIT::succeeded).satisfies(says("Warren is down."));
         assertThat(PORTS).allMatch(Ports::isFree);
         assertThat(warren(Map.of(), "status").exitCode()).isEqualTo(3);
-        warnsAboutWhatTheNextStartLacks();
+        aPlainUpStartsTheSameShop();
         assertThat(warren(Map.of(), "down", "--forget")).satisfies(says("NOT_CONFIRMED"));
         assertThat(project.resolve(".warren/postgres")).exists();
         assertThat(warren(Map.of(), "down", "--forget", "--yes"))
                 .satisfies(UpAndDownIT::succeeded)
-                .satisfies(says("Warren is not running."))
-                .satisfies(run -> assertThat(run.output()).doesNotContain("external", "up --fresh"));
+                .satisfies(says("Warren is not running."));
+        assertThat(PreviousStart.load(new Home(project))).isEqualTo(PreviousStart.NONE);
         assertThat(warren(Map.of(), "restart")).satisfies(says("NOT_RUNNING"));
         assertThat(project.resolve(".warren/postgres")).doesNotExist();
     }
@@ -206,14 +214,59 @@ class UpAndDownIT {
         assertThat(debugged.output().lines().toList().getLast()).startsWith("A debugger can attach to user-service at");
     }
 
-    private void warnsAboutWhatTheNextStartLacks() throws Exception {
+    private void aPlainUpStartsTheSameShop() throws Exception {
+        var home = new Home(project);
         assertThat(warren(Map.of(), "down"))
                 .satisfies(says("./warren up --with " + own + " --scale payment-service=2"))
                 .satisfies(says("USERS_CREDIT_LIMITS"));
-        assertThat(warren(Map.of("NOTIFICATIONS_SMTP_PORT", "25", "INFO_TEAM", "a"), "up"))
+        // As a secured start would have left it, which saves a start.
+        var record = (ObjectNode)
+                new ObjectMapper().readTree(PreviousStart.file(home).toFile());
+        PrivateFile.writeJson(
+                PreviousStart.file(home), record.put("secured", true).put("approvals", "stock"));
+
+        assertThat(warren(Map.of(), "up")).satisfies(UpAndDownIT::succeeded);
+        assertThat(StateFile.of(home).read().secured()).isTrue();
+        assertThat(LaunchSettings.read(home).orElseThrow().values())
+                .containsEntry("ORDERS_APPROVALS", "stock")
+                .doesNotContainKey("USERS_CREDIT_LIMITS");
+        long stock = pid(status(), "stock");
+
+        assertThat(warren(Map.of(), "up", "--no-secure")).satisfies(says("already running with --secure"));
+        assertThat(warren(Map.of("ORDER_APPROVALS", "stock"), "up"))
+                .satisfies(says("SETTINGS: "))
+                .satisfies(says("ORDERS_APPROVALS"));
+        assertThat(warren(Map.of(), "up", "--without", "stock"))
                 .satisfies(UpAndDownIT::succeeded)
-                .satisfies(says("  - the added service stock\n  - the setting USERS_CREDIT_LIMITS\nUnless"));
-        assertThat(warren(Map.of(), "down")).satisfies(UpAndDownIT::succeeded);
+                .satisfies(says("Restarting order-service to apply ORDERS_APPROVALS."));
+        assertThat(RunningProcess.of(stock).filter(RunningProcess::isAlive)).isEmpty();
+        aUsedVirtualHostIsDeletedOnlyWithConsent(admin(status().at("/broker/management")));
+
+        assertThat(warren(Map.of(), "down"))
+                .satisfies(UpAndDownIT::succeeded)
+                .satisfies(run -> assertThat(run.output()).endsWith("  ./warren up --secure\n"));
+    }
+
+    /** A second checkout names the broker of the first. Its start ends at the taken ports, after the question. */
+    private void aUsedVirtualHostIsDeletedOnlyWithConsent(RabbitAdmin broker) throws Exception {
+        Path second = Files.createDirectories(own.resolve("second"));
+        Path data = Files.createDirectories(second.resolve(".warren/logs"));
+        var named = Map.of(
+                "WARREN_AMQP_URI",
+                "amqp://127.0.0.1:5672",
+                "WARREN_AMQP_ADMIN_URI",
+                "http://%s:%s@127.0.0.1:15672".formatted(broker.user(), RabbitAdmin.encoded(broker.password())));
+
+        for (String command : List.of("up", "up --fresh")) {
+            assertThat(warren(second, named, command.split(" ")))
+                    .satisfies(says("Delete the virtual host warren of the broker at http://127.0.0.1:15672 (queues:"))
+                    .satisfies(says("NOT_CONFIRMED"));
+        }
+        assertThat(data).exists();
+        assertThat(broker.queues("warren")).isNotEmpty();
+
+        assertThat(warren(second, named, "up", "--yes")).satisfies(says("PORT_IN_USE"));
+        assertThat(broker.get("vhosts").findValuesAsText("name")).doesNotContain("warren");
     }
 
     private void reportsTheDeadLettersOfAListener() throws Exception {
@@ -383,7 +436,11 @@ class UpAndDownIT {
     }
 
     private Run warren(Map<String, String> environment, String... arguments) throws Exception {
-        ProcessBuilder builder = Script.warren(project, arguments);
+        return warren(project, environment, arguments);
+    }
+
+    private Run warren(Path checkout, Map<String, String> environment, String... arguments) throws Exception {
+        ProcessBuilder builder = Script.warren(checkout, arguments);
         builder.environment().put("KNOWN", project.resolve("known").toString());
         // An engine that does not answer: the broker is the installed one.
         builder.environment().put("DOCKER_HOST", "unix://" + project.resolve("docker.sock"));
