@@ -20,6 +20,8 @@ import org.apiguardian.api.API;
  * @param documents links to its API descriptions, under the keys {@code openapi} and {@code asyncapi}; each is a URL or
  *     a path on the gateway. The key {@code console} holds the path of its console, if the shop may read that
  * @param paused whether an operator has paused its decider, so that it consumes none of the decider's events
+ * @param checksTokens whether it verifies the token of each request that needs one, so that a secured gateway may
+ *     forward anyone's request to it
  * @since 0.1.0
  */
 @API(status = STABLE)
@@ -30,7 +32,8 @@ public record Profile(
         List<String> consumes,
         List<String> answers,
         Map<String, String> documents,
-        boolean paused) {
+        boolean paused,
+        boolean checksTokens) {
 
     /** The profile of an instance whose heartbeats contain none. It counts as ready. */
     public static final Profile UNKNOWN = new Profile(true, false, List.of(), List.of(), List.of(), Map.of());
@@ -46,7 +49,19 @@ public record Profile(
         documents = Map.copyOf(documents);
     }
 
-    /** Creates the profile of an instance that is not paused. */
+    /** Creates the profile of an instance that checks no tokens. */
+    public Profile(
+            boolean ready,
+            boolean foreign,
+            List<String> publishes,
+            List<String> consumes,
+            List<String> answers,
+            Map<String, String> documents,
+            boolean paused) {
+        this(ready, foreign, publishes, consumes, answers, documents, paused, false);
+    }
+
+    /** Creates the profile of an instance that is not paused, and checks no tokens. */
     public Profile(
             boolean ready,
             boolean foreign,
@@ -64,11 +79,16 @@ public record Profile(
     }
 
     Profile with(Map<String, String> links) {
-        return new Profile(ready, foreign, publishes, consumes, answers, links, paused);
+        return new Profile(ready, foreign, publishes, consumes, answers, links, paused, checksTokens);
     }
 
     /** Returns a copy with this value of {@link #paused()}. */
     public Profile withPaused(boolean isPaused) {
-        return new Profile(ready, foreign, publishes, consumes, answers, documents, isPaused);
+        return new Profile(ready, foreign, publishes, consumes, answers, documents, isPaused, checksTokens);
+    }
+
+    /** Returns a copy with this value of {@link #checksTokens()}. */
+    public Profile withChecksTokens(boolean checks) {
+        return new Profile(ready, foreign, publishes, consumes, answers, documents, paused, checks);
     }
 }

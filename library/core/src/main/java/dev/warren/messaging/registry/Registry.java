@@ -79,6 +79,7 @@ public final class Registry implements AutoCloseable {
     private final InstanceGauges gauges;
     private Instant startedAt = Instant.EPOCH;
     private volatile Supplier<Profile> profile = () -> Profile.UNKNOWN;
+    private volatile boolean checksTokens;
     private volatile LongSupplier deadLetters = () -> -1;
     private final CompletableFuture<Void> gone = new CompletableFuture<>();
 
@@ -148,8 +149,16 @@ public final class Registry implements AutoCloseable {
                 startedAt(),
                 configuration.interval(),
                 routes,
-                profile.get().with(documents),
+                profile.get().with(documents).withChecksTokens(checksTokens),
                 deadLetters.getAsLong()));
+    }
+
+    /**
+     * Declares whether this instance verifies the token of each request that needs one. The default is false, so that a
+     * secured shop forwards {@code /services/NAME/…} to it only for an operator. Call it before {@code announce}.
+     */
+    public void checksTokens(boolean checks) {
+        checksTokens = checks;
     }
 
     /**

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import dev.warren.messaging.Contract;
@@ -73,8 +74,9 @@ final class RegistryContract {
             if (type.equals(HEARTBEAT) && event.path(DEAD_LETTERS).isNull()) {
                 throw new IOException(DEAD_LETTERS + " must be a number but was null");
             }
-            if (event.get("profile") instanceof ObjectNode profile && !profile.has("paused")) {
-                profile.put("paused", false);
+            if (event.get("profile") instanceof ObjectNode profile) {
+                profile.putIfAbsent("paused", BooleanNode.FALSE);
+                profile.putIfAbsent("checksTokens", BooleanNode.FALSE);
             }
             return JSON.treeToValue(event, RECORDS.get(type));
         } catch (IOException e) {

@@ -2,48 +2,73 @@ package dev.warren.edge.gateway;
 
 import dev.warren.edge.discovery.Instances;
 import dev.warren.edge.gateway.Targets.Target;
+import dev.warren.edge.security.ForwardedOperators;
 import dev.warren.edge.security.ForwardedRateLimit;
+import dev.warren.messaging.registry.Instance;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.server.HttpServerConfiguration;
 import jakarta.inject.Singleton;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Refuses a request that exceeds a rate or size limit, before it takes a connection. Never blocks. Thread-safe. */
+/**
+ * Refuses a request that needs an operator's token, or exceeds a rate or size limit, before it takes a connection. Never
+ * blocks. Thread-safe.
+ */
 @Singleton
 final class Admission {
 
     private final Instances instances;
     private final @Nullable ForwardedRateLimit rateLimit;
+    private final @Nullable ForwardedOperators operators;
     private final long maxRequestSize;
 
-    /** @param rateLimit null while security is disabled */
-    Admission(Instances instances, @Nullable ForwardedRateLimit rateLimit, HttpServerConfiguration server) {
+    /** The rate limit and the operators are null while security is disabled. */
+    Admission(
+            Instances instances,
+            @Nullable ForwardedRateLimit rateLimit,
+            @Nullable ForwardedOperators operators,
+            HttpServerConfiguration server) {
         this.instances = instances;
         this.rateLimit = rateLimit;
+        this.operators = operators;
         this.maxRequestSize = server.getMaxRequestSize();
     }
 
-    /** Fails with a {@code ProblemException} of status 429 or 413. */
-    CompletionStage<Void> check(HttpRequest<?> request, Target target) {
-        return countForCaller(request, target).thenRun(() -> {
-            if (!target.rule().letsPass()) {
-                throw Answers.tooMany();
-            }
-            // The request of a tunnel has no length here; the tunnel applies its rule's limit.
-            if (request.getContentLength() > maxRequestSize) {
-                throw Answers.tooLarge(maxRequestSize);
-            }
-        });
+    /** Returns the target with the instances that the caller may reach, or fails with a {@code ProblemException}. */
+    CompletionStage<Target> check(HttpRequest<?> request, Target target) {
+        List<Instance> live = instances.of(target.service());
+        List<Instance> eligible = live.stream().filter(target.eligible()).toList();
+        boolean needsOperator = !eligible.isEmpty() && eligible.stream().noneMatch(target::isPublicAt);
+        // Any other service counts its callers itself.
+        boolean counts =
+                needsOperator || live.stream().anyMatch(it -> it.profile().foreign());
+        CompletionStage<?> counted =
+                rateLimit != null && counts ? rateLimit.count(request) : CompletableFuture.completedFuture(null);
+        return counted.thenCompose(done -> authorize(request, target, needsOperator))
+                .thenApply(allowed -> withinLimits(request, allowed));
     }
 
-    /** Any other service counts its callers itself. */
-    private CompletionStage<?> countForCaller(HttpRequest<?> request, Target target) {
-        return rateLimit != null
-                        && instances.of(target.service()).stream()
-                                .anyMatch(it -> it.profile().foreign())
-                ? rateLimit.count(request)
-                : CompletableFuture.completedFuture(null);
+    private CompletionStage<Target> authorize(HttpRequest<?> request, Target target, boolean needsOperator) {
+        if (operators == null) {
+            return CompletableFuture.completedFuture(target);
+        }
+        // The instances of a service may differ, and a retry may choose one that has registered since this check.
+        return needsOperator
+                ? operators.require(request, target.service()).thenApply(operator -> target)
+                : CompletableFuture.completedFuture(target.onlyPublic());
+    }
+
+    private Target withinLimits(HttpRequest<?> request, Target target) {
+        if (!target.rule().letsPass()) {
+            throw Answers.tooMany();
+        }
+        // The request of a tunnel has no length here; the tunnel applies its rule's limit.
+        if (request.getContentLength() > maxRequestSize) {
+            throw Answers.tooLarge(maxRequestSize);
+        }
+        return target;
     }
 }

@@ -40,7 +40,7 @@ final class Gateway {
 
     /** @return the owner's answer as soon as it begins; otherwise a {@code ProblemException}, or what kept the request from being read */
     CompletionStage<MutableHttpResponse<?>> pass(ServerHttpRequest<?> request, Target target) {
-        return admission.check(request, target).thenCompose(admitted -> forward(request, target));
+        return admission.check(request, target).thenCompose(admitted -> forward(request, admitted));
     }
 
     private CompletionStage<MutableHttpResponse<?>> forward(ServerHttpRequest<?> request, Target target) {

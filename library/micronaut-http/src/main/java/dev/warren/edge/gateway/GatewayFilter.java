@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Passes on what this service does not answer itself and another one does. Before security, as it is for the owner of a path to say who
- * may do what there.
+ * may do what there. {@link Admission} protects the owners that do not.
  */
 @ServerFilter(ServerFilter.MATCH_ALL_PATTERN)
 final class GatewayFilter implements Ordered {

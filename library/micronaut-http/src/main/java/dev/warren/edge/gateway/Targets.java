@@ -99,5 +99,20 @@ final class Targets {
     record Target(String service, Predicate<Instance> eligible, String path, String by, Rule rule) {
 
         static final String BY_NAME = "name";
+
+        /**
+         * Returns whether a secured gateway forwards anyone's request to this instance. A routing rule or a route in a
+         * heartbeat publishes a path on purpose, whereas {@code /services/NAME} and a foreign instance's {@code /NAME}
+         * exist for every service.
+         */
+        boolean isPublicAt(Instance instance) {
+            return instance.profile().checksTokens()
+                    || rule != Rule.NONE
+                    || !(by.equals(BY_NAME) || instance.profile().foreign());
+        }
+
+        Target onlyPublic() {
+            return new Target(service, eligible.and(this::isPublicAt), path, by, rule);
+        }
     }
 }

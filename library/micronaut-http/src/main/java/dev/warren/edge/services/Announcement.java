@@ -1,5 +1,6 @@
 package dev.warren.edge.services;
 
+import dev.warren.edge.security.SecuritySettings;
 import dev.warren.messaging.Messaging;
 import io.micronaut.context.BeanProvider;
 import io.micronaut.context.annotation.Value;
@@ -14,6 +15,7 @@ import java.net.UnknownHostException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Tells everybody where this instance is reached, as soon as it can be. */
 @Singleton
@@ -22,12 +24,14 @@ final class Announcement implements ApplicationEventListener<ServerStartupEvent>
     private final BeanProvider<Messaging> messaging;
     private final Router router;
     private final String version;
+    private final boolean checksTokens;
     private final Map<String, String> documents = new HashMap<>();
 
     Announcement(
             BeanProvider<Messaging> messaging,
             Router router,
             @Value("${info.version:unknown}") String version,
+            Optional<SecuritySettings> security,
             Environment settings) {
         List.of("openapi", "asyncapi")
                 .forEach(kind -> settings.getProperty("info." + kind, String.class)
@@ -35,6 +39,7 @@ final class Announcement implements ApplicationEventListener<ServerStartupEvent>
         this.messaging = messaging;
         this.router = router;
         this.version = version;
+        this.checksTokens = security.isPresent();
     }
 
     @Override
@@ -43,8 +48,10 @@ final class Announcement implements ApplicationEventListener<ServerStartupEvent>
         messaging
                 .find(null)
                 .flatMap(Messaging::registry)
-                .ifPresent(registry ->
-                        registry.announce(address(server.getHost()), server.getPort(), version, routes(), documents));
+                .ifPresent(registry -> {
+                    registry.checksTokens(checksTokens);
+                    registry.announce(address(server.getHost()), server.getPort(), version, routes(), documents);
+                });
     }
 
     private List<String> routes() {

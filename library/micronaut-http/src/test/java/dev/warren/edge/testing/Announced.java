@@ -26,8 +26,12 @@ public final class Announced implements LiveInstances {
         return live;
     }
 
-    /** The same instance, as if it had registered over HTTP. */
+    /** The same instance, as if it had registered over HTTP and declared that it checks tokens. */
     public static Instance foreign(Instance it) {
+        return with(it, new Profile(true, true, List.of(), List.of(), List.of(), Map.of()).withChecksTokens(true));
+    }
+
+    public static Instance with(Instance it, Profile profile) {
         return new Instance(
                 it.service(),
                 it.id(),
@@ -38,7 +42,7 @@ public final class Announced implements LiveInstances {
                 it.routes(),
                 it.lastSeen(),
                 it.state(),
-                new Profile(true, true, List.of(), List.of(), List.of(), Map.of()));
+                profile);
     }
 
     /** One on this machine that is up. */

@@ -23,6 +23,8 @@ import java.util.UUID;
  * The details of an instance to register. Requests are forwarded to the address from which the registration was sent.
  *
  * @param ready Whether the instance is ready to receive requests. The default is true.
+ * @param checksTokens Whether the instance verifies the token of each request that needs one. The default is false, so
+ *     that a secured shop forwards only an operator's requests to it.
  * @param renewSeconds The number of seconds until the instance renews its registration. The default is 5.
  * @param openapi The location of the service's OpenAPI document, as a URL or as a path on the gateway.
  * @param asyncapi The location of the service's AsyncAPI document, as a URL or as a path on the gateway.
@@ -36,6 +38,7 @@ record Registration(
         String version,
 
         @Nullable Boolean ready,
+        @Nullable Boolean checksTokens,
         @Nullable @Min(1) @Max(20) Integer renewSeconds,
 
         @Nullable @ArraySchema(maxItems = MOST_TYPES, schema = @Schema(pattern = TYPE))
@@ -68,7 +71,9 @@ record Registration(
                 types("publishes", publishes),
                 types("consumes", consumes),
                 types("answers", answers),
-                documents);
+                documents,
+                false,
+                Boolean.TRUE.equals(checksTokens));
         return new Heartbeat(
                 id,
                 service,
