@@ -2,9 +2,14 @@ package dev.warren.console;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/** Decides who may read and who may change. */
-record Access(String readRole, String changeRole, boolean readOnly) {
+/**
+ * Decides who may read and who may change.
+ *
+ * @param shop null unless the service belongs to a secured shop
+ */
+record Access(String readRole, String changeRole, boolean readOnly, @Nullable SecuredShop shop) {
 
     /** Another site's page cannot send a custom header without the server's consent. */
     static final String CHANGE_HEADER = "X-Warren-Console";
@@ -41,7 +46,14 @@ record Access(String readRole, String changeRole, boolean readOnly) {
                         "Without a signed-in user, the console answers only requests to localhost that come directly"
                                 + " from this machine. Protect its path with the application's authentication");
             }
-            return new Operator("localhost", !readOnly);
+            if (shop != null && !shop.hasSigned(request)) {
+                throw new Problem(
+                        403,
+                        "LOGIN_REQUIRED",
+                        "With MICRONAUT_SECURITY_ENABLED, the console needs a signed-in user. Protect its path with the"
+                                + " application's authentication, or use the commands dead-letters and gaps");
+            }
+            return new Operator("localhost", !readOnly && shop == null);
         }
         boolean mayChange = user.hasRole().test(changeRole);
         if (!mayChange && !user.hasRole().test(readRole)) {

@@ -1,7 +1,5 @@
 package dev.warren.console;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.warren.WarrenBuilder;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.trace.SpanKind;
@@ -14,34 +12,21 @@ import io.opentelemetry.sdk.trace.ReadableSpan;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.SpanProcessor;
 import io.opentelemetry.sdk.trace.data.SpanData;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps Warren's latest spans in memory, so that the shop can show them in an order's trace. Thread-safe. */
 final class RecentSpans implements SpanSource {
 
-    /** The property that a secured shop sets for its added services. */
-    static final String SECRET_FILE = "edge.security.secret-file";
-
     private static final int KEPT = 5_000;
-    private static final String HMAC = "HmacSHA256";
 
     private final Deque<ReadableSpan> spans = new ArrayDeque<>();
-    private final @Nullable SecretKeySpec key;
+    private final @Nullable ShopSecret secret;
 
     private record Span(
             String traceId,
@@ -59,14 +44,7 @@ final class RecentSpans implements SpanSource {
 
     /** @param secretFile if it is given, a request needs the shop's signature */
     RecentSpans(@Nullable String secretFile) {
-        try {
-            key = secretFile == null
-                    ? null
-                    : new SecretKeySpec(
-                            Files.readString(Path.of(secretFile)).strip().getBytes(UTF_8), HMAC);
-        } catch (IOException e) {
-            throw new UncheckedIOException(SECRET_FILE + " must be a readable file but was " + secretFile, e);
-        }
+        secret = secretFile == null ? null : new ShopSecret(secretFile);
     }
 
     @Override
@@ -82,7 +60,7 @@ final class RecentSpans implements SpanSource {
 
     @Override
     public List<?> find(String traceId, @Nullable String signature) {
-        if (key != null && (signature == null || !MessageDigest.isEqual(sign(traceId), signature.getBytes(UTF_8)))) {
+        if (secret != null && !secret.hasSigned("spans:" + traceId, signature)) {
             throw new Problem(
                     403, "ROLE_MISSING", "In a secured shop, call its GET /traces/ID with an operator's token instead");
         }
@@ -94,19 +72,6 @@ final class RecentSpans implements SpanSource {
                 .filter(it -> it.getSpanContext().getTraceId().equals(traceId))
                 .map(it -> describe(it.toSpanData()))
                 .toList();
-    }
-
-    /** A signature opens one trace, whereas the operator's token would open the whole shop. */
-    private byte[] sign(String traceId) {
-        try {
-            Mac mac = Mac.getInstance(HMAC);
-            mac.init(key);
-            return HexFormat.of()
-                    .formatHex(mac.doFinal(("spans:" + traceId).getBytes(UTF_8)))
-                    .getBytes(UTF_8);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(HMAC + " is not available in this JVM", e);
-        }
     }
 
     private static Span describe(SpanData span) {

@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpHandler;
 import dev.warren.Warren;
 import java.io.IOException;
 import java.security.Principal;
+import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -21,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * }
  *
  * <p>A user whom the application has authenticated needs a {@linkplain #roles role}. A request without a user is
- * answered only if it comes directly from this machine.
+ * answered only if it comes directly from this machine, and the service does not belong to a secured shop, which sets
+ * the environment variable {@code MICRONAUT_SECURITY_ENABLED}.
  *
  * @since 0.1.0
  */
@@ -34,7 +36,7 @@ public final class WarrenConsole {
     /** The default role for reading and changing. */
     public static final String CHANGE_ROLE = "WARREN_CHANGE";
 
-    private static final String API_PATH = "/api/";
+    static final String API_PATH = "/api/";
 
     private final Api api;
     private final Access access;
@@ -67,7 +69,12 @@ public final class WarrenConsole {
      */
     @API(status = INTERNAL)
     public static WarrenConsole of(Supplier<Warren> warren, @Nullable SpanSource spans) {
-        return new WarrenConsole(new Api(warren, spans), new Access(READ_ROLE, CHANGE_ROLE, false));
+        return of(warren, spans, System.getenv());
+    }
+
+    static WarrenConsole of(Supplier<Warren> warren, @Nullable SpanSource spans, Map<String, String> environment) {
+        return new WarrenConsole(
+                new Api(warren, spans), new Access(READ_ROLE, CHANGE_ROLE, false, SecuredShop.of(environment)));
     }
 
     /**
@@ -80,12 +87,12 @@ public final class WarrenConsole {
             throw new IllegalArgumentException(
                     "The console's roles must not be blank but were \"%s\" and \"%s\"".formatted(read, change));
         }
-        return new WarrenConsole(api, new Access(read, change, access.readOnly()));
+        return new WarrenConsole(api, new Access(read, change, access.readOnly(), access.shop()));
     }
 
     /** Returns a copy that refuses all changes, or allows them. The default is to allow them. */
     public WarrenConsole readOnly(boolean readOnly) {
-        return new WarrenConsole(api, new Access(access.readRole(), access.changeRole(), readOnly));
+        return new WarrenConsole(api, new Access(access.readRole(), access.changeRole(), readOnly, access.shop()));
     }
 
     /**
@@ -140,7 +147,7 @@ public final class WarrenConsole {
             throw new IllegalStateException(
                     "warren.console.spans=true needs the dependency io.opentelemetry:opentelemetry-sdk-trace", e);
         }
-        return new RecentSpans(properties.apply(RecentSpans.SECRET_FILE));
+        return new RecentSpans(properties.apply(ShopSecret.FILE));
     }
 
     /**

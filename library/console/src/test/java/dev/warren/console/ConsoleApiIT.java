@@ -13,6 +13,9 @@ import dev.warren.messaging.Retries;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.Redrive;
 import java.io.IOException;
+import java.util.Map;
+import java.nio.file.Path;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -21,6 +24,7 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -51,6 +55,38 @@ class ConsoleApiIT {
         LocalAccess.assertOnlyDirectLocalRequestsAreAnswered(local.port(), "/api/overview");
 
         assertThat(local.with("Host", "rebound.example").get("/").status()).isEqualTo(403);
+    }
+
+    @Test
+    void in_a_secured_shop_a_local_request_reads_only_what_the_shop_has_signed(@TempDir Path folder) throws Exception {
+        String file = Files.writeString(folder.resolve("secret"), "the shop's secret\n").toString();
+        var secret = new ShopSecret(file);
+        var variables = Map.of("MICRONAUT_SECURITY_ENABLED", "true", "EDGE_SECURITY_SECRET_FILE", file);
+        try (var secured = WarrenConsole.of(() -> bakery.warren, new RecentSpans(file), variables)
+                        .roles("READER", "WRITER")
+                        .readOnly(false)
+                        .listen(0);
+                var withoutSecret = WarrenConsole.of(
+                                () -> bakery.warren, null, Map.of("MICRONAUT_SECURITY_ENABLED", "true"))
+                        .listen(0)) {
+            Client client = Client.of(secured.uri().getPort());
+            Client signed = client.with(SecuredShop.SIGNATURE_HEADER, secret.sign("console:search?q=1"));
+            String pause = "handlers/pause?name=oven";
+            String spans = "/api/spans?trace=%s&signature=" + secret.sign("spans:a1");
+
+            assertThat(signed.get("/api/search?q=1").status()).isEqualTo(200);
+            assertThat(client.get(spans.formatted("a1")).status()).isEqualTo(200);
+            assertThat(List.of(
+                            client.get("/"),
+                            client.get("/api/dead-letters"),
+                            client.get(spans.formatted("b2")),
+                            signed.get("/api/search?q=2"),
+                            client.with(SecuredShop.SIGNATURE_HEADER, secret.sign("console:" + pause))
+                                    .changing()
+                                    .post("/api/" + pause, ""),
+                            Client.of(withoutSecret.uri().getPort()).get("/api/overview")))
+                    .allSatisfy(it -> assertThat(it.body()).contains("LOGIN_REQUIRED"));
+        }
     }
 
     @Test

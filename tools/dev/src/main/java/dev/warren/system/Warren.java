@@ -8,6 +8,7 @@ import dev.warren.system.commands.DemoCommand;
 import dev.warren.system.commands.Down;
 import dev.warren.system.commands.EmailsCommand;
 import dev.warren.system.commands.FixtureCommand;
+import dev.warren.system.commands.GapsCommand;
 import dev.warren.system.commands.ListenerCommand;
 import dev.warren.system.commands.LogsCommand;
 import dev.warren.system.commands.NewCommand;
@@ -66,6 +67,7 @@ import picocli.CommandLine.Spec;
             PricesCommand.class,
             EmailsCommand.class,
             DeadLettersCommand.class,
+            GapsCommand.class,
             RecordCommand.class,
             FixtureCommand.class,
             ReplayCommand.class,

@@ -231,19 +231,7 @@ public final class Recovery {
 
     private boolean decide(boolean isApproved, UUID gap, String actor) throws SQLException {
         requireActor(actor);
-        boolean isChanged = Sql.transact(context.database(), transaction -> {
-            OpenGap open = context.table().lock(transaction, gap);
-            if (open == null) {
-                return false;
-            }
-            if (isApproved) {
-                context.table().apply(transaction, open, new GapRules.Approved(actor));
-            } else {
-                context.table().dismiss(transaction, open);
-            }
-            context.table().audit(transaction, isApproved ? "RECOVERED" : "DISMISSED", "gap " + gap, actor);
-            return true;
-        });
+        boolean isChanged = new StoredGap(context.database(), context.table().service()).decide(isApproved, gap, actor);
         watch.changed();
         return isChanged;
     }

@@ -7,11 +7,8 @@ import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.Filter;
 import dev.warren.system.launcher.ConsoleLetters;
 import dev.warren.system.launcher.DeadLetterSource;
-import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.Letters;
-import dev.warren.system.launcher.Running;
 import dev.warren.system.launcher.Service;
-import dev.warren.system.launcher.ToolsContainer;
 import dev.warren.system.text.Progress;
 import java.net.URI;
 import java.time.Duration;
@@ -71,7 +68,7 @@ public final class DeadLettersCommand extends WritingCommand {
                 var console = new ConsoleLetters(url, Optional.ofNullable(System.getenv(ConsoleLetters.AUTHORIZATION)));
                 return Map.of(console.service(), console);
             }
-            DeadLetterSource running = source();
+            DeadLetterSource running = DeadLetterSource.current();
             var all = new LinkedHashMap<String, Letters>();
             chosen(running).forEach(service -> running.letters(service).ifPresent(it -> all.put(service.label(), it)));
             return all;
@@ -82,17 +79,11 @@ public final class DeadLettersCommand extends WritingCommand {
             if (url != null) {
                 return Map.of();
             }
-            DeadLetterSource running = source();
+            DeadLetterSource running = DeadLetterSource.current();
             return running.messages(chosen(running).stream()
                     .filter(service -> running.letters(service).isEmpty())
                     .map(service -> service.described().participant().deadQueue())
                     .toList());
-        }
-
-        private static DeadLetterSource source() {
-            return ToolsContainer.current()
-                    .map(DeadLetterSource.class::cast)
-                    .orElseGet(() -> Running.partlyIn(Home.here()));
         }
 
         private List<Service> chosen(DeadLetterSource running) {

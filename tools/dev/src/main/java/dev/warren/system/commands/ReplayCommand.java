@@ -213,14 +213,12 @@ public final class ReplayCommand extends WritingCommand {
 
     private Target target(ConnectionFactory administrator, List<Participant> participants)
             throws IOException, TimeoutException, InterruptedException {
-        if (missed
-                && queue != null
-                && participants.stream().noneMatch(it -> it.queue().equals(queue))) {
-            return Target.onBroker(queue, administrator);
+        if (missed && queue != null) {
+            return Target.missedBy(queue, participants, administrator);
         }
         return queue == null
                 ? new Target(new Participant("anybody", "anything", ShopEvents.names()), missed)
-                : Target.queue(queue, participants, missed);
+                : Target.queue(queue, participants, false);
     }
 
     private static void tell(Survey survey, PrintWriter out) {

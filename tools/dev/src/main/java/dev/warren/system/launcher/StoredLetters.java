@@ -19,6 +19,7 @@ import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.deadletters.Filter;
 import dev.warren.messaging.deadletters.Forecast;
 import dev.warren.messaging.deadletters.RefusedException;
+import dev.warren.messaging.recovery.StoredGap;
 import dev.warren.messaging.retention.RetentionSettings;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
@@ -32,7 +33,7 @@ import java.util.concurrent.Future;
 import javax.sql.DataSource;
 
 /** Of a service that has the engine as a library, and no HTTP API of ours: in its own tables. Its outbox's sweep sends what is redriven here. */
-record StoredLetters(DeadLetters letters) implements Letters {
+record StoredLetters(DeadLetters letters, StoredGap gap) implements Letters {
 
     private static final String BY_WHOM = "./warren dead-letters";
     private static final ObjectMapper JSON = JsonMapper.builder()
@@ -70,7 +71,8 @@ record StoredLetters(DeadLetters letters) implements Letters {
                 Settings.read(DeadLetterSettings.class, usual).redriveRate(),
                 Privacy.NONE);
         return Optional.of(new StoredLetters(
-                new DeadLetters(participant, database, swept -> {}, new NoTrial(), settings, Clock.systemUTC())));
+                new DeadLetters(participant, database, swept -> {}, new NoTrial(), settings, Clock.systemUTC()),
+                new StoredGap(database, participant.name())));
     }
 
     @Override

@@ -29,11 +29,25 @@ public record Target(Participant participant, boolean isMissed, List<Marker.Cons
     }
 
     /**
+     * Returns all handlers and sagas of a service as the target of missed events. A described service with one queue needs
+     * no marker, and has none if it does not use the library.
+     *
+     * @throws LocalException {@code NO_SUCH_QUEUE}
+     */
+    public static Target missedBy(String queue, List<Participant> described, ConnectionFactory broker)
+            throws IOException, TimeoutException, InterruptedException {
+        boolean isOnlyQueue = described.stream()
+                .anyMatch(it -> it.queue().equals(queue)
+                        && it.queues().keySet().stream().allMatch(queue::equals));
+        return isOnlyQueue ? queue(queue, described, true) : onBroker(queue, broker);
+    }
+
+    /**
      * Returns any service as the target of missed events, as its marker on the broker describes it.
      *
      * @throws LocalException {@code NO_SUCH_QUEUE} if no such service has run on this broker
      */
-    public static Target onBroker(String queue, ConnectionFactory broker)
+    private static Target onBroker(String queue, ConnectionFactory broker)
             throws IOException, TimeoutException, InterruptedException {
         String service = queue.substring(0, Math.max(0, queue.length() - SUFFIX.length()));
         Optional<Marker> marker = Optional.empty();

@@ -1,5 +1,6 @@
 package dev.warren.system.commands;
 
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -9,12 +10,17 @@ import dev.warren.WarrenBuilder;
 import dev.warren.local.Await;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
+import dev.warren.local.TestVhost;
+import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.recovery.Marker;
+import dev.warren.system.replay.Target;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -61,6 +67,14 @@ class ReplayToAnyServiceIT {
                 assertThat(Await.until(Await.LIMIT, () -> watchedQueues(database) == 3))
                         .isTrue();
 
+                assertThat(missedBy(vhost, "library", "library.events", "library.handler.fines.events")
+                                .consumed())
+                        .as("a described service with a handler's queue")
+                        .extracting(Marker.Consumed::queue)
+                        .contains("library.events", "library.handler.fines.events");
+                assertThat(missedBy(vhost, "script", "script.events").isMissed())
+                        .as("a described service without the library, and so without a marker")
+                        .isTrue();
                 assertThat(replay("--missed", "--broker", uri, "--to-queue", "library.events"))
                         .as(output.toString())
                         .isZero();
@@ -80,6 +94,14 @@ class ReplayToAnyServiceIT {
                     .contains("NO_SUCH_QUEUE", "needs --missed")
                     .doesNotContain("secret");
         }
+    }
+
+    private static Target missedBy(TestVhost vhost, String name, String... queues) throws Exception {
+        Set<String> types = Set.of("book.returned.v1");
+        var described = new Participant(
+                name, name, types, Set.of(), false, false, Stream.of(queues).collect(toMap(it -> it, it -> types)));
+        var broker = vhost.admin().connections(vhost.host(), vhost.port(), vhost.name());
+        return Target.missedBy(described.queue(), List.of(described), broker);
     }
 
     private static int watchedQueues(DataSource database) {

@@ -1,0 +1,41 @@
+package dev.warren.console;
+
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The secured shop that this service was added to. There, a local request needs the shop's signature, because a proxy or
+ * a tunnel on the same machine makes any request look local.
+ *
+ * @param secret null if the shop does not share it, so that no request is signed
+ */
+record SecuredShop(@Nullable ShopSecret secret) {
+
+    static final String SIGNATURE_HEADER = "X-Warren-Signature";
+
+    private static final Pattern SPANS = Pattern.compile("spans\\?trace=(\\w+)&signature=(\\w+)");
+
+    /** Returns null unless the variables are those that a secured shop gives to its added services. */
+    static @Nullable SecuredShop of(Map<String, String> environment) {
+        String enabled = environment.getOrDefault("MICRONAUT_SECURITY_ENABLED", "");
+        if (enabled.isEmpty() || enabled.equalsIgnoreCase("false")) {
+            return null;
+        }
+        String file = environment.getOrDefault("EDGE_SECURITY_SECRET_FILE", "");
+        return new SecuredShop(file.isEmpty() ? null : new ShopSecret(file));
+    }
+
+    /** Returns whether the request is a read that the shop has signed, as it does for its page. */
+    boolean hasSigned(ConsoleRequest request) {
+        if (secret == null || !request.method().equals("GET") || !request.path().startsWith(WarrenConsole.API_PATH)) {
+            return false;
+        }
+        String call = request.path().substring(WarrenConsole.API_PATH.length())
+                + (request.query() == null ? "" : "?" + request.query());
+        var spans = SPANS.matcher(call);
+        return spans.matches()
+                ? secret.hasSigned("spans:" + spans.group(1), spans.group(2))
+                : secret.hasSigned("console:" + call, request.header(SIGNATURE_HEADER));
+    }
+}
