@@ -8,6 +8,7 @@ import dev.warren.system.launcher.Guests;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.text.TextFile;
 import dev.warren.system.topology.DescribedService;
+import dev.warren.system.topology.FreeOrderBindings;
 import dev.warren.system.topology.SystemTopology;
 import java.io.IOException;
 import java.net.URI;
@@ -78,9 +79,12 @@ public final class TopologyCommand extends WritingCommand {
             requireNodes(admin);
             admin.createVhost(SystemTopology.VHOST);
             // As they were written: a container has no sources.
-            complete(admin, Definitions.read(Home.here().definitions()));
+            String ofShop = Definitions.read(Home.here().definitions());
+            String ofGuests = SystemTopology.definitions(SystemTopology.VHOST, guests);
+            FreeOrderBindings.check(admin, SystemTopology.VHOST, ofShop, ofGuests);
+            complete(admin, ofShop);
             if (!guests.isEmpty()) {
-                complete(admin, SystemTopology.definitions(SystemTopology.VHOST, guests));
+                complete(admin, ofGuests);
             }
             out().println("Imported the definitions into " + admin.uri());
         }

@@ -118,9 +118,15 @@ public record DescribedService(
     /**
      * What is in a folder of somebody's own.
      *
-     * @throws LocalException {@code NO_SERVICE}, {@code NOT_BUILT} or {@code BAD_DESCRIPTION}
+     * @throws LocalException {@code NO_SERVICE}, {@code NOT_BUILT}, {@code BAD_DESCRIPTION} or {@code RETIRED_EVENT}
      */
     public static DescribedService in(Path folder) {
+        DescribedService service = read(folder);
+        FreeOrderBindings.check(service);
+        return service;
+    }
+
+    private static DescribedService read(Path folder) {
         if (!Files.isDirectory(folder)) {
             throw new LocalException(
                     "NO_SERVICE", "there is no folder " + folder + ". Specify the folder that contains the service.");

@@ -10,6 +10,7 @@ import dev.warren.local.Secrets;
 import dev.warren.messaging.Participant;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +56,7 @@ public record Listeners(RabbitAdmin admin, ConnectionFactory broker) {
      */
     public Optional<String> add(String name, Set<String> types, boolean newPassword) {
         String queue = queueOf(name);
-        types.forEach(Listeners::requireOffered);
+        requireReceivable(types);
         admin.put(path("exchanges", queue), Map.of("type", "direct", "durable", true));
         // A full queue that refused messages would hold them in the publisher's outbox, and in the end stop orders.
         declare(
@@ -97,6 +98,31 @@ public record Listeners(RabbitAdmin admin, ConnectionFactory broker) {
         return password;
     }
 
+    static void requireReceivable(Set<String> types) {
+        if (types.isEmpty()) {
+            throw new LocalException("BAD_OPTION", "--events must name an event type, such as order.confirmed.v1");
+        }
+        for (String type : types) {
+            requireOffered(type);
+            successorOf(type).filter(it -> !types.contains(it)).ifPresent(successor -> {
+                throw new LocalException(
+                        "RETIRED_EVENT",
+                        "the shop no longer publishes %s, but %s in its place. Add that type to --events."
+                                .formatted(type, successor));
+            });
+        }
+    }
+
+    /** Returns the type that the shop publishes instead of this one. */
+    private static Optional<String> successorOf(String type) {
+        String unversioned = type.replaceFirst("\\d+$", "");
+        return Optional.ofNullable(FreeOrderBindings.ORDINARY_TYPES.get(type))
+                .or(() -> ShopEvents.names().stream()
+                        .filter(it -> it.replaceFirst("\\d+$", "").equals(unversioned))
+                        .max(Comparator.comparing(it -> Integer.parseInt(it.substring(unversioned.length()))))
+                        .filter(latest -> !latest.equals(type)));
+    }
+
     private static void requireOffered(String type) {
         if (SystemTopology.personal().contains(type)) {
             throw new LocalException(
@@ -108,6 +134,7 @@ public record Listeners(RabbitAdmin admin, ConnectionFactory broker) {
         var offered = new TreeSet<>(ShopEvents.names());
         offered.removeAll(SystemTopology.personal());
         if (!offered.contains(type)) {
+            offered.removeIf(it -> successorOf(it).isPresent());
             throw new LocalException(
                     "UNKNOWN_EVENT",
                     "unknown event type %s. Available types: %s".formatted(type, String.join(", ", offered)));

@@ -119,6 +119,18 @@ class DescribedServiceTest {
     }
 
     @Test
+    void a_queue_of_a_free_type_needs_the_ordinary_type() {
+        String service = "name: gifts\nnoun: gift\nrun: ./gifts\nconsumes: [order.confirmed.v1]\nhandlers:\n  wrap: [%s]\n";
+        write("service.yml", service.formatted("order.free-confirmed.v1"));
+        assertThatThrownBy(() -> DescribedService.in(folder))
+                .hasMessageStartingWith("RETIRED_EVENT: the queue gifts.handler.wrap.events")
+                .hasMessageContaining("order.free-confirmed.v1 but not order.confirmed.v1");
+
+        write("service.yml", service.formatted("order.free-confirmed.v1, order.confirmed.v1"));
+        assertThat(DescribedService.in(folder).participant().consumes()).hasSize(2);
+    }
+
+    @Test
     void a_folder_without_a_service_is_told_what_it_lacks() throws IOException {
         assertThatThrownBy(() -> DescribedService.in(folder.resolve("nowhere")))
                 .hasMessage(
