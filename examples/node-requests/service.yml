@@ -1,5 +1,5 @@
 name: stock
 noun: stock
-consumes: [order.placed.v2]
+consumes: [order.confirmed.v1, order.cancelled.v1]
 answers: [stock.count.v1]
 run: node stock.js

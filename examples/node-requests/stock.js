@@ -1,6 +1,6 @@
 const { BROKER_URI, MICRONAUT_SERVER_HOST, MICRONAUT_SERVER_PORT, TOKEN, EDGE = 'http://127.0.0.1:8080' } = process.env
 const port = Number(MICRONAUT_SERVER_PORT)
-const ordered = new Map() // a real service stores this, together with each message's id
+const { ordered, count, consumes } = require('./units')
 
 async function registry(method, path, body) {
   const headers = { 'Content-Type': 'application/json', ...(TOKEN && { Authorization: `Bearer ${TOKEN}` }) }
@@ -21,7 +21,7 @@ require('amqplib').connect(BROKER_URI).then(async (broker) => {
   channel.on('close', () => exit('the channel or its connection was closed'))
   await channel.prefetch(100)
   await channel.consume('stock.events', unlessCancelled((event) => {
-    for (const { sku, quantity } of JSON.parse(event.content).items) ordered.set(sku, (ordered.get(sku) ?? 0) + quantity)
+    count(event.properties.type, JSON.parse(event.content))
     channel.ack(event)
   }))
   await channel.consume('stock.requests', unlessCancelled(({ content, properties: { replyTo, correlationId } }) => {
@@ -35,7 +35,7 @@ require('amqplib').connect(BROKER_URI).then(async (broker) => {
   }), { noAck: true })
 
   let lease
-  const renew = () => registry('PUT', '', { port, version: '1.0.0', consumes: ['order.placed.v2'], answers: ['stock.count.v1'] })
+  const renew = () => registry('PUT', '', { port, version: '1.0.0', consumes, answers: ['stock.count.v1'] })
     .then((granted) => lease = granted, (problem) => console.error(`not registered: ${problem.message}`))
   require('http').createServer((request, response) => response.end(JSON.stringify({ port, ordered: Object.fromEntries(ordered) })))
     .listen(port, MICRONAUT_SERVER_HOST, renew)

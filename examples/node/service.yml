@@ -1,4 +1,4 @@
 name: stock
 noun: stock
-consumes: [order.placed.v2]
+consumes: [order.confirmed.v1, order.cancelled.v1]
 run: node stock.js

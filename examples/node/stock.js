@@ -1,8 +1,8 @@
 const amqp = require('amqplib')
 const http = require('http')
 const announce = require('./heartbeats')
+const { ordered, count, consumes } = require('./units')
 const env = process.env
-const ordered = {}
 
 // amqplib does not reconnect. Exit, so that the service never looks ready without consuming.
 function exit(reason) {
@@ -21,16 +21,16 @@ async function start() {
   await channel.prefetch(100)
   await channel.consume('stock.events', (message) => {
     if (!message) exit('the broker cancelled the consumer')
-    for (const { sku, quantity } of JSON.parse(message.content).items) ordered[sku] = (ordered[sku] ?? 0) + quantity
+    count(message.properties.type, JSON.parse(message.content))
     channel.ack(message)
   })
   const self = { service: 'stock', address: env.MICRONAUT_SERVER_HOST, port: Number(env.MICRONAUT_SERVER_PORT) }
   http.createServer((request, response) => {
     response.statusCode = ['/', '/health/readiness'].includes(request.url) ? 200 : 404
-    response.end(JSON.stringify(response.statusCode === 200 ? ordered : {}))
+    response.end(JSON.stringify(response.statusCode === 200 ? Object.fromEntries(ordered) : {}))
   }).listen(self.port, self.address)
 
-  const leave = announce(channel, { ...self, consumes: ['order.placed.v2'] })
+  const leave = announce(channel, { ...self, consumes })
   process.once('SIGTERM', () => {
     leave()
     channel.off('close', onClose)

@@ -3,15 +3,14 @@ import json
 import os
 import signal
 import threading
-from collections import Counter
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
 import pika
 
 from heartbeats import Heartbeats
+from units import CONSUMES, count, ordered
 
 env = os.environ
-ordered = Counter()
 
 
 class Page(BaseHTTPRequestHandler):
@@ -20,12 +19,11 @@ class Page(BaseHTTPRequestHandler):
             return self.send_error(404)
         self.send_response(200)
         self.end_headers()
-        self.wfile.write(json.dumps(ordered).encode())
+        self.wfile.write(json.dumps(dict(ordered)).encode())
 
 
-def count(channel, method, properties, body):
-    for item in json.loads(body)["items"]:
-        ordered[item["sku"]] += item["quantity"]
+def handle(channel, method, properties, body):
+    count(properties.type, json.loads(body))
     channel.basic_ack(method.delivery_tag)
 
 
@@ -34,11 +32,11 @@ login = pika.PlainCredentials(env["RABBITMQ_USERNAME"], env["RABBITMQ_PASSWORD"]
 broker = pika.BlockingConnection(pika.ConnectionParameters(host, int(port), env["RABBITMQ_VIRTUAL_HOST"], login))
 channel = broker.channel()
 channel.basic_qos(prefetch_count=100)
-channel.basic_consume("stock.events", count)
+channel.basic_consume("stock.events", handle)
 address = env["MICRONAUT_SERVER_HOST"], int(env["MICRONAUT_SERVER_PORT"])
 page = HTTPServer(address, Page)
 threading.Thread(target=page.serve_forever, daemon=True).start()
-heartbeats = Heartbeats(channel, "stock", *address, consumes=["order.placed.v2"])
+heartbeats = Heartbeats(channel, "stock", *address, consumes=CONSUMES)
 heartbeats.start()
 stopping = threading.Event()
 signal.signal(signal.SIGTERM, lambda *_: stopping.set())

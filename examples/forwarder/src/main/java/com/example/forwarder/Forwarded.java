@@ -12,11 +12,13 @@ public sealed interface Forwarded {
     @Event("order.confirmed.v1")
     record Confirmed(@JsonValue JsonNode data) implements Forwarded {}
 
-    @Event("order.free-confirmed.v1")
-    record FreeConfirmed(@JsonValue JsonNode data) implements Forwarded {}
-
     @Event("order.cancelled.v1")
     record Cancelled(@JsonValue JsonNode data) implements Forwarded {}
+
+    // The shop publishes the two types above for a free order too, but stored retries and the journal can hold these.
+
+    @Event("order.free-confirmed.v1")
+    record FreeConfirmed(@JsonValue JsonNode data) implements Forwarded {}
 
     @Event("order.free-cancelled.v1")
     record FreeCancelled(@JsonValue JsonNode data) implements Forwarded {}

@@ -46,7 +46,7 @@ public record Main(HikariDataSource database, Warren warren, HttpServer server) 
                 http.sendResponseHeaders(warren.isReady() ? 200 : 503, -1);
             }
         });
-        // Without a password, the console admits only requests from this host, such as those of the shop's page.
+        // Without a password, the console admits only requests from this host, and in a secured shop only its page's.
         boolean isLocal = password.isEmpty() && Boolean.parseBoolean(settings.get("WARREN_CONSOLE_ENABLED", "true"));
         if (isLocal || password.isPresent()) {
             var console = server.createContext("/warren", WarrenConsole.of(warren).handler((user, role) -> true));

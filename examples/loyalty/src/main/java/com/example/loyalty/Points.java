@@ -15,7 +15,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
 
-/** Awards one point for each whole unit of a confirmed order's total. */
+/** Awards one point for each whole unit of a confirmed order's total, until the order is cancelled. */
 @Controller
 @ExecuteOn(TaskExecutors.BLOCKING)
 public class Points implements WarrenCustomizer {
@@ -31,7 +31,7 @@ public class Points implements WarrenCustomizer {
 
     @Override
     public void customize(WarrenBuilder service) {
-        service.publishes(PointsEarned.class);
+        service.publishes(PointsEarned.class, PointsRevoked.class);
     }
 
     /** The row and the event are committed together, or neither is. */
@@ -40,8 +40,21 @@ public class Points implements WarrenCustomizer {
         long points = order.total().amount().longValue();
         // After a restore of its database, the shop can confirm an order again in a new event.
         String sql = "insert into points values (?, ?, ?) on conflict (order_id) do nothing";
-        if (Sql.update(transaction, sql, order.orderId(), order.userId(), points) == 1) {
+        if (Sql.update(transaction, sql, order.orderId(), order.userId(), points) == 1 && points > 0) {
             warren.publish(new PointsEarned(order.orderId(), order.userId(), points));
+        }
+    }
+
+    /** A cancellation can arrive first. Its row without points then keeps the confirmation from awarding any. */
+    @WarrenListener(retries = 2)
+    void revoke(OrderCancelled order) throws SQLException {
+        String insert = "insert into points values (?, ?, 0) on conflict (order_id) do nothing";
+        Sql.update(transaction, insert, order.orderId(), order.userId());
+        String lock = "select points from points where order_id = ? for update";
+        long points = Sql.select(transaction, lock, row -> row.number("points"), order.orderId()).getFirst();
+        if (points > 0) {
+            Sql.update(transaction, "update points set points = 0 where order_id = ?", order.orderId());
+            warren.publish(new PointsRevoked(order.orderId(), order.userId(), points));
         }
     }
 
@@ -50,7 +63,9 @@ public class Points implements WarrenCustomizer {
     @Get("/points")
     @Transactional
     public List<Balance> balances() throws SQLException {
-        String sql = "select user_id, sum(points) as points from points group by user_id order by points desc limit 100";
+        String sql = """
+                select user_id, sum(points) as points from points where points > 0
+                group by user_id order by points desc limit 100""";
         return Sql.select(transaction, sql, row -> new Balance(row.id("user_id"), row.number("points")));
     }
 }

@@ -24,7 +24,9 @@ public final class Main {
 
         int port = Integer.parseInt(environment.getOrDefault("MICRONAUT_SERVER_PORT", "8080"));
         var server = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0);
-        server.createContext("/warren", WarrenConsole.of(warren).handler((user, role) -> false));
+        if (Boolean.parseBoolean(environment.getOrDefault("WARREN_CONSOLE_ENABLED", "true"))) {
+            server.createContext("/warren", WarrenConsole.of(warren).handler((user, role) -> false));
+        }
         server.createContext("/health/readiness", http -> {
             try (http) {
                 http.sendResponseHeaders(warren.isReady() ? 200 : 503, -1);

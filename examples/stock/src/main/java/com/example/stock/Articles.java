@@ -9,7 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** The units of each article. Every method needs a transaction. */
+/** The units of each article. Only an unsecured shop has the sample articles. Every method needs a transaction. */
 @Singleton
 class Articles {
 
@@ -20,32 +20,36 @@ class Articles {
     record Article(String sku, long onHand, long reserved, long available) {}
 
     private final Connection transaction;
+    private final boolean hasSamples;
 
     /** @param transaction a proxy for the connection of the current transaction */
-    Articles(Connection transaction) {
+    Articles(Connection transaction, Operators operators) {
         this.transaction = transaction;
+        this.hasSamples = !operators.checksTokens();
     }
 
     /** Returns those that exist. All transactions lock in the same order, so that two orders cannot deadlock. */
     List<Article> lock(Collection<String> skus) throws SQLException {
-        String sql = "select * from articles where sku = any(?) order by sku for update";
-        return Sql.select(transaction, sql, Articles::read, Sql.array("text", skus, sku -> sku));
+        String sql = """
+                with locked as materialized (select * from articles where sku = any(?) order by sku for update)
+                select * from locked where not sample or ?""";
+        return Sql.select(transaction, sql, Articles::read, Sql.array("text", skus, sku -> sku), hasSamples);
     }
 
     Optional<Article> find(String sku) throws SQLException {
-        String sql = "select * from articles where sku = ?";
-        return Sql.select(transaction, sql, Articles::read, sku).stream().findFirst();
+        String sql = "select * from articles where sku = ? and (not sample or ?)";
+        return Sql.select(transaction, sql, Articles::read, sku, hasSamples).stream().findFirst();
     }
 
     List<Article> list(String after) throws SQLException {
-        String sql = "select * from articles where sku > ? order by sku limit 1000";
-        return Sql.select(transaction, sql, Articles::read, after);
+        String sql = "select * from articles where sku > ? and (not sample or ?) order by sku limit 1000";
+        return Sql.select(transaction, sql, Articles::read, after, hasSamples);
     }
 
     Article set(String sku, long onHand) throws SQLException {
         String sql = """
                 insert into articles (sku, on_hand) values (?, ?)
-                on conflict (sku) do update set on_hand = excluded.on_hand returning *""";
+                on conflict (sku) do update set on_hand = excluded.on_hand, sample = false returning *""";
         return Sql.select(transaction, sql, Articles::read, sku, onHand).getFirst();
     }
 
@@ -53,7 +57,8 @@ class Articles {
     long deliver(String sku, String key, long quantity) throws SQLException {
         String add = """
                 with added as (insert into deliveries values (?, ?, ?) on conflict do nothing returning *)
-                update articles set on_hand = on_hand + quantity from added where added.sku = articles.sku""";
+                update articles set on_hand = on_hand + quantity, sample = false
+                from added where added.sku = articles.sku""";
         Sql.update(transaction, add, sku, key, quantity);
         String sql = "select quantity from deliveries where sku = ? and key = ?";
         return Sql.select(transaction, sql, row -> row.number("quantity"), sku, key).getFirst();

@@ -29,13 +29,14 @@ public interface Events {
 
         UUID orderId();
 
-        /** Also true for an approver's refusal, and for the approval deadline. */
+        /** True for the reasons BY_STAFF, APPROVAL_REFUSED and APPROVAL_TIMEOUT. */
         boolean byStaff();
     }
 
     @Event("order.cancelled.v1")
     record OrderCancelled(UUID orderId, boolean byStaff) implements Cancellation {}
 
+    /** The shop publishes OrderCancelled for a free order too, but its journal and this queue can still hold this type. */
     @Event("order.free-cancelled.v1")
     record FreeOrderCancelled(UUID orderId, boolean byStaff) implements Cancellation {}
 

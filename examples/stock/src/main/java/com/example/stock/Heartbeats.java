@@ -14,14 +14,18 @@ import java.util.Map;
 class Heartbeats implements ApplicationEventListener<ServerStartupEvent> {
 
     private final WarrenTemplate warren;
+    private final Operators operators;
 
-    Heartbeats(WarrenTemplate warren) {
+    Heartbeats(WarrenTemplate warren, Operators operators) {
         this.warren = warren;
+        this.operators = operators;
     }
 
     @Override
     public void onApplicationEvent(ServerStartupEvent event) {
         var server = event.getSource();
+        // Otherwise a secured shop forwards only an operator's requests, and a checkout could not read the articles.
+        warren.warren().registry().checksTokens(operators.checksTokens());
         // With the console's path, the shop's page shows this service's spans and failed events to operators.
         var links = Map.of("console", "/warren");
         warren.warren().registry().announce(server.getHost(), server.getPort(), "1.0", List.of(), links);

@@ -14,6 +14,7 @@ import com.nimbusds.jose.proc.JWSVerificationKeySelector;
 import com.nimbusds.jose.proc.SecurityContext;
 import com.nimbusds.jose.util.DefaultResourceRetriever;
 import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.proc.BadJWTException;
 import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
 import com.nimbusds.jwt.proc.DefaultJWTProcessor;
 import io.micronaut.context.annotation.Context;
@@ -29,6 +30,7 @@ import java.text.ParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Verifies tokens with Nimbus and the shop's settings, as the shop does. */
 @Context
@@ -52,16 +54,36 @@ class Operators {
             tokens.setJWSKeySelector(new JWSVerificationKeySelector<>(algorithms, keys));
         }
         var issuer = new JWTClaimsSet.Builder().issuer(setting("issuer", "warren")).build();
-        var claims = new DefaultJWTClaimsVerifier<>(setting("audience", "warren"), issuer, Set.of("sub", "iat", "exp"));
+        var claims = new DefaultJWTClaimsVerifier<>(issuer, Set.of("sub", "iat", "exp"));
         claims.setMaxClockSkew(30);
-        tokens.setJWTClaimsSetVerifier(claims);
+        tokens.setJWTClaimsSetVerifier((token, context) -> {
+            claims.verify(token, context);
+            requireAudience(token);
+        });
         tokens.setJWSTypeVerifier(new DefaultJOSEObjectTypeVerifier<>(
                 new JOSEObjectType("at+jwt"), new JOSEObjectType("application/at+jwt"), JOSEObjectType.JWT, null));
     }
 
+    /** The setting can list several audiences. An access token of Amazon Cognito names its client instead. */
+    private void requireAudience(JWTClaimsSet token) throws BadJWTException {
+        List<?> recipients = token.getAudience().isEmpty() && "access".equals(token.getClaim("token_use"))
+                ? Stream.ofNullable(token.getClaim("client_id")).toList()
+                : token.getAudience();
+        if (Stream.of(setting("audience", "warren").split(","))
+                .map(String::strip)
+                .noneMatch(it -> !it.isEmpty() && recipients.contains(it))) {
+            throw new BadJWTException("The token is for another audience");
+        }
+    }
+
+    /** Returns whether the shop is secured. */
+    boolean checksTokens() {
+        return !settings.getProperty("micronaut.security.enabled", String.class, "false").equalsIgnoreCase("false");
+    }
+
     /** Returns only if security is off, or if the request has an operator's token. */
     void require(HttpRequest<?> request) {
-        if (settings.getProperty("micronaut.security.enabled", String.class, "false").equalsIgnoreCase("false")) {
+        if (!checksTokens()) {
             return;
         }
         if (tokens.getJWSKeySelector() == null) {

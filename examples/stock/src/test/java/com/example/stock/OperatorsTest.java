@@ -1,6 +1,7 @@
 package com.example.stock;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.JWSAlgorithm;
@@ -12,6 +13,7 @@ import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import dev.warren.local.Await;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestTokens;
 import dev.warren.local.TestVhost;
@@ -21,6 +23,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +55,9 @@ class OperatorsTest {
             assertEquals(400, service.http().get("/articles/pot%00").status());
             assertEquals(200, set(service, TestTokens.operator()));
             assertEquals("1 of 1 available", service.units("pot"));
+            var registry = service.warren().registry();
+            assertTrue(Await.until(Await.LIMIT, () -> !registry.instances().isEmpty()));
+            assertTrue(registry.instances().getFirst().profile().checksTokens());
         }
     }
 
@@ -70,20 +76,28 @@ class OperatorsTest {
         Map<String, Object> settings = Map.of(
                 SECURED, true,
                 "edge.security.jwks-url", keys.toUri().toString(),
+                "edge.security.audience", "back-office, warren",
                 "edge.security.claims.roles", "realm_access.roles");
 
         try (var service = Instance.start(database, broker, settings)) {
             assertEquals(401, set(service, TestTokens.operator()));
-            assertEquals(403, set(service, signed(key, "customer")));
-            assertEquals(200, set(service, signed(key, "operator")));
+            assertEquals(403, set(service, signed(key, "customer", it -> it)));
+            assertEquals(200, set(service, signed(key, "operator", it -> it)));
+            assertEquals(401, set(service, signed(key, "operator", it -> it.audience("another-app"))));
+            assertEquals(200, set(service, signed(key, "operator", it -> ofCognito(it, "back-office"))));
+            assertEquals(401, set(service, signed(key, "operator", it -> ofCognito(it, "another-app"))));
         }
     }
 
-    private static String signed(ECKey key, String role) throws Exception {
+    private static JWTClaimsSet.Builder ofCognito(JWTClaimsSet.Builder claims, String client) {
+        return claims.audience(List.of()).claim("token_use", "access").claim("client_id", client);
+    }
+
+    private static String signed(ECKey key, String role, UnaryOperator<JWTClaimsSet.Builder> change) throws Exception {
         var claims = new JWTClaimsSet.Builder(SignedJWT.parse(TestTokens.operator()).getJWTClaimsSet())
                 .claim("realm_access", Map.of("roles", List.of(role)));
         var header = new JWSHeader.Builder(JWSAlgorithm.ES256).type(new JOSEObjectType("application/at+jwt"));
-        var token = new SignedJWT(header.build(), claims.build());
+        var token = new SignedJWT(header.build(), change.apply(claims).build());
         token.sign(new ECDSASigner(key));
         return token.serialize();
     }

@@ -1,5 +1,6 @@
 package dev.warren.examples;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -36,8 +37,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OtherLanguagesIT {
 
     private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
-    private static final byte[] TWO_OF_ONE_THING =
-            "{\"items\":[{\"sku\":\"TEA\",\"quantity\":2},{\"sku\":\"CUP\",\"quantity\":1}]}".getBytes();
+    private static final String CONFIRMED = "order.confirmed.v1";
+    private static final String CANCELLED = "order.cancelled.v1";
+
+    private record Sent(String type, String order, String sku, int quantity) {}
+
+    /** With duplicates, and cancellations in both orders. The last one's article shows that all are handled. */
+    private static final List<Sent> EVENTS = List.of(
+            new Sent(CONFIRMED, "kept", "TEA", 2),
+            new Sent(CONFIRMED, "kept", "TEA", 2),
+            new Sent(CONFIRMED, "returned", "TEA", 10),
+            new Sent(CANCELLED, "returned", "TEA", 10),
+            new Sent(CANCELLED, "returned", "TEA", 10),
+            new Sent(CONFIRMED, "returned", "TEA", 10),
+            new Sent(CANCELLED, "overtaken", "TEA", 100),
+            new Sent(CONFIRMED, "overtaken", "TEA", 100),
+            new Sent(CONFIRMED, "last", "CUP", 1));
 
     enum Loss {
         CONNECTION,
@@ -81,7 +96,7 @@ class OtherLanguagesIT {
             try {
                 var listed = await().until(observer.registry()::instances, it -> !it.isEmpty());
                 assertThat(listed.getFirst().port()).isEqualTo(port);
-                assertThat(listed.getFirst().profile().consumes()).containsExactly("order.placed.v2");
+                assertThat(listed.getFirst().profile().consumes()).containsExactly(CANCELLED, CONFIRMED);
 
                 running.destroy();
 
@@ -177,7 +192,12 @@ class OtherLanguagesIT {
             channel.queueDeclare(queue, true, false, false, Map.of("x-queue-type", "quorum"));
             channel.queueDeclare(service.path("name").asText() + ".requests", true, false, false, Map.of());
             channel.exchangeDeclare("registry", "fanout", true);
-            channel.basicPublish("", queue, MessageProperties.PERSISTENT_BASIC, TWO_OF_ONE_THING);
+            for (Sent event : EVENTS) {
+                String body = "{\"orderId\":\"%s\",\"items\":[{\"sku\":\"%s\",\"quantity\":%s}]}"
+                        .formatted(event.order(), event.sku(), event.quantity());
+                var properties = MessageProperties.PERSISTENT_BASIC.builder().type(event.type());
+                channel.basicPublish("", queue, properties.build(), body.getBytes(UTF_8));
+            }
         }
     }
 }

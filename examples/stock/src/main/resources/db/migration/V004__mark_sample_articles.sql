@@ -1,0 +1,8 @@
+-- A secured shop has no article whose units are only those of V002. Setting or delivering units clears the mark.
+alter table articles add column sample boolean not null default false;
+
+update articles set sample = true
+where (sku in ('book', 'sample', 'TEA') or sku in (select 'sku-' || n from generate_series(0, 96) n))
+  and on_hand = 10000 and reserved = 0
+  and not exists (select from deliveries where deliveries.sku = articles.sku)
+  and not exists (select from reservation_items item where item.sku = articles.sku);
