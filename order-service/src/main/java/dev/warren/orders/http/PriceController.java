@@ -34,7 +34,7 @@ import java.util.List;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
-/** The price list. While it is empty, orders cost what they say. */
+/** The price list. A customer's order is always priced from it. */
 @Controller("/prices")
 @Secured(Roles.OPERATOR)
 @ExecuteOn(TaskExecutors.BLOCKING)

@@ -8,20 +8,24 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.warren.events.ContractModule;
+import dev.warren.local.LocalException;
 import dev.warren.orders.prices.Price;
 import dev.warren.system.load.Edge;
 import dev.warren.system.prices.NamedColumns;
 import dev.warren.system.prices.PriceFile;
+import dev.warren.system.prices.PriceImport;
+import dev.warren.system.prices.PriceImport.Change;
+import dev.warren.system.prices.PriceImport.Missing;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -69,6 +73,15 @@ public final class PricesCommand extends WritingCommand {
             @Option(names = "--remove-others", description = "Remove the prices of all SKUs that are not in the file.")
                     boolean alone,
             @Option(
+                            names = "--keep-missing",
+                            description = "Keep an article's prices in the currencies and periods that the file lacks.")
+                    boolean keepMissing,
+            @Option(
+                            names = "--remove-missing",
+                            description =
+                                    "Remove an article's prices in the currencies and periods that the file lacks.")
+                    boolean removeMissing,
+            @Option(
                             names = "--ignore-column",
                             paramLabel = "HEADING",
                             description = "Ignore this column, even if it looks like dates or prices. Repeatable.")
@@ -99,6 +112,9 @@ public final class PricesCommand extends WritingCommand {
                     @Nullable
                     String currency)
             throws IOException {
+        if (keepMissing && removeMissing) {
+            throw new LocalException("BAD_OPTION", "choose either --keep-missing or --remove-missing");
+        }
         var named = new NamedColumns(skuColumn, amountColumn);
         var contents = new PriceFile(
                         zone, ignored == null ? List.of() : ignored, named, sheet, currency, err()::println)
@@ -109,20 +125,13 @@ public final class PricesCommand extends WritingCommand {
             return 0;
         }
         Edge door = which.door();
-        var articles = prices.stream().collect(Collectors.groupingBy(Price::sku));
-        var lot = new ArrayList<Price>();
-        for (var ofOne : articles.values()) {
-            if (lot.size() + ofOne.size() > AT_ONCE) {
-                send(lot, door);
-            }
-            lot.addAll(ofOne);
-        }
-        send(lot, door);
-        var others = all(door).stream()
-                .map(Price::sku)
-                .distinct()
-                .filter(it -> !articles.containsKey(it))
-                .toList();
+        List<Price> listed = all(door);
+        Missing missing = keepMissing ? Missing.KEEP : removeMissing ? Missing.REMOVE : Missing.REFUSE;
+        apply(PriceImport.changes(listed, prices, missing, Instant.now()), door);
+        var articles = PriceImport.bySku(prices);
+        var before = PriceImport.bySku(listed);
+        var others =
+                before.keySet().stream().filter(it -> !articles.containsKey(it)).toList();
         // A SKU in a row or sheet that was passed over may still be for sale.
         var doubtful = others.stream()
                 .filter(it -> alone && contents.passedOver().contains(it))
@@ -131,7 +140,10 @@ public final class PricesCommand extends WritingCommand {
                 it -> err().printf("Kept the prices of %s, which is in a row or sheet that was not imported.%n", it));
         others = others.stream().filter(it -> !doubtful.contains(it)).toList();
         if (alone) {
-            others.forEach(sku -> done(() -> door.delete("/prices?" + parameter("sku", Optional.of(sku)))));
+            for (String sku : others) {
+                done(() -> door.delete("/prices?" + parameter("sku", Optional.of(sku))));
+                report(new Change(before.getOrDefault(sku, List.of()), List.of()));
+            }
         }
         out().printf(
                         "Prices imported: %s. SKUs in the file: %s. Other SKUs %s: %s.%n",
@@ -139,9 +151,30 @@ public final class PricesCommand extends WritingCommand {
         return 0;
     }
 
-    private static void send(List<Price> lot, Edge door) {
-        done(() -> door.post("/prices", JSON.valueToTree(Map.of("prices", lot))));
+    /** All prices of an article go into one request, because a request replaces them. */
+    private void apply(List<Change> changes, Edge door) {
+        var lot = new ArrayList<Change>();
+        int size = 0;
+        for (Change change : changes) {
+            if (size + change.after().size() > AT_ONCE) {
+                send(lot, door);
+                size = 0;
+            }
+            lot.add(change);
+            size += change.after().size();
+        }
+        send(lot, door);
+    }
+
+    private void send(List<Change> lot, Edge door) {
+        List<Price> prices = lot.stream().flatMap(it -> it.after().stream()).toList();
+        done(() -> door.post("/prices", JSON.valueToTree(Map.of("prices", prices))));
+        lot.forEach(this::report);
         lot.clear();
+    }
+
+    private void report(Change change) {
+        change.lines().forEach(out()::println);
     }
 
     @Command(name = "export", description = "Print the price list as CSV in UTF-8.")

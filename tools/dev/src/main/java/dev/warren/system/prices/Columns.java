@@ -131,10 +131,18 @@ final class Columns {
         return table.headings().equals(List.of("sku", "currency", "amount", "from", "until"));
     }
 
+    String amountHeading() {
+        return name(indexes.getOrDefault(Field.AMOUNT, 0));
+    }
+
+    boolean repeatsHeader(Row row) {
+        return indexes.values().stream()
+                .allMatch(it -> row.cell(it).plain().equals(table.headings().get(it)));
+    }
+
     /** Returns whether a row is a heading, a note or a repeated header, and so cannot hold a price. */
     boolean isLayout(Row row) {
-        if (indexes.values().stream()
-                .allMatch(it -> row.cell(it).plain().equals(table.headings().get(it)))) {
+        if (repeatsHeader(row)) {
             return true;
         }
         List<Cell> filled = row.cells().values().stream()
@@ -212,7 +220,7 @@ final class Columns {
         for (int column : ignored) {
             if (!isConfirmed(column)) {
                 Resemblance.of(name(column), column, rows, row -> cell(row, Field.AMOUNT), isVague)
-                        .filter(it -> isChecked(column))
+                        .filter(it -> isChecked(column) || it.kind() == Resemblance.Kind.DATES)
                         .or(() -> Resemblance.toCurrencies(column, rows).filter(it -> lacksCurrency))
                         .map(it ->
                                 ("the column \"%1$s\" would be ignored, but it looks like %2$s (line %3$s: \"%4$s\")."
@@ -234,7 +242,7 @@ final class Columns {
         return Heading.of(name(column));
     }
 
-    /** A user who names the amounts has chosen among the columns, so those that are not read are only listed. */
+    /** A user who names the amounts has chosen among the prices and markets, but has not waived any dates. */
     private boolean isChecked(int column) {
         return named.amount() == null && !isConfirmed(column);
     }

@@ -100,6 +100,7 @@ final class PriceRows {
         var context = new RowContext(columns, currencies);
         context.articleAboveHeader(table.above()).ifPresent(errors::add);
         errors.addAll(context.datedHeadings(rows, kinds));
+        errors.addAll(context.unappliedTerms(table, articles));
         errors.addAll(context.blankCurrencies(articles));
         var mentions = new Mentions(table, articles, columns, currencies);
         for (Row row : articles) {

@@ -117,6 +117,9 @@ record Resemblance(Kind kind, Row row) {
                     || (!isFraction && DATE.matcher(cell.plain()).find())) {
                 return Optional.of(new Resemblance(Kind.DATES, row));
             }
+        }
+        for (Row row : filled) {
+            Cell cell = row.cell(column);
             // Whole numbers are as likely to be the prices as the amounts are, if those are whole too.
             boolean isRival = isVague
                     && !isMeasure

@@ -6,24 +6,15 @@ import dev.warren.system.prices.Table.Row;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.joda.money.CurrencyUnit;
 
 /** Finds the rows that a person would read differently because of the rows around them, and returns an error for each. */
 record RowContext(Columns columns, Currencies currencies) {
-    private static final String MONTH =
-            "(?:jan(?:uary?|vier)?|feb(?:ruary?)?|février|mar(?:ch|s)?|märz|apr(?:il)?|avril"
-                    + "|ma[iy]|jun[ei]?|juin|jul[iy]?|juillet|aug(?:ust)?|août|sept?|o[ck]t|nov|de[cz]"
-                    + "|(?:septem|o[ck]to|novem|d[eé][cz]em)b(?:er|re))(?!\\p{L})";
-    private static final Pattern DATE = Pattern.compile("(?iu)(?<![\\p{L}\\d.])(?:"
-            + String.join(
-                    "|",
-                    "20\\d\\d[-/.]\\d\\d?[-/.]\\d\\d?",
-                    "\\d\\d?[-/]\\d\\d?[-/]20\\d\\d",
-                    "\\d\\d?\\.\\d\\d?\\.(?:20\\d\\d|\\d\\d)?",
-                    "\\d\\d?(?:\\.|st|nd|rd|th)?[- ]?" + MONTH,
-                    MONTH + "\\.? \\d\\d?")
-            + ")(?!\\d)");
+    private static final String LIMITS_PRICES = "may limit when the prices apply. Give the rows their period in the"
+            + " columns from and until, and remove this text.";
 
     private static final Pattern PRICE = Pattern.compile("\\p{Sc}|[.,]\\d\\d(?!\\d)");
 
@@ -57,20 +48,56 @@ record RowContext(Columns columns, Currencies currencies) {
             if (kinds.get(i) == Totals.Kind.LAYOUT) {
                 boolean startsSection = i > 0 && kinds.get(i - 1) != Totals.Kind.LAYOUT;
                 error = columns.considered(row).stream()
-                        .filter(it -> DATE.matcher(it.plain()).find())
+                        .filter(it -> Terms.hasDate(it.plain()) || Terms.statesPeriod(it.plain()))
                         .findFirst()
                         .map(it -> ("line %s: \"%.200s\" has a date that may limit the prices below it."
                                         + " Give those rows their period in the columns from and until, and remove this date.")
                                 .formatted(row.number(), it.plain()))
                         .orElse(startsSection ? "" : error);
-            } else if (!error.isEmpty()
-                    && kinds.get(i).isArticle()
-                    && columns.cell(row, Field.UNTIL).text().chars().noneMatch(Character::isDigit)) {
+            } else if (!error.isEmpty() && kinds.get(i).isArticle() && hasNoEnd(row)) {
                 errors.add(error);
                 error = "";
             }
         }
         return errors;
+    }
+
+    /** Nothing tells how far a condition in a title or a note reaches, so each applies to all articles. */
+    List<String> unappliedTerms(Table table, List<Row> articles) {
+        var errors = new ArrayList<String>();
+        boolean lacksEnd = articles.stream().anyMatch(this::hasNoEnd);
+        for (Row row : table.above()) {
+            check(row.number(), row.text(), lacksEnd && Terms.titleStatesPeriod(row.text()), errors);
+        }
+        long last = articles.isEmpty() ? 0 : articles.getLast().number();
+        Set<Long> priced = articles.stream().map(Row::number).collect(Collectors.toSet());
+        for (Row row : table.rows()) {
+            if (!priced.contains(row.number()) && columns.isLayout(row) && !columns.repeatsHeader(row)) {
+                String text = columns.considered(row).stream()
+                        .filter(it -> it.type() != Table.Type.MERGED)
+                        .map(Cell::plain)
+                        .collect(Collectors.joining(" | "));
+                // The period in a heading applies only to its section.
+                check(row.number(), text, lacksEnd && row.number() > last && Terms.statesPeriod(text), errors);
+            }
+        }
+        if (lacksEnd && Terms.statesPeriod(table.sheet())) {
+            errors.add("the name of the sheet, \"%s\", %s".formatted(table.sheet(), LIMITS_PRICES));
+        }
+        if (lacksEnd && Terms.statesPeriod(columns.amountHeading())) {
+            errors.add("the heading \"%s\" %s".formatted(columns.amountHeading(), LIMITS_PRICES));
+        }
+        return errors;
+    }
+
+    private static void check(long line, String text, boolean dropsPeriod, List<String> errors) {
+        Terms.changeOfAmounts(text)
+                .or(() -> Optional.of(LIMITS_PRICES).filter(it -> dropsPeriod))
+                .ifPresent(it -> errors.add("line %s: \"%.200s\" %s".formatted(line, text, it)));
+    }
+
+    private boolean hasNoEnd(Row row) {
+        return columns.cell(row, Field.UNTIL).text().chars().noneMatch(Character::isDigit);
     }
 
     /** A blank cell can mean "as above" as well as the currency of the option. */

@@ -16,15 +16,15 @@ class UnknownHeadersTest extends PriceFileFixture {
     void every_line_above_the_header_is_quoted_in_full() throws IOException {
         String terms = "Our terms apply. ".repeat(20) + "Duty is extra";
         var quoted = List.of(
-                "Passed over line 1, which is above the header: \"Trade list | until Easter\".",
+                "Passed over line 1, which is above the header: \"Trade list | for retailers\".",
                 "Passed over line 3, which is above the header: \"%s\".".formatted(terms));
 
-        read("Trade list;until Easter\n;\n%s\nsku;currency;amount\nJAM;EUR;4".formatted(terms));
+        read("Trade list;for retailers\n;\n%s\nsku;currency;amount\nJAM;EUR;4".formatted(terms));
         assertThat(notes).isEqualTo(quoted);
 
         notes.clear();
         read(new RawWorkbook()
-                .row("Trade list", "until Easter")
+                .row("Trade list", "for retailers")
                 .row()
                 .row(terms)
                 .row("sku", "currency", "amount")
@@ -52,15 +52,13 @@ class UnknownHeadersTest extends PriceFileFixture {
     }
 
     @Test
-    void a_named_column_wins_and_other_columns_are_only_listed() throws IOException {
+    void a_named_column_wins_and_other_prices_are_only_listed() throws IOException {
         List<String> expected = read("sku;currency;amount;until\nJAM;EUR;5;2033-05-01");
         named = new NamedColumns(null, "Shelf");
 
-        assertThat(
-                        read(
-                                "SKU;Price;Shelf;Checked;Market;Currency;Valid through\nJAM;3 €;5;2031-01-01;CAD;EUR;2033-05-01"))
+        assertThat(read("SKU;Price;Shelf;Cost;Market;Currency;Valid through\nJAM;3 €;5;2 €;CAD;EUR;2033-05-01"))
                 .isEqualTo(expected);
-        assertThat(notes).contains("Ignored columns: \"Price\", \"Checked\", \"Market\".");
+        assertThat(notes).contains("Ignored columns: \"Price\", \"Cost\", \"Market\".");
     }
 
     @ParameterizedTest

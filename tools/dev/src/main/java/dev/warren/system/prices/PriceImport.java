@@ -1,0 +1,129 @@
+package dev.warren.system.prices;
+
+import dev.warren.local.LocalException;
+import dev.warren.orders.prices.Price;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Compares a file with the shop's price list, and decides which prices each of the file's articles will have. */
+public final class PriceImport {
+    private static final int MAX_REPORTED = 20;
+
+    /** What to do with an article's price in a currency or at a time for which the file has none. */
+    public enum Missing {
+        REFUSE,
+        KEEP,
+        REMOVE
+    }
+
+    /** All prices of one article, before and after the import. */
+    public record Change(List<Price> before, List<Price> after) {
+        /** Returns a line for each price that is removed or added. */
+        public List<String> lines() {
+            return Stream.concat(
+                            difference(before, after).map(it -> "Removed: " + it),
+                            difference(after, before).map(it -> "Added:   " + it))
+                    .toList();
+        }
+
+        private static Stream<Price> difference(List<Price> all, List<Price> except) {
+            Set<Price> others = Set.copyOf(except);
+            return Price.sorted(all).stream().filter(it -> !others.contains(it));
+        }
+    }
+
+    private PriceImport() {}
+
+    /**
+     * Returns the file's articles whose prices change, in the order of the file.
+     *
+     * @throws LocalException {@code PRICES_MISSING} if a price would be lost and the user has not chosen
+     */
+    public static List<Change> changes(List<Price> listed, List<Price> file, Missing missing, Instant now) {
+        Map<String, List<Price>> current = bySku(listed);
+        var changes = new ArrayList<Change>();
+        var lost = new ArrayList<Price>();
+        bySku(file).forEach((sku, imported) -> {
+            List<Price> before = current.getOrDefault(sku, List.of());
+            List<Price> uncovered = before.stream()
+                    .flatMap(it -> uncovered(it, imported, now).stream())
+                    .toList();
+            lost.addAll(uncovered);
+            var after = new LinkedHashSet<>(imported);
+            if (missing == Missing.KEEP) {
+                after.addAll(uncovered);
+            }
+            if (!after.equals(Set.copyOf(before))) {
+                changes.add(new Change(before, List.copyOf(after)));
+            }
+        });
+        if (missing == Missing.REFUSE && !lost.isEmpty()) {
+            throw refusal(lost);
+        }
+        return changes;
+    }
+
+    public static Map<String, List<Price>> bySku(List<Price> prices) {
+        return prices.stream().collect(Collectors.groupingBy(Price::sku, LinkedHashMap::new, Collectors.toList()));
+    }
+
+    /** Returns the parts of a price's period for which the file has no price in its currency. The past needs none. */
+    private static List<Price> uncovered(Price old, List<Price> imported, Instant now) {
+        List<Price> replacements = Price.sorted(imported.stream()
+                .filter(it -> it.price().isSameCurrency(old.price()))
+                .toList());
+        if (replacements.isEmpty()) {
+            return List.of(old);
+        }
+        var parts = new ArrayList<Price>();
+        Instant start = begins(old);
+        for (Price replacement : replacements) {
+            addPart(parts, old, start, begins(replacement));
+            start = ends(replacement).isAfter(start) ? ends(replacement) : start;
+        }
+        addPart(parts, old, start, Instant.MAX);
+        parts.removeIf(it -> !ends(it).isAfter(now));
+        return parts;
+    }
+
+    private static void addPart(List<Price> parts, Price old, Instant start, Instant limit) {
+        Instant end = limit.isBefore(ends(old)) ? limit : ends(old);
+        if (start.isBefore(end)) {
+            parts.add(new Price(
+                    old.sku(),
+                    old.price(),
+                    start.equals(Instant.MIN) ? null : start,
+                    end.equals(Instant.MAX) ? null : end));
+        }
+    }
+
+    private static Instant begins(Price price) {
+        return Objects.requireNonNullElse(price.from(), Instant.MIN);
+    }
+
+    private static Instant ends(Price price) {
+        return Objects.requireNonNullElse(price.until(), Instant.MAX);
+    }
+
+    private static LocalException refusal(List<Price> lost) {
+        int more = lost.size() - MAX_REPORTED;
+        return new LocalException(
+                "PRICES_MISSING",
+                ("nothing was imported. The file has no price for the currency or the period of these prices:%n  %s%s%n"
+                                + "Add --keep-missing to keep them, or --remove-missing to remove them.")
+                        .formatted(
+                                lost.stream()
+                                        .limit(MAX_REPORTED)
+                                        .map(Price::toString)
+                                        .collect(Collectors.joining("\n  ")),
+                                more > 0 ? "\n  and %s more".formatted(more) : ""));
+    }
+}

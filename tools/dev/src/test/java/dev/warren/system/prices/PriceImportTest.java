@@ -1,0 +1,77 @@
+package dev.warren.system.prices;
+
+import static dev.warren.system.prices.PriceImport.Missing.KEEP;
+import static dev.warren.system.prices.PriceImport.Missing.REFUSE;
+import static dev.warren.system.prices.PriceImport.Missing.REMOVE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.warren.orders.prices.Price;
+import java.time.Instant;
+import java.util.List;
+import org.joda.money.Money;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class PriceImportTest {
+    private static final Instant JANUARY = Instant.parse("2030-01-01T00:00:00Z");
+    private static final Instant NOW = Instant.parse("2030-02-01T00:00:00Z");
+    private static final Instant MARCH = Instant.parse("2030-03-01T00:00:00Z");
+    private static final Instant APRIL = Instant.parse("2030-04-01T00:00:00Z");
+
+    private static final Price EUROS = tea("EUR 10.00", null, null);
+    private static final Price DOLLARS = tea("USD 12.00", null, null);
+    private static final Price SALE = tea("EUR 8.00", MARCH, APRIL);
+
+    @Test
+    void a_file_that_lacks_a_currency_of_an_article_is_refused_until_the_user_chooses() {
+        assertThatThrownBy(() -> after(EUROS, DOLLARS, REFUSE))
+                .hasMessageContainingAll("PRICES_MISSING", "TEA at EUR 10.00", "--keep-missing", "--remove-missing");
+        assertThat(after(EUROS, DOLLARS, KEEP)).containsExactlyInAnyOrder(EUROS, DOLLARS);
+        assertThat(after(EUROS, DOLLARS, REMOVE)).containsExactly(DOLLARS);
+    }
+
+    @Test
+    void a_file_with_only_a_sale_does_not_remove_the_regular_price_unasked() {
+        assertThatThrownBy(() -> after(EUROS, SALE, REFUSE))
+                .hasMessageContainingAll("EUR 10.00 until " + MARCH, "EUR 10.00 from " + APRIL);
+        assertThat(after(EUROS, SALE, KEEP))
+                .containsExactlyInAnyOrder(tea("EUR 10.00", null, MARCH), SALE, tea("EUR 10.00", APRIL, null));
+        assertThat(after(EUROS, SALE, REMOVE)).containsExactly(SALE);
+    }
+
+    @Test
+    void a_kept_sale_keeps_its_dates() {
+        assertThat(after(SALE, DOLLARS, KEEP)).containsExactlyInAnyOrder(SALE, DOLLARS);
+    }
+
+    @Test
+    void a_file_need_not_cover_the_past() {
+        Price raised = tea("EUR 11.00", JANUARY, null);
+
+        assertThat(after(EUROS, raised, REFUSE)).containsExactly(raised);
+    }
+
+    @Test
+    void only_the_prices_that_change_are_reported() {
+        var jam = new Price("JAM", Money.parse("EUR 4.00"), null, null);
+        var mug = new Price("MUG", Money.parse("GBP 7.00"), null, null);
+
+        var changes = PriceImport.changes(
+                List.of(EUROS, DOLLARS, jam, mug), List.of(jam, DOLLARS, tea("EUR 11.00", null, null)), REFUSE, NOW);
+
+        assertThat(changes).hasSize(1);
+        assertThat(changes.getFirst().lines())
+                .containsExactly("Removed: TEA at EUR 10.00", "Added:   TEA at EUR 11.00");
+    }
+
+    private static List<Price> after(Price listed, Price imported, PriceImport.Missing missing) {
+        return PriceImport.changes(List.of(listed), List.of(imported), missing, NOW)
+                .getFirst()
+                .after();
+    }
+
+    private static Price tea(String amount, @Nullable Instant from, @Nullable Instant until) {
+        return new Price("TEA", Money.parse(amount), from, until);
+    }
+}
