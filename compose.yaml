@@ -1,5 +1,6 @@
 # Runs the whole system in containers: docker compose up --build. Ports are published only on the loopback interface.
 # Passwords are generated at the first start and stored in the volume "secrets".
+# Put settings into the file .env. The files in deploy/docker/environment list those that each service receives.
 # --profile scale adds a second instance of each service and a load balancer in front of order-service.
 # --profile observability adds Prometheus, Grafana, Jaeger and Loki.
 # The mount option z lets containers read files of the checkout under SELinux. Z would reserve them for one container.
@@ -44,20 +45,11 @@ x-environment: &environment
   WARREN_SETTINGS_FILE: /etc/warren/settings/settings.jsonl
   NOTIFICATIONS_SMTP_HOST: mailpit
   NOTIFICATIONS_SMTP_PORT: "1025"
-  # Set these in your shell to send notifications to a webhook instead of the mail server.
-  NOTIFICATIONS_WEBHOOK_URL:
-  NOTIFICATIONS_WEBHOOK_SECRET:
-  NOTIFICATIONS_WEBHOOK_TIMEOUT:
-  NOTIFICATIONS_WEBHOOK_ALLOW_HTTP:
-  # Set these in your shell to have your own services approve each order.
-  ORDERS_APPROVALS:
-  ORDERS_APPROVAL_DEADLINE:
-  # Traces go to the endpoint set in your shell or, if none is set, to Jaeger when --profile observability is running.
-  OTEL_EXPORTER_OTLP_ENDPOINT:
+  NOTIFICATIONS_SMTP_TLS: none
+  # Payments are simulated unless PAYMENTS_PROVIDER or a key of Stripe is set.
+  SHOP_STAGE: trial
+  # Unless OTEL_* variables choose others, traces and logs go to these when --profile observability is running.
   COLLECTOR: jaeger
-  # Logs are exported as set in your shell or, if nothing is set, to Loki when that profile is running.
-  OTEL_LOGS_EXPORTER:
-  OTEL_EXPORTER_OTLP_LOGS_ENDPOINT:
   LOKI: loki
 
 services:
@@ -73,6 +65,9 @@ services:
     # RabbitMQ cannot be downgraded. If a newer version wrote the volume, set WARREN_RABBITMQ_IMAGE to its image.
     image: ${WARREN_RABBITMQ_IMAGE:-rabbitmq:4.2-management}
     hostname: rabbitmq
+    # Docker's default can be as low as 1,024, and each connection and stream file takes one.
+    ulimits:
+      nofile: 65536
     restart: unless-stopped
     depends_on:
       secrets:
@@ -137,17 +132,31 @@ services:
       - 127.0.0.1:1025:1025
       - 127.0.0.1:8025:8025
 
-  setup:
+  # Refuses a setting in .env that would reach no service. It mounts the folder, because .env may be missing.
+  settings:
     image: warren-system
     build:
       context: .
       dockerfile: deploy/docker/Dockerfile
       target: system
+    entrypoint: ["java", "-XX:TieredStopAtLevel=1", "-cp", "app.jar", "dev.warren.system.production.DotEnvCheck", "/checkout"]
+    network_mode: none
+    # Only its owner may be able to read .env. The option z would relabel the whole checkout.
+    user: "0"
+    security_opt: ["label=disable"]
+    volumes:
+      - .:/checkout:ro
+
+  setup:
+    image: warren-system
+    pull_policy: never
     command: ["topology", "--import", "http://rabbitmq:15672", "--passwords", "/secrets"]
     environment:
       SECRETS: /secrets/setup
       WARREN_AMQP_ADMIN_USER: topology
     depends_on:
+      settings:
+        condition: service_completed_successfully
       rabbitmq:
         condition: service_healthy
     volumes:
@@ -172,6 +181,9 @@ services:
     <<: &order-service
       <<: *service
       image: warren-order-service
+      env_file:
+        - deploy/docker/environment/all.env
+        - deploy/docker/environment/order-service.env
       environment:
         <<: *environment
         SECRETS: /secrets/order-service
@@ -198,6 +210,9 @@ services:
     <<: &user-service
       <<: *service
       image: warren-user-service
+      env_file:
+        - deploy/docker/environment/all.env
+        - deploy/docker/environment/user-service.env
       environment:
         <<: *environment
         SECRETS: /secrets/user-service
@@ -224,6 +239,9 @@ services:
     <<: &payment-service
       <<: *service
       image: warren-payment-service
+      env_file:
+        - deploy/docker/environment/all.env
+        - deploy/docker/environment/payment-service.env
       environment:
         <<: *environment
         SECRETS: /secrets/payment-service
@@ -250,6 +268,9 @@ services:
     <<: &notification-service
       <<: *service
       image: warren-notification-service
+      env_file:
+        - deploy/docker/environment/all.env
+        - deploy/docker/environment/notification-service.env
       environment:
         <<: *environment
         SECRETS: /secrets/notification-service
@@ -300,7 +321,7 @@ services:
       - secrets:/secrets
 
   prometheus:
-    image: prom/prometheus:v3.5.0
+    image: prom/prometheus:v3.5.5
     profiles: [observability]
     restart: unless-stopped
     depends_on:

@@ -8,7 +8,7 @@ COPY . .
 RUN ./mvnw -B -ntp -q -T 1C -P 'images,without-tests,!format' -pl '!library/spring-boot' -Dmaven.test.skip=true \
     -Dwarren.platform=linux-amd64 package
 
-# The commands of ./warren, for the containers "setup" and "tools".
+# The commands of ./warren, for the containers "settings", "setup" and "tools".
 FROM eclipse-temurin:${TEMURIN}-jre AS system
 WORKDIR /app
 COPY --from=build /src/tools/proof/target/image/third-party lib
@@ -16,6 +16,8 @@ COPY --from=build /src/tools/proof/target/image/warren lib
 COPY --from=build /src/tools/proof/target/proof.jar app.jar
 COPY deploy/docker/start /usr/local/bin/start
 COPY deploy/rabbitmq/definitions.json deploy/rabbitmq/
+# A command needs little memory outside its heap.
+ENV JAVA_HEAP_PERCENT=60
 USER 10001:10001
 ENTRYPOINT ["start"]
 

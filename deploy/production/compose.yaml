@@ -1,6 +1,7 @@
 # A live shop on one server. Run it with the script "shop" beside this file: see docs/operations/server.md.
 # That script adds production/generated/compose.yaml, which has the services and each container's settings and secrets.
 # The volumes have other names than those of the trial in the root folder, so the two share none under any project name.
+# An official image is rebuilt only under its newest tags, so these name a series whose releases share their data format.
 name: warren-production
 
 x-logging: &logging
@@ -45,7 +46,7 @@ x-service:
 services:
   caddy:
     <<: *server
-    image: caddy:2.10.2
+    image: caddy:2
     mem_limit: 192m
     # IPv4 only: Docker would show all IPv6 clients under one address, and they would share one rate limit.
     ports: ["0.0.0.0:80:80", "0.0.0.0:443:443"]
@@ -63,8 +64,10 @@ services:
 
   rabbitmq:
     <<: *server
-    image: rabbitmq:4.2.5-management
+    image: rabbitmq:4.2-management
     hostname: rabbitmq
+    # Docker's default can be as low as 1,024, and each connection and stream file takes one.
+    ulimits: { nofile: 65536 }
     mem_limit: 512m
     entrypoint: [sh, -c, "refuse-downgrade && exec docker-entrypoint.sh rabbitmq-server"]
     environment:
@@ -86,7 +89,8 @@ services:
 
   postgres:
     <<: *server
-    image: &postgres postgres:17.6
+    # The tag names the Debian release, because another C library can sort text differently and so corrupt indexes.
+    image: &postgres postgres:17-trixie
     mem_limit: 512m
     shm_size: 128m
     # A backup fails if the write-ahead log from its start is gone at its end.
@@ -130,7 +134,7 @@ services:
 
   prometheus:
     <<: *server
-    image: prom/prometheus:v3.5.0
+    image: prom/prometheus:v3.5.5
     mem_limit: 256m
     entrypoint:
       - sh

@@ -3,7 +3,7 @@ FROM warren-library:production AS build
 COPY . /service
 RUN ./mvnw -B -ntp -q -f /service package -Dmaven.test.skip=true -Dwarren.platform=linux-amd64
 
-FROM eclipse-temurin:25.0.3_9-jre
+FROM eclipse-temurin:25-jre
 COPY --from=build /service/target/lib /app/lib
 COPY --from=build /service/target/forwarder-1.0-SNAPSHOT.jar /app/app.jar
 USER 10001:10001

@@ -3,7 +3,7 @@ FROM warren-library:production AS build
 COPY . /service
 RUN ./mvnw -B -ntp -q -f /service package -Dmaven.test.skip=true -Dwarren.platform=linux-amd64
 
-FROM eclipse-temurin:25.0.3_9-jre
+FROM eclipse-temurin:25-jre
 COPY --from=build /service/target/stock-1.0-SNAPSHOT.jar /app.jar
 USER 10001:10001
 HEALTHCHECK --interval=5s --retries=36 CMD bash -c 'exec 3<>/dev/tcp/$MICRONAUT_SERVER_HOST/$MICRONAUT_SERVER_PORT && \

@@ -12,3 +12,6 @@ configMapGenerator:
     literals:
       - NOTIFICATIONS_SMTP_HOST=mailpit
       - NOTIFICATIONS_SMTP_PORT=1025
+      - NOTIFICATIONS_SMTP_TLS=none
+      # Payments are simulated unless PAYMENTS_PROVIDER or a key of Stripe is set.
+      - SHOP_STAGE=trial

@@ -8,6 +8,8 @@ resources:
 configMapGenerator:
   - name: settings
     envs: [settings.env]
+    # No service starts until settings.env has chosen the payment provider and how customers are notified.
+    literals: [SHOP_STAGE=live]
 patches:
   - target:
       kind: Deployment

@@ -47,7 +47,7 @@ spec:
                 name: settings
             - secretRef:
                 name: tokens
-          # The heap can use 60% of the memory limit. The rest of the JVM needs about 210 MB.
+          # The heap can use 45% of the memory limit.
           resources: &resources
             requests:
               cpu: 250m

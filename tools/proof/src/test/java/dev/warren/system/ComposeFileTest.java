@@ -3,6 +3,7 @@ package dev.warren.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
 
+import dev.warren.system.production.DotEnvCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,15 +48,10 @@ class ComposeFileTest {
                 .containsEntry("MP_SMTP_DISABLE_RDNS", "true");
     }
 
-    /** A default, even an empty one, would stop an earlier release, which refuses unknown settings. */
     @Test
-    void the_settings_of_approvals_are_passed_on_only_if_they_are_set() throws IOException {
-        for (String service : List.of("order-service", "order-service-2")) {
-            assertThat(services().get(service))
-                    .extractingByKey("environment", MAP)
-                    .containsEntry("ORDERS_APPROVALS", null)
-                    .containsEntry("ORDERS_APPROVAL_DEADLINE", null);
-        }
+    void the_settings_are_checked_before_the_setup_that_every_service_awaits() throws IOException {
+        assertThat(services().get("setup")).extractingByKey("depends_on", MAP).containsKey("settings");
+        assertThat(services().get("settings").get("entrypoint").toString()).contains(DotEnvCheck.class.getName());
     }
 
     private static Map<String, Map<String, Object>> services() throws IOException {

@@ -49,6 +49,16 @@ final class Configuration {
         }
     }
 
+    /** Returns the names of all settings of the shop and the library. */
+    static Stream<String> names() throws IOException {
+        return Stream.concat(
+                ours("properties", "sourceType").stream()
+                        .map(it -> it.get("name").asText()),
+                Messaging.SETTINGS.stream()
+                        .flatMap(group -> Settings.of(group).stream())
+                        .map(Settings.Known::name));
+    }
+
     private static String differingDefaults() {
         return Messaging.SETTINGS.stream()
                 .flatMap(group -> Settings.of(group).stream())

@@ -46,6 +46,7 @@ final class Deployment {
                 SERVICES.stream()
                         .map(service -> service.participant().name() + " " + service.database() + "\n")
                         .collect(Collectors.joining()));
+        texts.putAll(ComposeEnvironment.texts());
         for (Path file : LISTS) {
             String text = Files.readString(project.resolve(file));
             texts.put(

@@ -43,7 +43,7 @@ public final class Configure {
                 Stream.concat(Service.ALL.stream(), added.stream()).toList();
         var settings = SettingsFile.read(folder.resolve("settings.conf"));
         SettingsRules.check(settings, services);
-        warn(settings, added, warnings);
+        warn(settings, warnings);
 
         var passwords = new Passwords(secrets);
         String text = new GeneratedCompose(
@@ -72,17 +72,11 @@ public final class Configure {
         }
     }
 
-    private static void warn(SettingsFile settings, List<Service> added, Consumer<String> warnings) {
+    private static void warn(SettingsFile settings, Consumer<String> warnings) {
         settings.values().forEach((name, value) -> {
             if (value.matches("\"[^\"]*\"|'[^']*'")) {
                 warnings.accept("Warning: the quotes around the value of %s are part of that value.".formatted(name));
             }
         });
-        List<String> approvers = List.of(settings.get("ORDERS_APPROVALS").split("\\s*,\\s*"));
-        added.stream()
-                .filter(it -> it.described().isApprover() && !approvers.contains(it.label()))
-                .forEach(it ->
-                        warnings.accept("Warning: orders do not wait for %s, because ORDERS_APPROVALS does not list it."
-                                .formatted(it.label())));
     }
 }

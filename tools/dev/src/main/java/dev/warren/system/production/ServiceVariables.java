@@ -46,8 +46,6 @@ record ServiceVariables(SettingsFile settings, Passwords passwords) {
             // Docker chooses Caddy's address from these ranges. No service publishes a port, so only containers can
             // call.
             variables.put("EDGE_PROXIES_TRUSTED", "10.0.0.0/8,172.16.0.0/12,192.168.0.0/16");
-            // With Stripe, the rest of the JVM needs more than the 40% of 512 MB that the image's default leaves.
-            variables.put("JAVA_HEAP_PERCENT", "45");
             variables.put("WARREN_SETTINGS_FILE", "/etc/warren/settings/settings.jsonl");
         }
         if (getsSigningSecret(service)) {

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,8 +18,9 @@ import java.util.regex.Pattern;
  * no quoting and no substitution, so a password needs no escaping.
  *
  * @param values by the text before the equals sign; an empty value is left out
+ * @param written the text before the equals sign of every line, also of one with an empty value
  */
-record SettingsFile(Map<String, String> values) {
+record SettingsFile(Map<String, String> values, Set<String> written) {
 
     static final String NAME = "production/settings.conf";
 
@@ -54,7 +56,7 @@ record SettingsFile(Map<String, String> values) {
             }
         });
         refuseIfAny(problems);
-        return new SettingsFile(values);
+        return new SettingsFile(values, firstLines.keySet());
     }
 
     static void refuseIfAny(List<String> problems) {

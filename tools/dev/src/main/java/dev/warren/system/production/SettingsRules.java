@@ -2,10 +2,12 @@ package dev.warren.system.production;
 
 import dev.warren.edge.security.SigningSecret;
 import dev.warren.events.Provider;
+import dev.warren.messaging.settings.Misspellings;
 import dev.warren.system.launcher.OperatorClient;
 import dev.warren.system.launcher.Service;
 import io.micronaut.context.exceptions.ConfigurationException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -60,6 +62,7 @@ final class SettingsRules {
     /** @throws dev.warren.local.LocalException {@code SETTINGS_INVALID} with every problem */
     static void check(SettingsFile settings, List<Service> services) {
         var rules = new SettingsRules(settings, services);
+        rules.checkSpelling();
         rules.checkNames();
         rules.require("SHOP_DOMAIN", "the shop's domain, such as shop.example.com");
         rules.match(
@@ -67,10 +70,18 @@ final class SettingsRules {
                 "(?i)([a-z0-9][a-z0-9-]*\\.)*[a-z][a-z0-9-]*",
                 "one domain without https:// or a port, such as shop.example.com");
         rules.checkPayments();
+        rules.checkApprovers();
         rules.checkMail();
         rules.checkAlerts();
         rules.checkTokens();
         SettingsFile.refuseIfAny(rules.problems);
+    }
+
+    /** An added service has settings of its own, so its variables are not compared with the shop's. */
+    private void checkSpelling() {
+        var variables = new HashMap<>(settings.general());
+        Service.ALL.forEach(it -> variables.putAll(settings.onlyFor(it.label())));
+        Misspellings.in(variables).forEach(it -> problems.add(it + "."));
     }
 
     private void checkNames() {
@@ -122,6 +133,20 @@ final class SettingsRules {
         } else if (settings.get("PAYMENTS_PROVIDER").equals("simulated")
                 && settings.get("PAYMENTS_STRIPE_LIVE").equalsIgnoreCase("true")) {
             problems.add("PAYMENTS_STRIPE_LIVE is true, but PAYMENTS_PROVIDER is simulated. Change one of them.");
+        }
+    }
+
+    private void checkApprovers() {
+        List<String> approvers = services.stream()
+                .filter(it -> it.described().isApprover())
+                .map(Service::label)
+                .toList();
+        if (!approvers.isEmpty()
+                && !settings.written().contains("ORDERS_APPROVALS")
+                && !settings.written().contains("order-service.ORDERS_APPROVALS")) {
+            problems.add(("ORDERS_APPROVALS is not set, so orders would be paid without the approval of %s. Write"
+                            + " ORDERS_APPROVALS=%s, or ORDERS_APPROVALS= if you intend that.")
+                    .formatted(String.join(" and ", approvers), String.join(",", approvers)));
         }
     }
 

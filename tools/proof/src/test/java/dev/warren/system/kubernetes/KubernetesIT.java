@@ -91,6 +91,21 @@ class KubernetesIT {
                 .contains("MP_SMTP_DISABLE_RDNS=true");
     }
 
+    /** The image's start script reads the stage. */
+    @ParameterizedTest
+    @CsvSource({"local, trial", "production, live"})
+    void no_overlay_chooses_a_provider_and_only_the_trial_has_a_mail_server(String overlay, String stage)
+            throws IOException {
+        Map<String, String> settings = Manifests.read(Kubectl.kustomize(overlay)).all(ConfigMap.class).stream()
+                .filter(it -> it.getMetadata().getName().startsWith("settings-"))
+                .findFirst()
+                .orElseThrow()
+                .getData();
+
+        assertThat(settings).containsEntry("SHOP_STAGE", stage).doesNotContainKey("PAYMENTS_PROVIDER");
+        assertThat(settings.containsKey("NOTIFICATIONS_SMTP_HOST")).isEqualTo(stage.equals("trial"));
+    }
+
     private static List<String> names(List<? extends HasMetadata> objects) {
         return objects.stream().map(it -> it.getMetadata().getName()).toList();
     }
@@ -161,6 +176,7 @@ class KubernetesIT {
 
         assertThat(Stream.concat(pod.getInitContainers().stream(), pod.getContainers().stream())
                         .flatMap(container -> environment(container).keySet().stream()))
+                .filteredOn(variable -> !variable.equals("SHOP_STAGE"))
                 .allMatch(variable -> known.matcher(variable).matches() || replacements.contains("data." + variable));
     }
 

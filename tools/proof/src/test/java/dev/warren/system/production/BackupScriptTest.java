@@ -55,7 +55,7 @@ class BackupScriptTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"pg_basebackup", "/secrets", "pg_verifybackup"})
+    @ValueSource(strings = {"pg_basebackup", "/secrets", "pg_verifybackup", "-v /tmp/backup"})
     void a_failed_step_fails_the_script_and_changes_no_backup(String step) throws IOException {
         Outcome outcome = backUp(step, "--keep", "1");
 

@@ -83,8 +83,10 @@ class ConfigureTest {
             NOTIFICATIONS_SMTP_PORT=587 # submission   | NOTIFICATIONS_SMTP_PORT must be a port
             NOTIFICATIONS_FROM=                        | NOTIFICATIONS_FROM is not set
             NOTIFICATIONS_SMTP_TLS=implicit            | on port 465
-            export ORDERS_APPROVALS=stock              | Line 8 is not a setting
+            export ORDERS_APPROVALS=stock              | Line 9 is not a setting
             ORDER_APPROVALS=stock                      | ORDER_APPROVALS is not a setting of the shop
+            ORDERS_APROVALS=stock                      | one letter from ORDERS_APPROVALS
+            order-service.ORDER_APPROVALS=stock        | one letter from ORDERS_APPROVALS
             stok.SHOP_PUBLIC_PATHS=/articles           | names no service
             stock.SHOP_PUBLIC_PATHS=/articles/{sku}    | paths with spaces between them
             SHOP_SHARE_SIGNING_SECRET=true             | needs the name of its service
@@ -101,10 +103,23 @@ class ConfigureTest {
     }
 
     @Test
+    void an_approver_that_is_not_listed_stops_the_start_unless_the_list_is_written() throws IOException {
+        String unlisted = REQUIRED.replace("ORDERS_APPROVALS=stock\n", "");
+
+        assertThatThrownBy(() -> folder.configure(unlisted))
+                .hasMessageContainingAll("SETTINGS_INVALID", "Write ORDERS_APPROVALS=stock");
+        assertThat(having("ORDERS_APPROVALS", folder.configure(unlisted + "ORDERS_APPROVALS=")))
+                .isEmpty();
+        assertThat(having("ORDERS_APPROVALS", folder.configure(unlisted + "order-service.ORDERS_APPROVALS=stock")))
+                .containsExactly("order-service");
+        assertThat(folder.warnings()).isEmpty();
+    }
+
+    @Test
     void a_refusal_shows_no_secret() {
         assertThatThrownBy(() -> folder.configure(
                         REQUIRED + "PAYMENTS_STRIPE_KEY=hunter2\nPAYMENTS_STRIPE_KEY=hunter2\npassword: hunter2"))
-                .hasMessageContainingAll("on line 8 and again on line 9", "Line 10")
+                .hasMessageContainingAll("on line 9 and again on line 10", "Line 11")
                 .hasMessageNotContaining("hunter2");
     }
 
@@ -155,7 +170,6 @@ class ConfigureTest {
 
         assertThat(having(folder.password(Passwords.SIGNING_SECRET), after)).contains("stock");
         assertThat(after.get("order-service")).isEqualTo(before.get("order-service"));
-        assertThat(folder.warnings()).anyMatch(it -> it.contains("orders do not wait for stock"));
     }
 
     @Test

@@ -22,6 +22,7 @@ record OperatorFolder(Path root, List<String> warnings) {
             NOTIFICATIONS_SMTP_TLS=starttls
             NOTIFICATIONS_FROM=Shop <shop@example.com>
             SHOP_ALERT_EMAIL=operations@example.com
+            ORDERS_APPROVALS=stock
             """;
 
     static final String ISSUER = """

@@ -43,7 +43,7 @@ class ProductionFilesIT {
         for (JsonNode container : containers) {
             assertThat(container.path("mem_limit").asLong()).isPositive();
             assertThat(container.at("/logging/options/max-size").asText()).isNotEmpty();
-            assertThat(container.get("image").asText()).matches("warren-.*:production|.*:v?\\d+\\.\\d+.*");
+            assertThat(container.get("image").asText()).matches("warren-.*:production|.*:v?\\d+.*");
             unattended += container.has("restart") ? container.get("mem_limit").asLong() : 0;
         }
         assertThat(unattended).isLessThanOrEqualTo(4L << 30);
@@ -100,6 +100,50 @@ class ProductionFilesIT {
     void compose_accepts_the_trials_file_with_every_profile() {
         assertThat(run(TestTool.COMPOSE, "-f", "../../compose.yaml", "--profile", "*", "config", "--services"))
                 .contains("tools", "balancer", "grafana");
+    }
+
+    @Test
+    void the_official_images_follow_a_series_and_the_broker_may_open_many_files() throws IOException {
+        JsonNode containers = containers(REQUIRED);
+
+        for (String name : List.of("caddy", "postgres", "rabbitmq")) {
+            assertThat(containers.get(name).get("image").asText())
+                    .matches("\\w+:(\\d+(-[a-z]+)?|\\d+\\.\\d+-management)");
+        }
+        assertThat(containers.at("/rabbitmq/ulimits/nofile").asInt()).isGreaterThanOrEqualTo(50_000);
+    }
+
+    @Test
+    void the_trial_passes_each_setting_of_the_env_file_only_to_the_services_that_read_it() throws IOException {
+        Path dotEnv = Files.writeString(root.resolve(".env"), """
+                PAYMENTS_PROVIDER=stripe
+                PAYMENTS_STRIPE_KEY=of-stripe
+                ORDERS_CANCELLATION_WINDOW=17m
+                MESSAGING_PREFETCH=4711
+                GITHUB_TOKEN=of-another-program
+                """);
+        String[] config = {
+            "-f", "../../compose.yaml", "--env-file", dotEnv.toString(), "--profile=scale", "config", "--format=json"
+        };
+        JsonNode containers =
+                new ObjectMapper().readTree(run(TestTool.COMPOSE, config)).get("services");
+
+        assertThat(having("PAYMENTS_STRIPE_KEY", containers)).containsExactly("payment-service", "payment-service-2");
+        assertThat(having("ORDERS_CANCELLATION_WINDOW", containers))
+                .containsExactly("order-service", "order-service-2");
+        assertThat(having("MESSAGING_PREFETCH", containers)).hasSize(8);
+        assertThat(having("GITHUB_TOKEN", containers)).isEmpty();
+        assertThat(having("ORDERS_APPROVALS", containers)).isEmpty();
+        assertThat(variable(containers, "order-service", "PAYMENTS_PROVIDER")).isEqualTo("stripe");
+        assertThat(variable(containers, "payment-service", "SHOP_STAGE")).isEqualTo("trial");
+    }
+
+    private static List<String> having(String variable, JsonNode containers) {
+        return containers
+                .propertyStream()
+                .filter(it -> it.getValue().path("environment").hasNonNull(variable))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     private JsonNode containers(String settings) throws IOException {

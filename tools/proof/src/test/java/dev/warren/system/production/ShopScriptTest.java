@@ -62,6 +62,26 @@ class ShopScriptTest {
     }
 
     @Test
+    void a_refused_import_of_the_definitions_replaces_no_service() throws IOException {
+        assertThat(shop("--no-deps setup", "up").tail()).contains("no service was replaced");
+
+        assertThat(calls()).doesNotContain("--remove-orphans");
+    }
+
+    @Test
+    void each_start_pulls_the_images_of_registries_and_survives_their_outage() throws IOException {
+        Path added = Files.createDirectories(checkout.resolve("production/services/added"));
+        Files.writeString(added.resolve("Dockerfile"), "FROM warren-library:production AS build\nFROM node:22-slim\n");
+
+        assertThat(shop("pull -q", "up").tail()).endsWith("The shop is running.");
+
+        assertThat(calls())
+                .containsSubsequence(
+                        "pull -q eclipse-temurin:25-jre", "pull -q node:22-slim", "build", "compose pull", START)
+                .doesNotContain("pull -q warren-");
+    }
+
+    @Test
     void only_a_backup_whose_copy_succeeds_is_reported_to_prometheus() throws IOException {
         Path metric = checkout.resolve("production/generated/metrics/backup.prom");
 
