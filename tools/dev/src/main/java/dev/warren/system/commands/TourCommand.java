@@ -1,5 +1,6 @@
 package dev.warren.system.commands;
 
+import dev.warren.local.LocalException;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.Running;
 import dev.warren.system.launcher.Service;
@@ -55,20 +56,20 @@ public final class TourCommand extends WritingCommand {
             return 0;
         }
         var tour = new Tour(door, running.administrator(), new Terminal(out, Ansi.AUTO, console()));
-        var atInterrupt = new Thread(() -> mend(tour), "tour-at-interrupt");
+        var atInterrupt = new Thread(() -> tidyUp(tour), "tour-at-interrupt");
         Runtime.getRuntime().addShutdownHook(atInterrupt);
         tour.run();
         Runtime.getRuntime().removeShutdownHook(atInterrupt);
         return 0;
     }
 
-    /** Whoever presses Ctrl-C in the middle shall not keep a provider that is away. */
-    private void mend(Tour tour) {
+    /** Ctrl-C must leave neither the outage nor the tour's dead letters behind. */
+    private void tidyUp(Tour tour) {
         try {
-            tour.mendProvider();
-        } catch (IOException | IllegalStateException e) {
-            err().println("Could not end the simulated outage. End it under Services on the live page. Cause: "
-                    + e.getMessage());
+            tour.tidyUp();
+        } catch (IOException | IllegalStateException | LocalException e) {
+            err().println("Could not undo the tour. On the live page, end its outage under Services and discard its"
+                    + " messages under Dead letters. Cause: " + e.getMessage());
         }
     }
 

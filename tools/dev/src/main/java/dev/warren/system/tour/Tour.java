@@ -15,12 +15,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 
 /**
  * Breaks the running system, shows what happens, repairs it, and compares the books. Each step is over when what it shows was seen. The
- * provider is well again however it ends.
+ * tour's outage and dead letters are removed however it ends.
  */
 public final class Tour {
 
@@ -34,6 +35,9 @@ public final class Tour {
     private final Edge door;
     private final Damage damage;
     private final Guide guide;
+
+    /** Volatile, because a shutdown hook reads it. */
+    private volatile Set<String> damaged = Set.of();
 
     /** @param door any edge: it answers for the whole system */
     public Tour(Edge door, ConnectionFactory broker, Guide guide) {
@@ -60,12 +64,20 @@ public final class Tour {
             sendBackMended(letters);
             compareBooks(user);
         } finally {
-            mendProvider();
+            tidyUp();
         }
     }
 
-    /** Ends whatever the tour has done to the provider. */
-    public void mendProvider() throws IOException {
+    /** Ends the tour's outage, and discards those of its dead letters that are still parked. */
+    public void tidyUp() throws IOException {
+        try {
+            mendProvider();
+        } finally {
+            new TourLetters(door, damaged).discard();
+        }
+    }
+
+    private void mendProvider() throws IOException {
         door.put(PROVIDER, Map.of()).expect(200);
     }
 
@@ -126,7 +138,8 @@ public final class Tour {
                 "Publish malformed messages",
                 "The tour publishes copies of three messages in which the amount is a number"
                         + " instead of a string. They cannot be parsed and become dead letters.");
-        var letters = new TourLetters(door, damage.of(cancelled));
+        damaged = damage.of(cancelled);
+        var letters = new TourLetters(door, damaged);
         Looking.until(
                 STUCK,
                 "the dead letters of user-service",
@@ -278,7 +291,7 @@ public final class Tour {
 
         boolean balance() {
             return reserved.add(available).compareTo(limit) == 0
-                    && reserved.compareTo(sold) == 0
+                    && reserved.signum() == 0
                     && kept.compareTo(sold) == 0
                     && unsettled == 0;
         }
@@ -286,7 +299,7 @@ public final class Tour {
         List<String> lines() {
             return List.of(
                     "Credit: %s reserved + %s available = %s, the limit".formatted(reserved, available, limit),
-                    "Credit: %s reserved = %s of confirmed orders".formatted(reserved, sold),
+                    "Credit: %s reserved, and paid or cancelled orders should hold none".formatted(reserved),
                     "Money: %s captured and not refunded = %s of confirmed orders".formatted(kept, sold),
                     "%s orders not settled".formatted(unsettled));
         }

@@ -78,6 +78,24 @@ record TourLetters(Edge door, Set<String> messages) {
         return letter(id);
     }
 
+    /** Discards the parked ones, once all have arrived and none is being redriven. */
+    void discard() throws IOException {
+        Looking.until(Tour.STUCK, "the tour's dead letters", Looking.SOON, () -> {
+            List<JsonNode> found = found();
+            return found.size() >= messages.size() && found.stream().noneMatch(it -> hasStatus(it, "REDRIVEN"));
+        });
+        for (JsonNode letter : found()) {
+            if (hasStatus(letter, "PARKED")) {
+                door.delete(PATH + "/" + letter.get("id").asText() + "?reason=The+tour+has+ended")
+                        .expect(200);
+            }
+        }
+    }
+
+    private static boolean hasStatus(JsonNode letter, String status) {
+        return letter.get("status").asText().equals(status);
+    }
+
     /** Makes text of the amounts that are numbers; returns how many messages were mended. */
     int mend() throws IOException {
         int mended = 0;

@@ -1,6 +1,7 @@
 package dev.warren.system.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.extras.settings.Change;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,6 +55,30 @@ class TourIT {
                 .anyMatch(it -> it.matches("1 of 3 sent, 0 handled: dead letter .* failed again: .*"))
                 .anyMatch(it -> it.startsWith("3 of 3 sent, 3 handled"))
                 .contains("Money: 3600 captured and not refunded = 3600 of confirmed orders");
+    }
+
+    @Test
+    void a_tour_that_is_interrupted_leaves_no_dead_letter_and_no_outage(Rig system) {
+        Edge shop = system.edge("order-service");
+        String parked = "/services/user-service/dead-letters?status=PARKED";
+        List<String> before = shop.read(parked).findValuesAsText("id");
+        var leaving = new Guide() {
+            @Override
+            public void begins(int number, String title, String text) {
+                if (number == 5) {
+                    throw new CancellationException();
+                }
+            }
+
+            @Override
+            public void sees(String what) {}
+        };
+
+        assertThatThrownBy(new Tour(shop, system.broker().administrator(), leaving)::run)
+                .isInstanceOf(CancellationException.class);
+
+        assertThat(shop.read(parked).findValuesAsText("id")).isEqualTo(before);
+        assertThat(shop.read("/simulated-provider").get("outage").asBoolean()).isFalse();
     }
 
     @Test
