@@ -9,10 +9,12 @@ import {button, card, detail, notice} from "./console/parts.js";
 const THEME = "warren.theme";
 
 /** Reloads the page, so that nothing of the previous user remains. */
-function useToken(text) {
+export function useToken(text) {
   setToken(text);
   location.reload();
 }
+
+export const tokenField = () => h("label", null, "Token", h("input", {name: "token", type: "password", required: true, autocomplete: "off"}));
 
 export const signInView = (problem) => ({
   title: "Sign in",
@@ -22,7 +24,7 @@ export const signInView = (problem) => ({
     h("h1", null, "Sign in"),
     h("p", {class: "muted"}, "A token is required. An operator can create one."),
     token() && notice("bad", problem.message),
-    h("label", null, "Token", h("input", {name: "token", type: "password", required: true, autocomplete: "off"})),
+    tokenField(),
     h("button", {class: "primary"}, "Sign in"),
     detail("The token is stored only in this browser tab.")))),
 });

@@ -1,12 +1,25 @@
 // Calls the shop's HTTP API. The token stays in this tab and is sent only to the page's own origin.
 
+import {randomKey} from "./keys.js";
+import {inPageWords} from "./refusals.js";
+
 const TOKEN = "warren.token";
 const READ_TIMEOUT_MILLIS = 15_000;
 
 export const token = () => sessionStorage.getItem(TOKEN) ?? "";
 
 /** Drops what cannot be part of a header, such as the line breaks of a pasted token. */
-export const setToken = (text) => sessionStorage.setItem(TOKEN, text.trim().replace(/^Bearer\s+/i, "").replace(/[^!-~]/g, ""));
+export const cleanToken = (text) => text.trim().replace(/^Bearer\s+/i, "").replace(/[^!-~]/g, "");
+
+let isTokenRefused = false;
+
+export function setToken(text) {
+  sessionStorage.setItem(TOKEN, cleanToken(text));
+  isTokenRefused = false;
+}
+
+/** Fails all calls until there is a new token. The server counts refused calls against a rate limit that signing in needs. */
+export const stopUsingToken = () => (isTokenRefused = true);
 
 /**
  * A failed call. The status is 0 if there was no response, `retryAfter` is in seconds, and `body` is the response's JSON.
@@ -22,39 +35,58 @@ export class Problem extends Error {
 /** Resolves a path against the page, which can be under a proxy's path prefix. */
 const resolve = (path) => new URL(path.replace(/^\//, ""), document.baseURI);
 
+/** Throws the Problem of a call whose response did not arrive. */
+function unanswered(method, error) {
+  if (error.name === "AbortError") throw error;
+  const what = error.name === "TimeoutError" ? "The service did not answer in time." : "The shop does not answer.";
+  throw new Problem(method === "GET" ? what : `${what} It is unknown whether the action was carried out.`);
+}
+
 /** Returns the response as soon as it begins. Throws a Problem, or an AbortError if the signal aborts the call. */
 export async function request(method, path, {body, headers, signal, isAnonymous} = {}) {
-  let response;
-  try {
-    response = await fetch(resolve(path), {
-      method, signal, cache: "no-store", body: JSON.stringify(body),
-      headers: {...headers, ...(token() && !isAnonymous && {Authorization: `Bearer ${token()}`}), ...(body && {"Content-Type": "application/json"})},
-    });
-  } catch (error) {
-    if (error.name === "AbortError") throw error;
-    throw new Problem(error.name === "TimeoutError" ? "The service did not answer in time." : "The shop does not answer. The page keeps trying.");
-  }
+  if (isTokenRefused && !isAnonymous) throw new Problem("Your session has ended.", {status: 401});
+  const response = await fetch(resolve(path), {
+    method, signal, cache: "no-store", body: JSON.stringify(body),
+    headers: {...headers, ...(token() && !isAnonymous && {Authorization: `Bearer ${token()}`}), ...(body && {"Content-Type": "application/json"})},
+  }).catch((error) => unanswered(method, error));
   if (response.ok) return response;
   const {status} = response;
   const problem = await response.json().catch(() => ({}));
-  const message = problem.detail || problem.title || `The request failed with HTTP status ${status}.`;
-  throw new Problem(message.replace(/^[a-z]+ /, (word) => word[0].toUpperCase() + word.slice(1)),
+  throw new Problem(inPageWords(problem) ?? `The request failed with HTTP status ${status}.`,
     {status, retryAfter: Number(response.headers.get("Retry-After")) || null, hasChallenge: response.headers.has("WWW-Authenticate"), body: problem});
 }
 
 async function call(method, path, options) {
   const response = await request(method, path, options);
-  const text = await response.text();
+  const text = await response.text().catch((error) => unanswered(method, error));
   return text && /json/.test(response.headers.get("Content-Type")) ? JSON.parse(text) : text;
+}
+
+/** The idempotency keys of the requests that have not succeeded, by their path and body. */
+const pendingKeys = new Map();
+
+/** Makes the next request a new action, even if it equals one whose response was lost. */
+export const forgetPendingRequests = () => pendingKeys.clear();
+
+/** Until it succeeds, the same request has the same idempotency key, so repeating it after a lost response has no second effect. */
+async function postOnce(path, body) {
+  const same = JSON.stringify([path, body]);
+  if (!pendingKeys.has(same)) pendingKeys.set(same, randomKey());
+  const result = await call("POST", path, {body, headers: {"Idempotency-Key": pendingKeys.get(same)}}).catch((problem) => {
+    throw problem.status === 0 ? new Problem(`${problem.message} Try again: it will not be done twice.`) : problem;
+  });
+  pendingKeys.delete(same);
+  return result;
 }
 
 /** Each method returns the response's body: JSON as an object, anything else as text. */
 export const api = {
   get: (path, timeoutMillis = READ_TIMEOUT_MILLIS) => call("GET", path, {signal: AbortSignal.timeout(timeoutMillis)}),
   post: (path, body, headers) => call("POST", path, {body, headers}),
+  postOnce,
   put: (path, body, headers) => call("PUT", path, {body, headers}),
   patch: (path, body, headers) => call("PATCH", path, {body, headers}),
-  delete: (path) => call("DELETE", path),
+  delete: (path, headers) => call("DELETE", path, {headers}),
 };
 
 /** The code with which the production deployment's proxy refuses a path. */

@@ -2,6 +2,7 @@
 // The id of a dead letter or a redrive, and the key of a group, is "service/id".
 import {consoleSource} from "./console/api.js";
 import {query} from "./console/format.js";
+import {damagedLink} from "./refusals.js";
 
 /** Returns the console's data source for one service. */
 export function consoleOf(api, service, timeoutMillis) {
@@ -22,8 +23,10 @@ export const explained = ({status, message}) => (status === 404 ? "It runs an ea
 /** @param serviceNames returns a promise of the services that have a console */
 export function allConsoles(api, serviceNames) {
   /** Calls `act(source, id, service)` for the service that an id or a key names. */
-  function at(id, act) {
+  async function at(id, act) {
     const [service, own] = id.split("/");
+    const names = await serviceNames();
+    if (!own || (names.length > 0 && !names.includes(service))) throw damagedLink();
     return act(consoleOf(api, service).deadLetters, own, service);
   }
 

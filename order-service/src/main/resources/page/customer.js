@@ -9,7 +9,7 @@ import {link} from "./console/shell.js";
 import {notesCard} from "./order-customer.js";
 import {backToOrders, orderTable} from "./orders.js";
 import {withReversals} from "./reversals.js";
-import {money, parseAmount, shortId} from "./words.js";
+import {money, parseAmount, shortId, zeroOf} from "./words.js";
 
 const LIMIT = 25;
 
@@ -78,14 +78,24 @@ function detailsCard(user, {role}) {
 
 function creditCard(user, {isOperator}) {
   const {limit, reserved, available} = user.credit;
+  const toMoney = (form) => (limit ? parseAmount(form.limit, limit) : parseAmount(form.limit, zeroOf(form.currency.toUpperCase())));
   const setLimit = () => ask({
     title: "Set the credit limit",
-    text: "A limit below the used credit cancels no order, but allows no new one.",
-    fields: field(`Limit in ${limit.currency}`, "limit", {value: limit.amount, inputmode: "decimal", required: true}),
+    text: "The limit applies to the orders that are not yet paid. A lower limit cancels no order.",
+    fields: [
+      field(limit ? `Limit in ${limit.currency}` : "Limit", "limit", {value: limit?.amount, inputmode: "decimal", required: true}),
+      !limit && field("Currency, such as EUR", "currency", {pattern: "[A-Za-z]{3}", required: true}),
+    ],
     confirm: "Set limit",
     perform: (form) => change(user, (it) => it.credit.limit,
-      (headers) => api.put(`/users/${user.id}/credit-limit`, parseAmount(form.limit, limit), headers)),
+      (headers) => api.put(`/users/${user.id}/credit-limit`, toMoney(form), headers)),
   });
-  return card("Credit", facts([["Limit", money(limit)], ["Used by orders", money(reserved)], ["Available", money(available)]]),
-    isOperator && button("Set limit", setLimit));
+  const removeLimit = () => ask({
+    title: "Remove the credit limit?",
+    text: "The customer can then have unpaid orders of any total.",
+    confirm: "Remove limit",
+    perform: () => change(user, (it) => it.credit.limit, (headers) => api.delete(`/users/${user.id}/credit-limit`, headers)),
+  });
+  return card("Credit", facts(limit ? [["Limit", money(limit)], ["Reserved for unpaid orders", money(reserved)], ["Available", money(available)]] : [["Limit", "None"]]),
+    isOperator && h("div", {class: "actions"}, limit && button("Remove limit", removeLimit), button("Set limit", setLimit)));
 }

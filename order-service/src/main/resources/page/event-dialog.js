@@ -6,8 +6,6 @@ import {indented} from "./console/format.js";
 import {button, code, facts, notice} from "./console/parts.js";
 import {because, isCode, sentence} from "./words.js";
 
-export const REFUSAL_IN_JSON = "BY_CUSTOMER with byStaff also stands for an approval that was refused or timed out.";
-
 export const publisherOf = (event) => event.source.replace(/^\//, "");
 
 /** Knows the running services that consume each event type. `of` returns null if they are unknown, as they are to customers. */
@@ -24,8 +22,12 @@ export function consumerList({isStaff}) {
 /** Returns the indented `data` of an event, or undefined. It is cut from the text, because parsing would round large numbers. */
 export const dataOf = (json) => /^ {2}"data": ([^]*?),?\n(?: {2}"|\})/m.exec(indented(json))?.[1].replaceAll("\n  ", "\n");
 
-/** Returns the `reason` of an event in words, or null if it has no such code. */
-export const reasonOf = (event) => (isCode(event?.data?.reason) ? sentence(because(event.data.reason)) : null);
+/** Returns the `reason` of an event in words, or null if it has no such code. Events of data format 13 give BY_CUSTOMER for staff too. */
+export function reasonOf(event) {
+  const {reason, byStaff} = event?.data ?? {};
+  if (reason === "BY_CUSTOMER" && byStaff) return "Requested by staff, or not approved. See the order.";
+  return isCode(reason) ? sentence(because(reason)) : null;
+}
 
 function copyable(title, label, text) {
   const block = code(title, text);

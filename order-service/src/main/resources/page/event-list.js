@@ -5,10 +5,10 @@ import {plural} from "./console/format.js";
 import {refresh} from "./console/live.js";
 import {button, card, detail, empty, mono} from "./console/parts.js";
 import {link} from "./console/shell.js";
-import {consumerList, publisherOf, reasonOf, REFUSAL_IN_JSON, showEvent} from "./event-dialog.js";
+import {consumerList, publisherOf, reasonOf, showEvent} from "./event-dialog.js";
 import {orderOf} from "./event-log.js";
 import {finder} from "./finder.js";
-import {eventInWords, isCancellation} from "./order-words.js";
+import {eventInWords} from "./order-words.js";
 import {clock, shortId} from "./words.js";
 
 const briefly = (service) => service.replace(/-service$/, "");
@@ -41,7 +41,7 @@ export function eventList(log, session) {
       type: event.type, publisher: publisherOf(event), consumers: consumers.of(event.type), json: JSON.stringify(event),
       more: [
         ["Order", order && h("a", {href: link(`orders/${encodeURIComponent(order)}`)}, mono(order))],
-        ["Reason", isCancellation(event.type) && event.data?.byStaff ? `See the order. ${REFUSAL_IN_JSON}` : reasonOf(event)],
+        ["Reason", reasonOf(event)],
       ],
       action: order && button("List only this order", onlyThisOrder),
     });

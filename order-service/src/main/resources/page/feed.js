@@ -19,6 +19,7 @@ const RECENT = 100;
  * The second argument is true for the recent events with which a new connection begins.
  * `onState(listener)`: `{name: "connecting"|"connected"|"waiting"|"refused"|"hidden", since: Date, problem: Problem|null, isNew: boolean}`,
  * at once and on every change; `isNew` if it is connected and has not heard what came before.
+ * `reopen()`: connects again after the state "refused".
  */
 export function openFeed() {
   const listeners = new Set();
@@ -39,7 +40,7 @@ export function openFeed() {
   }
 
   function hear({ type, data }) {
-    if (type === "reset") {
+    if (type === "reset" || type === "position") {
       return;
     }
     if (type === "live") {
@@ -157,6 +158,7 @@ export function openFeed() {
       listener(state);
     },
     state: () => state,
+    reopen: run,
   };
 }
 

@@ -15,6 +15,12 @@ export function inWords({ status = "UNKNOWN", details }) {
   return status === "UP" ? WELL : `reports status ${status}${ofOthers(details ?? {})}`;
 }
 
+/** Returns which of "broker" and "database" an instance cannot reach. */
+export function unreachable({details}) {
+  const reported = details?.messaging?.details;
+  return ["broker", "database"].filter((name) => reported?.[name] && reported[name] !== "up");
+}
+
 function ofMessaging({ database, broker, publishing, outboxPending = 0, outbox, consuming = "yes", ...others }) {
   const wait = outbox ? `outbox: ${outbox}` : `${plural(outboxPending, "message")} waiting in the outbox`;
   const troubles = [

@@ -56,30 +56,30 @@ const stay = (at, edges = []) => ({edges, at});
 /** Where an order that the page has not seen before must have been. */
 const CANCELLED_AT = {
   UNKNOWN_USER: "CREDIT", INSUFFICIENT_CREDIT: "CREDIT", CURRENCY_MISMATCH: "CREDIT", CREDIT_TIMEOUT: "CREDIT",
-  PAYMENT_DECLINED: "PAYMENT", PAYMENT_TIMEOUT: "PAYMENT",
+  APPROVAL_REFUSED: "CREDIT", APPROVAL_TIMEOUT: "CREDIT", PAYMENT_DECLINED: "PAYMENT", PAYMENT_TIMEOUT: "PAYMENT", PAYMENT_ABANDONED: "DELAYED",
 };
 
-/** The event of a refusal is that of a cancellation by staff. For an unseen order it takes this edge, which is counted but not drawn. */
-const FROM_UNKNOWN = "UNKNOWN>CANCELLED";
+const CREDIT_REFUSALS = ["UNKNOWN_USER", "INSUFFICIENT_CREDIT", "CURRENCY_MISMATCH"];
+const NOT_CHARGED = ["PAYMENT_DECLINED", "PAYMENT_ABANDONED"];
 
-function cancel(at, {reason, byStaff}, hasApprovals) {
-  if (hasApprovals && byStaff && at.length === 0) return {edges: [FROM_UNKNOWN, "CANCELLED>RELEASE"], at: ["RELEASE"]};
+const isFree = ({total}) => Number(total?.amount) === 0;
+
+function cancel(at, {reason}) {
   if (at.includes("RELEASE") || at.includes("REFUND")) return stay(at);
   const from = at[0] ?? CANCELLED_AT[reason] ?? "CONFIRMED";
-  const isRefused = CANCELLED_AT[reason] === "CREDIT" && reason !== "CREDIT_TIMEOUT";
-  const next = isRefused ? ["SETTLED"] : from === "CREDIT" || reason === "PAYMENT_DECLINED" ? ["RELEASE"] : ["RELEASE", "REFUND"];
+  const next = CREDIT_REFUSALS.includes(reason) ? ["SETTLED"] : from === "CREDIT" || NOT_CHARGED.includes(reason) ? ["RELEASE"] : ["RELEASE", "REFUND"];
   return {edges: [`${from}>CANCELLED`, ...next.map((node) => `CANCELLED>${node}`)], at: next};
 }
 
-function cancelFree(at, {byStaff}, hasApprovals) {
-  const first = hasApprovals && byStaff && at.length === 0 ? FROM_UNKNOWN : `${at[0] ?? "CONFIRMED"}>CANCELLED`;
-  return {edges: [first, "CANCELLED>SETTLED"], at: ["SETTLED"]};
-}
+const cancelFree = (at, {reason}) => ({edges: [`${at[0] ?? CANCELLED_AT[reason] ?? "CONFIRMED"}>CANCELLED`, "CANCELLED>SETTLED"], at: ["SETTLED"]});
+
+const confirm = (at) => step(at[0] === "DELAYED" ? "DELAYED" : "PAYMENT", "CONFIRMED");
+const confirmFree = (at) => step(at[0] === "CREDIT" ? "CREDIT" : "PLACED", "CONFIRMED");
 
 /** The request is the first event of a free order. Any other order is already at CREDIT. */
-function requestApproval(at, {total}) {
+function requestApproval(at, data) {
   if (at.length > 0) return stay(at);
-  return Number(total?.amount) === 0 ? step("PLACED", "CREDIT") : stay(["CREDIT"]);
+  return isFree(data) ? step("PLACED", "CREDIT") : stay(["CREDIT"]);
 }
 
 const undone = (node) => (at) => {
@@ -94,14 +94,15 @@ const refundLost = (at) => stay(at, [at.includes("REFUND") ? "REFUND>REFUND" : "
 const MOVES = new Map([
   ["order.placed", (at) => (at.length ? stay(at) : step("PLACED", "CREDIT"))],
   ["order.approval-requested", requestApproval],
-  ["order.free-confirmed", (at) => step(at[0] === "CREDIT" ? "CREDIT" : "PLACED", "CONFIRMED")],
+  ["order.free-confirmed", confirmFree],
   ["order.payment-requested", (at) => (at[0] === "CREDIT" ? step("CREDIT", "PAYMENT") : stay(at))],
-  ["order.confirmed", (at) => step(at[0] === "DELAYED" ? "DELAYED" : "PAYMENT", "CONFIRMED")],
+  ["order.confirmed", (at, data) => (isFree(data) ? confirmFree : confirm)(at)],
   ["order.fulfilled", () => step("CONFIRMED", "FULFILLED")],
-  ["order.cancelled", cancel],
+  ["order.cancelled", (at, data) => (isFree(data) ? cancelFree : cancel)(at, data)],
   ["order.free-cancelled", cancelFree],
   ["user.credit-released", undone("RELEASE")],
   ["payment.refunded", undone("REFUND")],
+  ["payment.charged-back", undone("REFUND")],
   ["payment.declined", undone("REFUND")],
   ["payment.action-required", delayed],
   ["payment.settling", delayed],
@@ -115,7 +116,7 @@ const MOVES = new Map([
  * Returns {edges, at}: the edges that an event makes an order take, and the nodes at which it is then.
  * `at` is empty for an order that is not known. A request that is sent again takes no edge.
  */
-export const move = (at, {type, data}, hasApprovals = false) => MOVES.get(unversioned(type))?.(at, data ?? {}, hasApprovals) ?? stay(at);
+export const move = (at, {type, data}) => MOVES.get(unversioned(type))?.(at, data ?? {}) ?? stay(at);
 
 /** Returns the node of an order from the HTTP API. */
 export function stageOf({stage, status, waitingFor, fulfilledAt}) {

@@ -14,6 +14,7 @@ import {stageBadge} from "./order-words.js";
 import {withReversals} from "./reversals.js";
 import {sampleOrders} from "./sample.js";
 import {oneIn} from "./sampling.js";
+import {isBrokerDown} from "./status.js";
 import {guidedTour} from "./tour.js";
 import {money, shortId} from "./words.js";
 
@@ -64,7 +65,7 @@ export function liveView({session, feed, counted, log, status}) {
     render: ({stages}) => [
       heading("Live", {
         about: session.isStaff ? "Orders as they move through the services." : "Your orders as they move through the shop.",
-        status: h("span", {id: "connection"}, badge(...CONNECTION[feed.state().name])),
+        status: h("span", {id: "connection"}, isBrokerDown(status.latest()) ? badge("No broker", "bad") : badge(...CONNECTION[feed.state().name])),
         actions: samples && samples.controls(),
       }),
       figures(counted, inProgress, totals),

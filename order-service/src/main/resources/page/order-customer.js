@@ -20,26 +20,26 @@ export const customerLink = ({id, name}) => h("a", {href: link(`customers/${id}`
 export const customerCard = (user) => partCard("Customer", user, ({id, name, email, credit}) => facts([
   ["Name", customerLink({id, name})],
   ["Email", email],
-  ["Available credit", Number(credit.limit.amount) === 0 ? null : [money(credit.available), detail(`of ${money(credit.limit)}`)]],
+  ["Available credit", !credit.limit || Number(credit.limit.amount) === 0 ? null : [money(credit.available), detail(`of ${money(credit.limit)}`)]],
 ]));
 
 export const emailsCard = (emails, {isStaff}) => partCard("Emails", emails, ({items}) => (items.length === 0
   ? blank("No emails yet.")
   : h("ul", {class: "rows"}, items.toSorted((a, b) => Date.parse(a.updatedAt) - Date.parse(b.updatedAt)).map((it) => email(it, isStaff)))));
 
-function email({id, template, channel, status, reason, updatedAt}, isStaff) {
+function email({id, template, channel, status, reason, resendable, updatedAt}, isStaff) {
   const [state, tone] = EMAIL_STATES[status] ?? [status];
   const resend = () => ask({
     title: "Send the email again?",
     text: "The email is sent to the customer's current address.",
     confirm: "Send again",
-    perform: () => api.post(`/notifications/${id}/resend`),
+    perform: () => api.postOnce(`/notifications/${id}/resend`),
   });
   return h("li", {class: "wrapping", "data-key": id},
     h("div", null,
       h("strong", null, sentence(template.replaceAll("-", " "))), " ", badge(channel === "record" && status === "SENT" ? "Recorded" : state, tone),
       detail([time(updatedAt), reason && ` · ${because(reason)}`])),
-    h("span", {class: "buttons-row"}, button("Read", () => read(id)), isStaff && button("Send again", resend)));
+    h("span", {class: "buttons-row"}, button("Read", () => read(id)), isStaff && resendable && button("Send again", resend)));
 }
 
 const read = (id) => api.get(`/notifications/${id}/text`).then(
@@ -53,7 +53,7 @@ export function notesCard(notes, order) {
     text: "Notes are visible to support staff and operators. They are deleted when the customer's data is erased.",
     fields: field("Note", "text", {required: true}),
     confirm: "Add note",
-    perform: ({text}) => api.post(`/users/${order.userId}/notes`, {orderId: order.id, text}),
+    perform: ({text}) => api.postOnce(`/users/${order.userId}/notes`, {orderId: order.id, text}),
   });
   const note = ({text, byWhom, at, orderId}) => h("li", null, h("div", null, h("p", {class: "prose"}, text),
     detail([`${byWhom} · ${clock(at)}`, orderId !== order?.id && [" · ", h("a", {href: link(`orders/${orderId}`)}, `order ${shortId(orderId)}`)]])));

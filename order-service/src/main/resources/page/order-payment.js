@@ -51,7 +51,7 @@ export const paymentCard = (payments, order, steps, {isOperator}) => partCard("P
       // No event marks the start of a refund, but it is the payment's last change.
       const at = step?.at ?? (["ASKED", "PENDING"].includes(refund.status) && refund === payment.refunds.at(-1) && payment.updatedAt);
       const reason = step?.type.startsWith("payment.refunded.") && order.reason && `Cancelled: ${cancelledBecause(order)}`;
-      return line("Refund", refund.amount, badge(state, tone), [at && clock(at), reason, text].filter(Boolean).join(" · "), refund.reference);
+      return line("Refund", refund.amount, badge(state, tone), [at && clock(at), refund.requestedBy && `Requested by ${refund.requestedBy}`, reason, text].filter(Boolean).join(" · "), refund.reference);
     }),
     payment.disputes.map(dispute),
     left.amount !== payment.amount.amount && h("li", null, h("div", null, h("strong", null, `Paid after refunds${payment.disputes.length > 0 ? " and disputes" : ""}: ${money(left)}`))),
@@ -69,16 +69,24 @@ function dispute({amount, outcome, status, until, reference}) {
   return line("Dispute", amount, badge("Open", "warn"), status?.endsWith("under_review") ? "Under review" : `Respond by ${clock(until)}`, reference);
 }
 
-function actions({id, status, amount, refunds, disputes}, order) {
-  const refund = button("Refund", () => ask({
+function askForRefund(payment) {
+  const left = balance(payment);
+  return ask({
     title: "Refund this payment?",
-    text: `The customer paid ${money(amount)}, and ${money(balance({amount, refunds, disputes}))} is left to refund. A refund does not cancel the order.`,
-    fields: field(`Amount in ${amount.currency}`, "amount", {inputmode: "decimal", required: true}),
+    text: `The customer paid ${money(payment.amount)}, and ${money(left)} is left to refund. A refund does not cancel the order.`,
+    fields: field(`Amount in ${left.currency}`, "amount", {inputmode: "decimal", required: true}),
     confirm: "Refund",
-    // A second attempt without a new refund in between is the same refund.
-    perform: (form) => api.post(`/payments/${id}/refunds`, {amount: parseAmount(form.amount, amount)},
-      {"Idempotency-Key": `page-${refunds.length}`}),
-  }));
+    perform: (form) => api.postOnce(`/payments/${payment.id}/refunds`, {amount: parseAmount(form.amount, payment.amount), expectedRemaining: left})
+      .catch((problem) => {
+        throw problem.body.code !== "PAYMENT_CHANGED" ? problem
+          : new Error("This payment has changed since you opened the dialog, for example by another refund, so this refund was not made. Close the dialog to see what is left.");
+      }),
+  });
+}
+
+function actions(payment, order) {
+  const {id, status, refunds} = payment;
+  const refund = Number(balance(payment).amount) > 0 ? [button("Refund", () => askForRefund(payment))] : [];
   const retry = button("Retry", () => ask({
     title: "Retry at the payment provider?",
     text: "Check the provider's records first. Retry only if the money has not already been charged or refunded in another way.",
@@ -92,5 +100,5 @@ function actions({id, status, amount, refunds, disputes}, order) {
     perform: () => api.post(`/payments/${id}/repaid`),
   }));
   const isStillOwed = order.status === "CANCELLED" && refunds.some((it) => it.status === "CANCELLED");
-  return {CAPTURED: isStillOwed ? [refund, repaid] : [refund], REFUND_FAILED: [retry, repaid], UNRESOLVED: [retry]}[status] ?? [];
+  return {CAPTURED: isStillOwed ? [...refund, repaid] : refund, REFUND_FAILED: [retry, repaid], UNRESOLVED: [retry]}[status] ?? [];
 }

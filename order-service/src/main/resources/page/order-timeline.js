@@ -2,7 +2,7 @@
 import {h} from "./console/dom.js";
 import {absolute, brief, duration, relative} from "./console/format.js";
 import {card, detail, notice} from "./console/parts.js";
-import {reasonOf, REFUSAL_IN_JSON, showEvent} from "./event-dialog.js";
+import {reasonOf, showEvent} from "./event-dialog.js";
 import {cancelledBecause, isApproversAnswer, isCancellation, orderInWords} from "./order-words.js";
 import {clock, money, sentence} from "./words.js";
 
@@ -47,10 +47,7 @@ export function timelineCard({order, steps, problem, uncovered}, {session, journ
   ]));
 }
 
-function reason({type, event}, order) {
-  if (!isCancellation(type) || !order.reason) return reasonOf(event);
-  return order.refusalCode ? `${sentence(cancelledBecause(order))}. ${REFUSAL_IN_JSON}` : sentence(cancelledBecause(order));
-}
+const reason = ({type, event}, order) => (isCancellation(type) && order.reason ? sentence(cancelledBecause(order)) : reasonOf(event));
 
 function about({type, event, email, at, handledAt}, order) {
   if (email) return sentence(email.template.replaceAll("-", " "));

@@ -4,7 +4,7 @@ import {stageOf} from "./journey.js";
 import {because} from "./words.js";
 
 const UNDOING = "The cancellation is complete once any reserved credit is released and any payment is refunded.";
-const DONE = "If the order is cancelled, any payment is refunded and the credit is released.";
+const DONE = "If the order is cancelled, any payment is refunded.";
 
 const STAGES = {
   PLACED: {state: "Unknown status", tone: "", next: "This status comes from a newer release. Reload the page to see its details."},
@@ -16,7 +16,7 @@ const STAGES = {
     state: "Taking payment", tone: "info", waits: "payment-service to capture the payment",
     next: "Once the payment is captured, the order is confirmed. If the payment is declined or times out, the order is cancelled.",
   },
-  DELAYED: {state: "Payment delayed", tone: "warn"},
+  DELAYED: {state: "Waiting for the customer or bank", tone: "warn"},
   CONFIRMED: {state: "Confirmed", tone: "good", next: DONE},
   FULFILLED: {state: "Fulfilled", tone: "good", next: "Only support can still cancel the order."},
   RELEASE: {state: "Releasing credit", tone: "warn", next: UNDOING},
@@ -45,20 +45,28 @@ const WAITS = {
   "credit release and refund": {waits: `user-service to release the credit, and ${REFUND}`},
 };
 
-/** Details by an order's `reversal`. */
+/** Details by an order's `reversal` or `shippingHold`. */
 const REVERSALS = {
-  REFUNDED: {state: "Refunded", warning: "The whole payment is refunded, or its refund has been requested."},
-  CHARGED_BACK: {state: "Charged back", warning: "The shop lost a dispute and keeps nothing of the payment."},
-  DISPUTED: {state: "Disputed", warning: "The customer disputes the payment, so the shop may lose it."},
-  UNKNOWN: {warning: "The payment cannot be checked at the moment, so it may have been refunded."},
+  REFUND_FAILED: {state: "Refund failed", tone: "bad", text: "A refund did not reach the customer, so the shop still owes it."},
+  REFUNDED: {state: "Refunded", tone: "warn", text: "The whole payment is refunded, or its refund has been requested."},
+  CHARGED_BACK: {state: "Charged back", tone: "warn", text: "The shop lost a dispute and keeps nothing of the payment."},
+  DISPUTED: {state: "Disputed", tone: "warn", text: "The customer disputes the payment. Nothing can be refunded until the bank has decided."},
+  UNKNOWN: {state: "Confirmed", tone: "warn", text: "payment-service does not answer, so the payment may have been refunded."},
 };
 
+/** order-service learns of a reversal a moment after payment-service. A failed refund can be of only a part of the payment. */
+export const isOnHold = ({shippingHold, reversal}) => Boolean(shippingHold || (reversal && reversal !== "REFUND_FAILED"));
+
 function reversalInWords(order) {
-  const {state, warning} = REVERSALS[order.reversal] ?? {};
-  if (!state) return {warning};
-  return stageOf(order) === "FULFILLED"
-    ? {state: `Fulfilled, ${state.toLowerCase()}`, tone: "warn", next: warning}
-    : {state, tone: "warn", warning, next: `${warning} The order is not cancelled, but it should not be shipped.`};
+  const reversal = order.reversal ?? order.shippingHold;
+  const {state, tone, text} = REVERSALS[reversal] ?? {};
+  if (!state) return {};
+  const also = (first) => ({state: `${first}, ${state.toLowerCase()}`, tone, next: text});
+  switch (stageOf(order)) {
+    case "CONFIRMED": return {state, tone, next: isOnHold(order) ? `${text} The order is not cancelled, but it cannot be shipped.` : text};
+    case "FULFILLED": return also("Fulfilled");
+    default: return ["REFUND_FAILED", "DISPUTED"].includes(reversal) ? {...also("Cancelled"), waits: null} : {};
+  }
 }
 
 const LIST = new Intl.ListFormat("en-US");
@@ -66,14 +74,15 @@ const LIST = new Intl.ListFormat("en-US");
 /** Only staff know an order's `approvers`. */
 const byApprovers = ({approvers}) => (approvers?.length ? ` by ${LIST.format(approvers)}` : "");
 
-/** A refusal also has the reason and the flag of a cancellation by staff, so its code decides first. */
+/** The code and the flag decide first, because orders of data format 13 have the reason BY_CUSTOMER with them. */
 export function cancelledBecause(order) {
   if (order.refusalCode === "timeout") return `approval${byApprovers(order)} timed out`;
   if (order.refusalCode) return `approval refused${byApprovers(order)} (${order.refusalCode})`;
-  return order.cancelledByStaff ? "requested by staff" : because(order.reason);
+  if (order.cancelledByStaff) return order.cancelledBy ? `requested by staff (${order.cancelledBy})` : because("BY_STAFF");
+  return because(order.reason);
 }
 
-/** Returns {state, tone, next}, `waits` if the order waits, `why` if it is cancelled, and a `warning` against fulfilling it. */
+/** Returns {state, tone, next}, with `waits` if the order waits and `why` if it is cancelled. */
 export const orderInWords = (order) => ({
   ...STAGES[stageOf(order)] ?? STAGES.PLACED, ...WAITS[order.waitingFor], ...reversalInWords(order),
   ...order.waitingFor === "approval" && {waits: `approval${byApprovers(order)}`},
@@ -102,6 +111,7 @@ const EVENTS = {
   "payment.captured": ["Payment captured", "info"],
   "payment.declined": ["Payment declined", "bad"],
   "payment.refunded": ["Payment refunded", ""],
+  "payment.charged-back": ["Payment charged back", "bad"],
   "payment.action-required": ["Customer action required", "warn"],
   "payment.settling": ["Waiting for the bank", "warn"],
   "payment.refund-succeeded": ["Refund completed", ""],

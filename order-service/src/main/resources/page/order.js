@@ -2,15 +2,15 @@
 import {api, Problem, tryGet} from "./api.js";
 import {approverNames} from "./approvers.js";
 import {partCard} from "./cards.js";
-import {ask} from "./console/dialog.js";
 import {h} from "./console/dom.js";
 import {absolute, relative} from "./console/format.js";
 import {refresh} from "./console/live.js";
-import {button, card, facts, heading, mono, notice, table} from "./console/parts.js";
+import {card, facts, heading, mono, notice, table} from "./console/parts.js";
 import {link} from "./console/shell.js";
 import {lettersCard} from "./dead-letters.js";
 import {consumerList, publisherOf} from "./event-dialog.js";
 import {SERVICES} from "./journey.js";
+import {orderActions, windowInWords} from "./order-actions.js";
 import {customerCard, emailsCard, notesCard} from "./order-customer.js";
 import {orderFailures} from "./order-failures.js";
 import {orderJournal} from "./order-journal.js";
@@ -68,15 +68,16 @@ export function orderView({session, feed, log, status}, id) {
       back: backToOrders(),
       status: stageBadge(order),
       about: `${money(order.total)} · placed ${absolute(order.placedAt)}`,
-      actions: actions(order, session),
+      actions: orderActions(order, payments.data?.items[0], session),
     }),
-    state(order, status.latest().paused),
+    state(order, session, status.latest().paused),
     h("div", {class: "optional"}, failed && lettersCard(failed)),
     h("div", {class: "columns"},
       h("div", {class: "stack"},
         timelineCard({order, steps, problem, uncovered: failed.uncovered}, {session, journal, consumers}),
         card("Items", [itemTable(order), facts([
           ["Reference", order.reference && h("code", {class: "prose"}, order.reference)],
+          ["Confirmed", order.confirmedAt && absolute(order.confirmedAt)],
           ["Fulfilled", order.fulfilledAt && absolute(order.fulfilledAt)],
           ["Payment method", mono(order.paymentMethod)],
           ["Delivery country", order.deliveryCountry === "ZZ" ? null : order.deliveryCountry],
@@ -91,7 +92,7 @@ export function orderView({session, feed, log, status}, id) {
   return {title: `Order ${shortId(id)}`, load, render, close: stopListening};
 }
 
-function state(order, pausedServices) {
+function state(order, session, pausedServices) {
   const {state: name, tone, why, waits, next} = orderInWords(order);
   const paused = waits ? pausedServices.filter((it) => it === "order-service" || waits.split(/,? /).includes(it)) : [];
   const deadline = order.deadline && (Date.parse(order.deadline) > Date.now()
@@ -99,37 +100,7 @@ function state(order, pausedServices) {
     : !paused.includes("order-service") && "The deadline has passed, so the order is about to be cancelled.");
   return h("div", {id: "order-state"}, notice(tone || "info",
     h("strong", null, [why, waits && `Waiting for ${waits}`].filter(Boolean).join(". ") || name),
-    paused.map((it) => h("p", null, `An operator has paused ${it}.`)), h("p", null, next, " ", deadline)));
-}
-
-function actions(order, {isStaff, isOperator}) {
-  const post = (action) => () => api.post(`/orders/${order.id}/${action}`);
-  const {warning} = orderInWords(order);
-  return [
-    isStaff && !order.settled && button("Resend request", () => ask({
-      title: "Resend the pending request?",
-      text: "The service that the order waits for receives the request again. This is safe to repeat.",
-      confirm: "Resend request",
-      perform: post("resend"),
-    })),
-    isOperator && order.status === "CONFIRMED" && !order.fulfilledAt && button("Mark as fulfilled", () => ask({
-      title: "Mark the order as fulfilled?",
-      text: "The customer can no longer cancel it. Support still can.",
-      fields: warning && notice("warn", warning),
-      confirm: warning ? "Fulfill anyway" : "Mark as fulfilled",
-      danger: Boolean(warning),
-      perform: post("fulfill"),
-    })),
-    order.status !== "CANCELLED" && (isStaff || !order.fulfilledAt) && button("Cancel order", () => ask({
-      title: `Cancel order ${shortId(order.id)}?`,
-      text: "Any payment is refunded and the credit is released. A cancellation cannot be undone.",
-      fields: order.fulfilledAt && notice("warn", `The goods have left: the order was fulfilled ${absolute(order.fulfilledAt)}. Cancelling does not bring them back.`),
-      confirm: "Cancel order",
-      dismiss: "Keep order",
-      danger: true,
-      perform: post("cancel"),
-    }), "danger"),
-  ];
+    paused.map((it) => h("p", null, `An operator has paused ${it}.`)), h("p", null, next, " ", deadline ?? windowInWords(order, session))));
 }
 
 const itemTable = ({items}) => h("div", {class: "pairs"}, table([

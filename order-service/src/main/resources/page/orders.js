@@ -4,6 +4,7 @@ import {approverNames} from "./approvers.js";
 import {isChoosingFrom} from "./choosing.js";
 import {h} from "./console/dom.js";
 import {query} from "./console/format.js";
+import {refresh} from "./console/live.js";
 import {button, card, detail, empty, heading, mono, pager, table, time} from "./console/parts.js";
 import {link} from "./console/shell.js";
 import {customerNames} from "./customer-names.js";
@@ -36,12 +37,20 @@ export function ordersView({session, parameters}) {
   const common = {from, to, zone: q || hasDays ? ZONE : null, cursor, limit: LIMIT};
   const path = isSearch ? `/orders?${query({q, waiting, ...common})}` : `/page/api/orders?${query({stage, ...common})}`;
   const href = link("orders", parameters);
-  const show = (filters) => (location.hash = link("orders", {from, to, ...filters}));
   let isShown = false;
   const customers = customerNames();
   const withApprovers = approverNames(session, APPROVERS_MILLIS);
   let page;
   let found = [];
+  let isAskedAgain = false;
+
+  function show(filters) {
+    const before = location.hash;
+    location.hash = link("orders", {from, to, ...filters});
+    if (location.hash !== before) return;
+    isAskedAgain = true;
+    refresh();
+  }
 
   /** Support may not list users, so it finds a customer only through that customer's orders. */
   async function findCustomers() {
@@ -56,8 +65,9 @@ export function ordersView({session, parameters}) {
       const read = await api.get(path);
       page = {...read, items: await withReversals(waiting ? await Promise.all(read.items.map(withApprovers)) : read.items)};
     } catch (problem) {
-      // The user must be able to correct a search or days that were refused.
-      if (!(q || hasDays) || problem.status < 400 || problem.status >= 500) throw problem;
+      // The search field and the days must stay on the page, so that the user can try others.
+      if (!q && !(hasDays && problem.status === 400)) throw problem;
+      found = [];
       page = {items: [], refusal: problem.message};
     }
     if (q && !cursor && !page.refusal) found = await findCustomers();
@@ -95,8 +105,11 @@ export function ordersView({session, parameters}) {
   return {
     title: "Orders",
     async load() {
-      // Each search is written to the audit log, so it is not repeated.
-      if (!page || !(q || isChoosingFrom("#view tbody"))) await loadOrders();
+      // Each search is written to the audit log, so only the user repeats it.
+      if (!page || isAskedAgain || !(q || isChoosingFrom("#view tbody"))) {
+        isAskedAgain = false;
+        await loadOrders();
+      }
       if (session.isStaff) await customers.load([...page.items.map((it) => it.userId), ...found.slice(0, MOST_CUSTOMERS)]);
       return {};
     },

@@ -1,7 +1,8 @@
 // Finds out who the user is, and shows the views that the user's role allows.
 import {accountButton, signInView} from "./account.js";
-import {api} from "./api.js";
+import {api, forgetPendingRequests} from "./api.js";
 import {patch} from "./console/dom.js";
+import {refresh} from "./console/live.js";
 import {card, empty, heading} from "./console/parts.js";
 import {currentLocation, link, showNavigation, showView, startRouting} from "./console/shell.js";
 import {customerView} from "./customer.js";
@@ -11,6 +12,8 @@ import {openFeed} from "./feed.js";
 import {liveView} from "./live.js";
 import {orderView} from "./order.js";
 import {ordersView} from "./orders.js";
+import {openedByLink} from "./refusals.js";
+import {renewSession} from "./renewal.js";
 import {servicesView} from "./services.js";
 import {statistics} from "./statistics.js";
 import {alerts, counts, watchStatus} from "./status.js";
@@ -63,14 +66,16 @@ const connecting = {
 
 function start(session) {
   const feed = openFeed();
-  const counted = statistics(KEPT_SECONDS, session.hasApprovals);
+  const counted = statistics(KEPT_SECONDS);
   const log = eventLog(() => counted.rate("PLACED", 3));
   const status = watchStatus(session, showFrame);
   let current;
 
   function showFrame() {
     const count = counts(status.latest());
-    showNavigation(VIEWS.filter((it) => it.label && it.allows(session)).map((it) => ({...it, count: count[it.path]})), current.under ?? current.path);
+    const entries = VIEWS.filter((it) => it.label && it.allows(session)).map((it) => ({...it, count: count[it.path]}));
+    const own = session.userId ? [{path: `customers/${session.userId}`, label: "My details", icon: "user"}] : [];
+    showNavigation([...entries, ...own], own.find((it) => it.path === currentLocation().path)?.path ?? current.under ?? current.path);
     patch(document.getElementById("alerts"), alerts(status.latest(), session));
   }
 
@@ -80,17 +85,30 @@ function start(session) {
     const [name, id] = path.split("/").map(encodeURIComponent);
     current = VIEWS.find((it) => it.path === name) ?? VIEWS[0];
     showFrame();
-    showView(current.allows(session) ? current.create({session, parameters, feed, counted, log, status}, id) : forbidden, "Warren");
+    forgetPendingRequests();
+    const view = current.allows(session) ? current.create({session, parameters, feed, counted, log, status}, id) : forbidden;
+    showView(id || Object.keys(parameters).length > 0 ? openedByLink(view) : view, "Warren");
   });
   patch(document.getElementById("account"), accountButton(session));
 
   feed.on(counted.add);
   feed.on(log.add);
-  feed.onState(({name, problem, isNew}) => {
+  feed.onState(({name, isNew}) => {
     if (isNew) [counted, log].forEach((it) => it.restart());
-    if (name === "refused") showView(signInView(problem), "Warren");
+    if (name !== "refused") return;
+    renewSession(session, () => {
+      feed.reopen();
+      refresh();
+    });
   });
   setInterval(() => document.hidden || counted.endSecond(), 1000);
 }
+
+// The second click of a double click would repeat an action, or hit the button that has taken its place.
+addEventListener("click", (event) => {
+  if (event.detail < 2 || !event.target.closest("button")) return;
+  event.preventDefault();
+  event.stopPropagation();
+}, {capture: true});
 
 showView(connecting, "Warren");

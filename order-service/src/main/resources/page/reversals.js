@@ -1,14 +1,14 @@
-// A refund does not change an order's status, so payment-service is asked which confirmed orders are no longer paid.
+// A refund does not change an order's status, so payment-service is asked which orders are no longer paid, or not yet repaid.
 import {tryGet} from "./api.js";
 import {query} from "./console/format.js";
 import {stageOf} from "./journey.js";
 
-const mayBeReversed = (order) => ["CONFIRMED", "FULFILLED"].includes(stageOf(order)) && Number(order.total.amount) > 0;
+const mayBeReversed = (order) => ["CONFIRMED", "FULFILLED", "RELEASE", "REFUND", "SETTLED"].includes(stageOf(order)) && Number(order.total.amount) > 0;
 
-/** Returns the orders, with a `reversal` where there is one: REFUNDED, CHARGED_BACK, DISPUTED, or UNKNOWN without a response. */
+/** Returns the orders, with a `reversal` where there is one: REFUND_FAILED, REFUNDED, CHARGED_BACK or DISPUTED. */
 export async function withReversals(orders) {
   const ids = orders.filter(mayBeReversed).map((it) => it.id);
   if (ids.length === 0) return orders;
   const {data} = await tryGet(`/page/api/reversals?${query({orders: ids.join(",")})}`);
-  return orders.map((it) => (mayBeReversed(it) ? {...it, reversal: data ? data[it.id] : "UNKNOWN"} : it));
+  return orders.map((it) => ({...it, reversal: data?.[it.id]}));
 }

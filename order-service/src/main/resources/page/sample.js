@@ -5,6 +5,7 @@ import {h} from "./console/dom.js";
 import {plural} from "./console/format.js";
 import {refresh} from "./console/live.js";
 import {notice} from "./console/parts.js";
+import {randomKey} from "./keys.js";
 import {creditFor, listedItem} from "./sample-item.js";
 
 const CONCURRENCY = 8;
@@ -29,9 +30,12 @@ const SCENARIOS = {
 
 export function sampleOrders() {
   let outcome = "";
+  let isPlacing = false;
 
   async function onsubmit(event) {
     event.preventDefault();
+    if (isPlacing) return;
+    isPlacing = true;
     const count = Number(event.submitter.value);
     const scenario = new FormData(event.target).get("scenario");
     // The stride spreads the outcomes, so that ten orders also have several.
@@ -46,6 +50,7 @@ export function sampleOrders() {
     } catch (problem) {
       inform("Not all orders were placed", notice("bad", problem.message));
     }
+    isPlacing = false;
     outcome = `${plural(accepted, "order")} placed`;
     refresh();
   }
@@ -54,7 +59,7 @@ export function sampleOrders() {
     controls: () => h("form", {class: "samples", "aria-label": "Place sample orders", onsubmit},
       h("span", {class: "muted", role: "status"}, outcome),
       h("select", {name: "scenario", "aria-label": "Scenario"}, Object.entries(SCENARIOS).map(([value, label]) => h("option", {value}, label))),
-      [1, 10, 100].map((count) => h("button", {value: count, class: count === 10 && "primary"}, `Place ${count}`))),
+      [1, 10, 100].map((count) => h("button", {value: count, "aria-disabled": isPlacing && "true", class: count === 10 && "primary"}, `Place ${count}`))),
   };
 }
 
@@ -64,7 +69,7 @@ async function sampleUser(orders, price) {
   const user = known && await api.get(`/users/${known}`).catch((problem) => ([404, 410].includes(problem.status) ? null : Promise.reject(problem)));
   const available = user?.credit?.available;
   if (available?.currency === price.currency && Number(available.amount) >= orders * MAX_QUANTITY * Number(price.amount)) return known;
-  const suffix = hex(3);
+  const suffix = randomKey(3);
   const {id} = await api.post("/users", {name: `Sample ${suffix}`, email: `sample-${suffix}@example.org`, creditLimit: creditFor(CREDIT_FOR_UNITS, price)});
   sessionStorage.setItem(USER, id);
   return id;
@@ -72,10 +77,10 @@ async function sampleUser(orders, price) {
 
 const randomItem = () => ({sku: "sample", unitPrice: {amount: (5 + random(2000) / 100).toFixed(2), currency: "EUR"}});
 
-/** Retries with the same idempotency key, so a lost response does not cause a second order. */
+/** Retries a request that the shop asks to repeat later. The idempotency key prevents a second order. */
 async function place(userId, paymentMethod, item) {
   const items = [{...item, quantity: 1 + random(MAX_QUANTITY)}];
-  const headers = {"Idempotency-Key": hex(16)};
+  const headers = {"Idempotency-Key": randomKey()};
   for (let attempt = 1; ; attempt++) {
     try {
       return await api.post("/orders", {userId, paymentMethod, items}, headers);
@@ -100,5 +105,3 @@ async function inParallel(items, work) {
 }
 
 const random = (limit) => Math.floor(Math.random() * limit);
-
-const hex = (bytes) => Array.from(crypto.getRandomValues(new Uint8Array(bytes)), (byte) => byte.toString(16).padStart(2, "0")).join("");

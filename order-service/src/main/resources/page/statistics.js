@@ -11,7 +11,7 @@ const ascending = (numbers) => numbers.toSorted((a, b) => a - b);
 const newSecond = () => ({arrivals: {}, millis: []});
 
 /** @param length the number of seconds that are kept */
-export function statistics(length = 60, hasApprovals = false) {
+export function statistics(length = 60) {
   const orders = new Map();
   const listeners = new Set();
   let seconds = [];
@@ -22,7 +22,7 @@ export function statistics(length = 60, hasApprovals = false) {
     add(event, isPast = false) {
       const id = event.correlationid;
       const before = orders.get(id) ?? {at: []};
-      const {edges, at} = move(before.at, event, hasApprovals);
+      const {edges, at} = move(before.at, event);
       if (edges.length === 0 && at === before.at) return;
       const second = isPast ? newSecond() : current;
       const arrive = (node) => (second.arrivals[node] = (second.arrivals[node] ?? 0) + 1);

@@ -1,10 +1,10 @@
 // Watches the system in the background, as far as the user's role allows, for the alerts and the Services view.
 import {atInstance, NOT_PUBLISHED, token, tryGet} from "./api.js";
 import {h} from "./console/dom.js";
-import {plural} from "./console/format.js";
+import {duration, plural, rate} from "./console/format.js";
 import {icon} from "./console/icons.js";
 import {link} from "./console/shell.js";
-import {inWords, WELL} from "./health.js";
+import {inWords, unreachable, WELL} from "./health.js";
 import {SERVICES} from "./journey.js";
 import {waitingTitle} from "./waiting.js";
 
@@ -23,7 +23,7 @@ const verifiesTokens = new Map();
  * A status is {waiting, paused, services, provider, isSimulated, problem}. A service is {name, foreign, instances, parked, isPaused}, with
  * `missing` if it has vanished without deregistering, and a `queue` if it has registered consumed events. A foreign service lacks
  * the shop's routes for metrics and dead letters, and can have the URL of its `console`. Its `parked` is undefined if its
- * heartbeats do not report it. Each instance has a `health` in words.
+ * heartbeats do not report it. Each instance has a `health` in words, and can have a list of what is `unreachable`.
  */
 export function watchStatus({isStaff, isOperator}, onChange) {
   const names = new Set(SERVICES);
@@ -106,7 +106,7 @@ async function withHealth(instance) {
   const messaging = health?.details?.messaging;
   const {deadLetters, handlers} = messaging?.details ?? {};
   if (health?.status) {
-    return {...instance, hasShopRoutes: Boolean(messaging), health: inWords(health), parked: deadLetters, isPaused: handlers?.[instance.name] === "paused"};
+    return {...instance, hasShopRoutes: Boolean(messaging), health: inWords(health), unreachable: unreachable(health), parked: deadLetters, isPaused: handlers?.[instance.name] === "paused"};
   }
   // The problems of the gateway and of the shop's services have a code.
   if (!problem || problem.body.code === NOT_PUBLISHED || (problem.status >= 400 && problem.status < 500 && !problem.body.code)) {
@@ -136,6 +136,19 @@ export const counts = ({waiting, services}) => ({
   "dead-letters": sum(services.filter((it) => !it.foreign).map((it) => it.parked)),
 });
 
+const unreachableFrom = (services) => [...new Set(services.flatMap((it) => it.instances).flatMap((it) => it.unreachable ?? []))];
+
+/** The feed's connection to order-service stays open without the broker, but brings no events. */
+export const isBrokerDown = ({services}) => unreachableFrom(services.filter((it) => it.name === "order-service")).includes("broker");
+
+/** Returns the texts of the alerts about a simulated provider's faults. */
+export const injectedFaults = ({outage, declineRate, failureRate, latency}) => [
+  outage && "Simulated provider outage",
+  declineRate > 0 && `The simulated provider declines ${rate(declineRate * 100)}% of payments`,
+  failureRate > 0 && `The simulated provider fails ${rate(failureRate * 100)}% of calls`,
+  parseInt(latency, 10) > 0 && `The simulated provider delays each call by ${duration(parseInt(latency, 10))}`,
+].filter(Boolean);
+
 export function alerts(status, {secured}) {
   const {waiting, services, provider, isSimulated} = status;
   const count = counts(status);
@@ -147,6 +160,7 @@ export function alerts(status, {secured}) {
   const paused = services.filter((it) => it.isPaused);
   const named = (list, state) => (list.length === 1 ? `${list[0].name} is ${state}` : `${list.length} services are ${state}`);
   return [
+    ...unreachableFrom(services).map((it) => alert("bad", "services", it === "broker" ? "The broker is unavailable" : "A database is unavailable")),
     down.length > 0 && alert("bad", "services", named(down, "down")),
     ...stopped.map((it) => alert("bad", "services", `${it.name} is down`)),
     missing.length > 0 && alert("bad", "services", named(missing, "missing")),
@@ -154,7 +168,7 @@ export function alerts(status, {secured}) {
     paused.length > 0 && alert("warn", "services", named(paused, "paused")),
     count["dead-letters"] > 0 && alert("bad", "dead-letters", `${plural(count["dead-letters"], "dead letter")} parked`),
     ...services.filter((it) => it.foreign && it.parked > 0).map((it) => alert("bad", "services", `${plural(it.parked, "dead letter")} parked in ${it.name}`)),
-    provider?.data?.outage && alert("warn", "services", "Simulated provider outage"),
+    ...injectedFaults(provider?.data ?? {}).map((text) => alert("warn", "services", text)),
     waiting.length > 0 && alert("warn", "waiting", waiting.length === 1 ? waitingTitle(waiting[0]) : `${plural(count.waiting, "order")} waiting`),
     secured && isSimulated && h("span", {class: "warn"}, icon("alert"), "Payments are simulated"),
   ];

@@ -3,6 +3,9 @@
 const LETTERS = "/services/order-service/dead-letters";
 const TYPE = "user.credit-released.v1";
 const LOOK_MILLIS = 500;
+const MOST_LOOKS = 60;
+
+const pause = () => new Promise((resolve) => setTimeout(resolve, LOOK_MILLIS));
 
 /**
  * All of them, whatever became of them; the newest first.
@@ -54,13 +57,31 @@ export async function sendBack(api, orders) {
 }
 
 async function answered(api, id) {
-  for (;;) {
+  for (let look = 0; look < MOST_LOOKS; look++) {
     const letter = await api.get(`${LETTERS}/${id}`);
     if (letter.status !== "REDRIVEN") {
       return letter;
     }
-    await new Promise((resolve) => setTimeout(resolve, LOOK_MILLIS));
+    await pause();
   }
+  throw new Error(`order-service has not handled the redriven dead letter ${id} yet. Check under Services whether it is paused.`);
+}
+
+/**
+ * Discards the parked ones, once none is on its way.
+ *
+ * @param {number} expected for how many of the orders a malformed message was published
+ */
+export async function discard(api, orders, expected) {
+  for (let look = 0; look < MOST_LOOKS / 6; look++) {
+    const all = await own(api, orders);
+    await Promise.all(parked(all).map(({ id }) => api.delete(`${LETTERS}/${id}?reason=The+tour+has+ended`)));
+    if (ordersOf(all) >= expected && all.every((it) => it.status !== "REDRIVEN")) {
+      return;
+    }
+    await pause();
+  }
+  throw new Error("order-service has not handled all of them yet.");
 }
 
 /** The sender's mistake: an amount is a number, and must be text. */

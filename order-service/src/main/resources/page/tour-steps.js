@@ -1,7 +1,8 @@
 // The steps of the guided tour. `./warren tour` takes the same steps in a terminal.
 //
 // A step is {title, text, look?: {path, label}, act?: {label, run(api, state)}, seen(api, state)}. `run` returns what the tour
-// must remember. `seen` returns [{text, holds}], and the step is done when all of them hold.
+// must remember. `seen` returns [{text, holds}], and the step is done when all of them hold. A check that `isSkipped` cannot
+// come true any more, because the user has interfered; it gets no tick, but the tour continues. `run` is safe to repeat.
 
 import {plural} from "./console/format.js";
 import {creditFor, listedItem} from "./sample-item.js";
@@ -21,11 +22,15 @@ function writerLike({ amount, currency }) {
   return (units) => `${(units / 10 ** decimals).toFixed(decimals)} ${currency}`;
 }
 
-async function place(api, userId, item = BOOK) {
+const once = (key) => ({ "Idempotency-Key": key });
+
+async function place(api, key, userId, item = BOOK) {
   const order = { userId, items: [{ ...item, quantity: 1 }], paymentMethod: "pm_card_visa" };
-  const placed = await Promise.all(Array.from({ length: ORDERS }, () => api.post("/orders", order)));
+  const placed = await Promise.all(Array.from({ length: ORDERS }, (_, index) => api.post("/orders", order, once(`${key}-${index}`))));
   return placed.map((it) => it.id);
 }
+
+const skipped = (text) => ({ text, holds: false, isSkipped: true });
 
 const ordersOf = (api, ids = []) => Promise.all(ids.map((id) => api.get(`/orders/${id}`)));
 
@@ -55,22 +60,29 @@ async function books(api, { user, waiting }) {
   const kept = sum(payments.filter((it) => it.status === "CAPTURED").map((it) => minor(it.amount)));
   return [
     { text: `Credit: ${written(reserved)} reserved + ${written(available)} available = ${written(limit)}, the limit`, holds: reserved + available === limit },
-    { text: `Credit: ${written(reserved)} reserved = ${written(sold)} of ${plural(confirmed.length, "confirmed order")}`, holds: reserved === sold },
+    { text: `Credit: ${written(reserved)} reserved, and paid or cancelled orders should hold none`, holds: reserved === 0 },
     { text: `Money: ${written(kept)} captured and not refunded = ${written(sold)} of confirmed orders`, holds: kept === sold },
     { text: `${plural(items.filter((it) => !it.settled).length, "order")} not settled`, holds: items.every((it) => it.settled) },
     { text: `${plural(left, "dead letter")} from this tour still parked`, holds: left === 0 },
   ];
 }
 
-/** Ends the simulated outage if the tour is left while it lasts. */
-export async function tidyUp(api, { step }) {
-  if (step >= 1 && step <= 5) {
-    // 404: a real provider has no switches.
-    const switches = await api.get(PROVIDER).catch((problem) => (problem.status === 404 ? {} : Promise.reject(problem)));
-    if (switches.outage) {
-      await api.put(PROVIDER, { ...switches, outage: false });
-    }
+async function endOutage(api) {
+  // 404: a real provider has no switches.
+  const switches = await api.get(PROVIDER).catch((problem) => (problem.status === 404 ? {} : Promise.reject(problem)));
+  if (switches.outage) {
+    await api.put(PROVIDER, { ...switches, outage: false });
   }
+}
+
+/** Ends the tour's outage and discards its dead letters. Returns what it could not do, in words. */
+export async function tidyUp(api, { step, waiting, isPublished }) {
+  const attempt = (task, otherwise) => task.then(() => [], (problem) => [`${otherwise} ${problem.message}`]);
+  const left = await Promise.all([
+    step >= 1 && step <= 5 ? attempt(endOutage(api), "If Services still shows the simulated outage, reset the provider there.") : [],
+    step >= 3 ? attempt(letters.discard(api, waiting, isPublished ? ORDERS : 0), "Discard the tour's messages under Dead letters.") : [],
+  ]);
+  return left.flat();
 }
 
 export const STEPS = [
@@ -79,11 +91,11 @@ export const STEPS = [
     text: "A customer with enough credit places three orders. For each order, the services reserve credit, capture the payment, confirm the order and send an email.",
     act: {
       label: "Place three orders",
-      run: async (api) => {
+      run: async (api, { key }) => {
         const item = (await listedItem(api)) ?? BOOK;
         const creditLimit = creditFor(CREDIT_FOR_UNITS, item.unitPrice);
-        const { id: user } = await api.post("/users", { name: "Ada on Tour", email: "ada.on.tour@example.com", creditLimit });
-        return { user, item, good: await place(api, user, item) };
+        const { id: user } = await api.post("/users", { name: "Ada on Tour", email: "ada.on.tour@example.com", creditLimit }, once(key));
+        return { user, item, good: await place(api, `${key}-good`, user, item) };
       },
     },
     seen: async (api, { good }) => [await orders(api, good, "are confirmed", (it) => it.status === "CONFIRMED")],
@@ -94,15 +106,18 @@ export const STEPS = [
     look: { path: "services", label: "Services" },
     act: {
       label: "Stop the provider and order",
-      run: async (api, { user, item }) => {
+      run: async (api, { key, user, item }) => {
         await api.put(PROVIDER, { outage: true });
-        return { waiting: await place(api, user, item) };
+        return { waiting: await place(api, `${key}-waiting`, user, item) };
       },
     },
-    seen: async (api, { waiting }) => [
-      await provider(api, true),
-      await orders(api, waiting, "are waiting for payment or already cancelled", (it) => it.waitingFor === "payment" || it.status === "CANCELLED"),
-    ],
+    seen: async (api, { waiting }) => {
+      const outage = await provider(api, true);
+      if (waiting && !outage.holds) {
+        return [skipped("The outage was ended outside the tour, so the orders do not wait. The next step cancels them anyway")];
+      }
+      return [outage, await orders(api, waiting, "are waiting for payment or have already ended", (it) => it.waitingFor === "payment" || !it.deadline)];
+    },
   },
   {
     title: "Cancel the waiting orders",
@@ -114,14 +129,14 @@ export const STEPS = [
         return {};
       },
     },
-    seen: async (api, { user, waiting, item = BOOK }) => {
+    seen: async (api, { user, waiting }) => {
       const cancelled = await orders(api, waiting, "are cancelled and have their credit released",
         (it) => it.status === "CANCELLED" && !it.waitingFor?.includes("credit release"));
       const deadline = cancelled.all.find((it) => it.deadline)?.deadline;
       const { credit } = await api.get(`/users/${user}`);
       return [
         { ...cancelled, text: cancelled.text + (deadline ? `; automatic cancellation at ${clock(deadline)}` : "") },
-        { text: `${writerLike(credit.reserved)(minor(credit.reserved))} of credit reserved (only the confirmed orders should hold credit)`, holds: minor(credit.reserved) === ORDERS * minor(item.unitPrice) },
+        { text: `${writerLike(credit.reserved)(minor(credit.reserved))} of credit reserved (only unpaid orders hold credit)`, holds: minor(credit.reserved) === 0 },
       ];
     },
   },
@@ -132,8 +147,9 @@ export const STEPS = [
     act: {
       label: "Publish three messages",
       run: async (api, { waiting }) => {
-        await Promise.all(waiting.map((id) => api.post(`/page/api/tour/malformed-message?orderId=${id}`)));
-        return {};
+        const parked = (await letters.own(api, waiting)).map((it) => it.correlationId);
+        await Promise.all(waiting.filter((id) => !parked.includes(id)).map((id) => api.post(`/page/api/tour/malformed-message?orderId=${id}`)));
+        return { isPublished: true };
       },
     },
     seen: async (api, { waiting }) => {
@@ -150,7 +166,8 @@ export const STEPS = [
     seen: async (api, { waiting, sentBack }) => {
       const all = await letters.own(api, waiting);
       if (!sentBack?.failure) {
-        return [{ text: "No dead letters have been redriven yet", holds: letters.open(all).length === 0 }];
+        const isOpen = letters.open(all).length > 0;
+        return [isOpen ? { text: "No dead letters have been redriven yet", holds: false } : skipped("The dead letters were discarded or repaired outside the tour")];
       }
       const { sent, handled, failure } = sentBack;
       return [{ text: `${sent} of ${all.length} sent, ${handled} handled: ${failure}`, holds: true }];
@@ -185,7 +202,9 @@ export const STEPS = [
     seen: async (api, { waiting }) => {
       const all = await letters.own(api, waiting);
       const handled = all.filter(letters.isHandled).length;
-      return [{ text: `${handled} of ${all.length} handled`, holds: letters.open(all).length === 0 }];
+      const text = `${handled} of ${all.length} handled`;
+      const isOver = handled < all.length && letters.open(all).length === 0;
+      return [isOver ? skipped(`${text}; ${all.length - handled} discarded outside the tour`) : { text, holds: handled === all.length }];
     },
   },
   { title: "Verify the balances", text: "After the outage, the cancellations and the malformed messages, no credit or money is lost and no customer was charged twice.", seen: books },

@@ -5,18 +5,23 @@ import {icon} from "./console/icons.js";
 import {refresh} from "./console/live.js";
 import {button, card, notice} from "./console/parts.js";
 import {link} from "./console/shell.js";
+import {randomKey} from "./keys.js";
 import {STEPS, tidyUp} from "./tour-steps.js";
 
 const KEY = "warren.guided-tour";
 const NOT_STARTED = {step: -1};
 
+/** Leaving waits this long for a running action, so that its effects are undone too. */
+const ACTION_MILLIS = 5000;
+
 export function guidedTour() {
   let state = JSON.parse(localStorage.getItem(KEY)) ?? NOT_STARTED;
   let checks = [];
   let isChecking = false;
-  let isActing = false;
+  let action = null;
+  let isLeaving = false;
   let failure = null;
-  const isDone = () => checks.length > 0 && checks.every((it) => it.holds);
+  const isDone = () => checks.length > 0 && checks.every((it) => it.holds || it.isSkipped);
 
   function save(next) {
     state = next;
@@ -25,28 +30,40 @@ export function guidedTour() {
     failure = null;
   }
 
-  function go(step) {
-    save({...state, step});
+  /** A button stays on the page until the next update, so it can be selected again after its step has ended. */
+  function advance(from) {
+    if (state.step !== from) return;
+    save({...state, step: from + 1});
     refresh();
     document.getElementById("tour").focus();
   }
 
-  async function attempt(action) {
+  function perform(act) {
+    if (action || isLeaving) return;
+    // The idempotency keys of a step's requests are made from this one, so repeating the step places no further orders.
+    if (!state.key) save({...state, key: randomKey()});
     const before = state;
-    isActing = true;
-    refresh();
-    try {
-      const next = await action();
-      // The user may have left the tour meanwhile.
-      if (state === before || next === NOT_STARTED) save(next);
-    } catch (problem) {
-      failure = problem.message;
-    }
-    isActing = false;
+    action = act.run(api, state)
+      .then((result) => state === before && save({...state, ...result}), (problem) => (failure = problem.message))
+      .then(() => check())
+      .finally(() => {
+        action = null;
+        refresh();
+      });
     refresh();
   }
 
-  const leave = () => attempt(() => tidyUp(api, state).then(() => NOT_STARTED));
+  async function leave() {
+    if (isLeaving) return;
+    isLeaving = true;
+    refresh();
+    await Promise.race([action, new Promise((resolve) => setTimeout(resolve, ACTION_MILLIS))]);
+    const left = await tidyUp(api, state);
+    save(NOT_STARTED);
+    failure = left.length > 0 && `The tour has ended, but could not undo everything. ${left.join(" ")}`;
+    isLeaving = false;
+    refresh();
+  }
 
   /** A step that is done is not checked again, so that its result stays readable. */
   async function check() {
@@ -62,24 +79,27 @@ export function guidedTour() {
 
   const introduction = () => [
     h("p", {class: "muted"}, "Cause an outage and malformed messages, and watch the system recover. Use a test system."),
-    h("div", {class: "buttons-row"}, button("Start the tour", () => go(0))),
+    failure && notice("warn", failure),
+    h("div", {class: "buttons-row"}, button("Start the tour", () => advance(NOT_STARTED.step))),
   ];
 
   function stepContent({title, text, look, act}) {
-    const isLast = state.step === STEPS.length - 1;
-    const action = (label, onclick, isEnabled) =>
+    const {step} = state;
+    const isLast = step === STEPS.length - 1;
+    const control = (label, onclick, isEnabled) =>
       h("button", {type: "button", "data-key": label, class: isEnabled && "primary", disabled: !isEnabled, onclick}, label);
     return [
       h("progress", {max: STEPS.length, value: state.step + 1, "aria-label": "Progress of the tour"}),
       h("h3", null, `${state.step + 1} of ${STEPS.length}: ${title}`),
       h("p", {class: "muted"}, text, look && [" See ", h("a", {href: link(look.path)}, look.label), "."]),
-      h("div", {role: "status"}, h("ul", {class: "checks"}, checks.map(({text: result, holds}) =>
-        h("li", {class: holds && "good"}, icon(holds ? "check" : "clock"), h("span", {class: "hidden"}, holds ? "Done: " : "Not yet: "), result)))),
+      h("div", {role: "status"}, h("ul", {class: "checks"}, checks.map(({text: result, holds, isSkipped}) =>
+        h("li", {class: holds && "good"}, icon(holds ? "check" : isSkipped ? "alert" : "clock"),
+          h("span", {class: "hidden"}, holds ? "Done: " : isSkipped ? "Skipped: " : "Not yet: "), result)))),
       failure && notice("bad", failure),
       h("div", {class: "buttons-row"},
         act && !isDone()
-          ? action(act.label, () => attempt(async () => ({...state, ...await act.run(api, state)})), !isActing)
-          : action(isLast ? "End the tour" : "Next step", isLast ? leave : () => go(state.step + 1), isDone())),
+          ? control(act.label, () => perform(act), !action && !isLeaving)
+          : control(isLast ? "End the tour" : "Next step", isLast ? leave : () => advance(step), isDone() && !action && !isLeaving)),
     ];
   }
 

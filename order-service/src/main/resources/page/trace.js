@@ -38,6 +38,18 @@ async function orderOf({traceId, spans}) {
 export const missingInWords = (missing) => (missing.length === 0 ? null
   : `The trace may be incomplete because these services did not respond: ${[...new Set(missing.map((it) => it.service))].join(", ")}.`);
 
+/**
+ * Whether a span's parent is gone, as after a restart of the service that kept it. The parent of the first span can be
+ * in the caller, and the commit of a batch can belong to another trace.
+ */
+export function hasLostSpans({traceId, spans}) {
+  const ids = new Set(spans.map((it) => it.spanId));
+  const [, ...later] = spans.filter((it) => it.traceId === traceId).sort((a, b) => epochMillis(a.startedAt) - epochMillis(b.startedAt));
+  return later.some((it) => it.parentSpanId && !ids.has(it.parentSpanId));
+}
+
+const LOST = "Some spans are missing. Services keep spans only in memory, so a restart or newer traces remove them.";
+
 /** Returns up to five round times from 0 up to a length. */
 export function ticks(millis) {
   const power = 10 ** Math.floor(Math.log10(millis / 4));
@@ -47,10 +59,11 @@ export function ticks(millis) {
 
 export const foldedTrace = (trace) => h("details", {class: "fold"}, h("summary", null, "Where the time went"), waterfall(trace));
 
-function waterfall({spans: all, missing}) {
+function waterfall(trace) {
   // The page's own feed reads each event from the journal, which is no part of the order's work.
-  const spans = all.filter((it) => it.name !== "process events.journal");
-  const warning = missing.length > 0 && h("div", {class: "padded"}, notice("warn", missingInWords(missing)));
+  const spans = trace.spans.filter((it) => it.name !== "process events.journal");
+  const incomplete = missingInWords(trace.missing) ?? (hasLostSpans(trace) && LOST);
+  const warning = incomplete && h("div", {class: "padded"}, notice("warn", incomplete));
   if (spans.length === 0) return [warning, empty("No spans", "The trace was not sampled, or newer traces have replaced it.", "clock")];
   const rows = inOrder(spans);
   const start = Math.min(...rows.map((it) => it.at));
@@ -61,7 +74,7 @@ function waterfall({spans: all, missing}) {
   const marks = ticks(length);
   return [warning, h("div", {class: "waterfall", style: `--tick: ${percent(marks[1])}`},
     h("div", {class: "spread"},
-      h("p", {class: "muted"}, `${plural(spans.length, "span")} in ${duration(length)}. A gap is time that a message spent in a queue.`),
+      h("p", {class: "muted"}, `${plural(spans.length, "span")} in ${duration(length)}. A gap is ${incomplete ? "a missing span, or " : ""}time that a message spent in a queue.`),
       h("p", {class: "keys"}, services.filter((name) => rows.some((it) => it.service === name)).map((name) => h("span", {class: `key ${colour(name)}`}, name)))),
     h("div", {class: "span axis", "aria-hidden": "true"},
       h("div", {class: "track"}, marks.filter((it) => it < length * LAST_LABEL).map((it) => h("span", {style: `left: ${percent(it)}`}, it === 0 ? "0" : duration(it))))),

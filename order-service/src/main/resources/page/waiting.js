@@ -16,10 +16,21 @@ const CAUSES = {
 
 export const waitingTitle = ({orders, cause}) => `${plural(orders, "order")} waiting for ${CAUSES[cause] ?? cause}`;
 
+/** Marks a group in which every order waits for a payment that is disputed or needs an operator, which no resent request changes. */
+export async function withStuckPayments(source, group, stuck) {
+  if (!["PAYMENT", "REFUND"].includes(group.cause) || group.orders > stuck.length) return group;
+  const {items} = await source.get(`/orders?waiting=${group.cause}&limit=${stuck.length}`);
+  const isStuck = items.every(({id}) => stuck.some((it) => it.orderId === id));
+  return isStuck ? {...group, isStuck, resendHelps: false} : group;
+}
+
 export const waitingView = ({session}) => ({
   title: "Waiting",
-  load: () => Promise.all([api.get("/orders/waiting"), tryGet("/payments?needsSomebody=true"), readApprovers()]),
-  render: ([{items}, payments, approvers]) => [
+  async load() {
+    const [{items}, payments, approvers] = await Promise.all([api.get("/orders/waiting"), tryGet("/payments?needsSomebody=true"), readApprovers()]);
+    return [await Promise.all(items.map((group) => withStuckPayments(api, group, payments.data?.items ?? []))), payments, approvers];
+  },
+  render: ([items, payments, approvers]) => [
     heading("Waiting", {about: "Orders that have waited longer than usual, grouped by cause."}),
     items.length ? items.map((group) => groupCard(group, session)) : card(null, empty("No orders are waiting", "All orders are moving at their usual speed.")),
     approversCard(approvers),
@@ -37,7 +48,8 @@ const groupCard = (group, session) => h("div", {class: "group", "data-key": grou
   group.resendHelps && button("Resend requests", () => resend(group), "primary"))));
 
 /** The API's `step` names shell commands for a wait on a service, so the page gives its own advice for those. */
-function advice({cause, waitsFor, step, resendHelps}, {isOperator}) {
+function advice({cause, waitsFor, step, resendHelps, isStuck}, {isOperator}) {
+  if (isStuck) return "Their payments are disputed or need an operator, and are listed below. The orders continue once that is resolved.";
   if (cause === "CUSTOMER" || cause === "BANK") return `${sentence(step)}.`;
   if (cause === "APPROVAL" && waitsFor.endsWith("not running")) {
     return `${isOperator ? "Start" : "Ask an operator to start"} each missing approver, or correct orders.approvals. If it runs without registering, resend the requests.`;

@@ -19,8 +19,16 @@ export function parseAmount(typed, paid) {
   if (isAmbiguous || !(isGrouped || /^\d+([.,]\d+)?$/.test(text))) {
     throw new Error(`"${typed}" is not a clear amount in ${paid.currency}. Write it like ${money(paid)}.`);
   }
-  return {amount: isGrouped ? text.replaceAll(",", "") : text.replace(",", "."), currency: paid.currency};
+  const amount = isGrouped ? text.replaceAll(",", "") : text.replace(",", ".");
+  if ((amount.split(".")[1]?.replace(/0+$/, "").length ?? 0) > decimals) {
+    throw new Error(`"${typed}" has too many decimals: ${paid.currency} has ${decimals || "none"}. Write it like ${money(paid)}.`);
+  }
+  return {amount, currency: paid.currency};
 }
+
+/** Returns an amount of zero with the decimals of a currency. */
+export const zeroOf = (currency) =>
+  ({amount: (0).toFixed(new Intl.NumberFormat("en-US", {style: "currency", currency}).resolvedOptions().maximumFractionDigits), currency});
 
 const CLOCK = new Intl.DateTimeFormat("en-US", { hourCycle: "h23", hour: "2-digit", minute: "2-digit", second: "2-digit" });
 
@@ -37,7 +45,12 @@ const REASONS = {
   PAYMENT_TIMEOUT: "the payment timed out",
   PAYMENT_DECLINED: "the payment was declined",
   BY_CUSTOMER: "requested by the customer",
+  BY_STAFF: "requested by staff",
+  APPROVAL_REFUSED: "approval refused",
+  APPROVAL_TIMEOUT: "approval timed out",
+  PAYMENT_ABANDONED: "the customer did not complete the payment",
   DECLINED_BY_PROVIDER: "the provider declined the payment",
+  ABANDONED: "the customer did not complete the payment",
   ORDER_CANCELLED: "the order was already cancelled",
   REFUND_REFUSED: "a refund failed",
   CAPTURE_UNKNOWN: "it is unknown whether the customer was charged",

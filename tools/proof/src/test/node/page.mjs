@@ -12,18 +12,22 @@ const { statistics, quantile } = await import("./page-under-test/statistics.js")
 const { oneIn, isChosen } = await import("./page-under-test/sampling.js");
 const { EDGES, NODES, move, stageOf } = await import("./page-under-test/journey.js");
 const { NARROW, WIDE } = await import("./page-under-test/map-layout.js");
-const { eventInWords, orderInWords } = await import("./page-under-test/order-words.js");
-const { missingInWords, ticks } = await import("./page-under-test/trace.js");
-const { inWords } = await import("./page-under-test/health.js");
-const { tidyUp } = await import("./page-under-test/tour-steps.js");
+const { eventInWords, isOnHold, orderInWords } = await import("./page-under-test/order-words.js");
+const { hasLostSpans, missingInWords, ticks } = await import("./page-under-test/trace.js");
+const { inWords, unreachable } = await import("./page-under-test/health.js");
+const { STEPS, tidyUp } = await import("./page-under-test/tour-steps.js");
 const letters = await import("./page-under-test/tour-letters.js");
 const { creditFor, listedItem } = await import("./page-under-test/sample-item.js");
 const { allConsoles } = await import("./page-under-test/consoles.js");
 const { eventLog } = await import("./page-under-test/event-log.js");
 const { orderSteps, stepOfRefund } = await import("./page-under-test/order-steps.js");
 const { balance } = await import("./page-under-test/balance.js");
-const { because, money, parseAmount } = await import("./page-under-test/words.js");
+const { because, money, parseAmount, zeroOf } = await import("./page-under-test/words.js");
 const { dataOf, reasonOf } = await import("./page-under-test/event-dialog.js");
+const { mayCancel, resendHelps, windowInWords } = await import("./page-under-test/order-actions.js");
+const { inPageWords, openedByLink } = await import("./page-under-test/refusals.js");
+const { injectedFaults, isBrokerDown } = await import("./page-under-test/status.js");
+const { withStuckPayments } = await import("./page-under-test/waiting.js");
 const { duration } = await import("./page-under-test/console/format.js");
 
 const event = (type, correlationid, millis, data) => ({ type, correlationid, time: new Date(millis).toISOString(), data });
@@ -109,18 +113,21 @@ test("events move orders along every edge of the map and no other, and a resent 
   assert.deepEqual(new Set(STORIES.flatMap(([, edges]) => edges.split(" "))), new Set(Object.keys(EDGES)));
 });
 
-test("with approvals, a free order passes the checks, and no refusal is drawn as a cancellation on request", () => {
+test("free orders and refusals take their own edges, also if the page has not seen the order before", () => {
+  const free = { total: { amount: "0.00" } };
   const request = (amount) => ["order.approval-requested", { total: { amount } }];
-  const refusal = { reason: "BY_CUSTOMER", byStaff: true };
+  const refusal = { reason: "APPROVAL_REFUSED", byStaff: true };
   for (const [events, expected] of [
-    [[request("0.00"), request("0.00"), ["order-approval.granted"], ["order.free-confirmed"]], "PLACED>CREDIT CREDIT>CONFIRMED"],
-    [[request("0"), ["order.free-cancelled", refusal]], "PLACED>CREDIT CREDIT>CANCELLED CANCELLED>SETTLED"],
+    [[request("0.00"), request("0.00"), ["order-approval.granted"], ["order.confirmed", free]], "PLACED>CREDIT CREDIT>CONFIRMED"],
+    [[["order.confirmed", free], ["order.cancelled", { ...free, reason: "BY_STAFF" }]], "PLACED>CONFIRMED CONFIRMED>CANCELLED CANCELLED>SETTLED"],
+    [[request("0"), ["order.free-cancelled", { reason: "BY_CUSTOMER", byStaff: true }]], "PLACED>CREDIT CREDIT>CANCELLED CANCELLED>SETTLED"],
     [[["order.placed"], request("5.00"), ["order-approval.refused"], ["order.payment-requested"]], "PLACED>CREDIT CREDIT>PAYMENT"],
-    [[request("5.00"), ["order.cancelled", refusal]], "CREDIT>CANCELLED CANCELLED>RELEASE"],
-    [[["order.cancelled", refusal], ["user.credit-released"]], "UNKNOWN>CANCELLED CANCELLED>RELEASE RELEASE>SETTLED"],
-    [[["order.free-cancelled", refusal]], "UNKNOWN>CANCELLED CANCELLED>SETTLED"],
+    [[["order.cancelled", refusal], ["user.credit-released"]], "CREDIT>CANCELLED CANCELLED>RELEASE RELEASE>SETTLED"],
+    [[["order.cancelled", { ...free, reason: "APPROVAL_TIMEOUT" }]], "CREDIT>CANCELLED CANCELLED>SETTLED"],
+    [[["order.cancelled", { reason: "PAYMENT_ABANDONED" }]], "DELAYED>CANCELLED CANCELLED>RELEASE"],
+    [[["order.cancelled", { reason: "BY_STAFF" }], ["payment.charged-back"]], "CONFIRMED>CANCELLED CANCELLED>RELEASE CANCELLED>REFUND REFUND>SETTLED"],
   ]) {
-    const counted = statistics(1, true);
+    const counted = statistics(1);
     const taken = [];
     counted.onMove((id, edges) => taken.push(edges.join(" ")));
     events.forEach(([type, data]) => counted.add(event(`${type}.v1`, "a", 0, data)));
@@ -180,6 +187,9 @@ function deadLetters(...all) {
     },
     async post(path) {
       find(path).status = "REDRIVEN";
+    },
+    async delete(path) {
+      find(path).status = "DISCARDED";
     },
     async put(path, { body }) {
       find(path).body = body;
@@ -253,6 +263,8 @@ test("an amount is read as the page shows it, and an unclear one is refused", ()
   assert.deepEqual(["2,50", "1,250"].map((it) => parseAmount(it, euros).amount), ["2.50", "1250"]);
   for (const text of ["5 USD", "1.234,50", "1,23,4", "-1", "EUR"]) assert.throws(() => parseAmount(text, euros), /Write it like 5,000.00 EUR/);
   assert.throws(() => parseAmount("1,250", { amount: "2000.000", currency: "BHD" }), /not a clear amount/);
+  assert.throws(() => parseAmount("1.005", euros), /"1.005" has too many decimals: EUR has 2/);
+  assert.throws(() => parseAmount("1.5", zeroOf("JPY")), /JPY has none/);
 });
 
 test("the balance of a payment counts refunds that the customer gets and disputes that are lost", () => {
@@ -268,11 +280,55 @@ test("the balance of a payment counts refunds that the customer gets and dispute
   assert.equal(left("1.250 KWD", [["SUCCEEDED", "0.250 KWD"]], [["LOST", "4.07 USD"]]), "-0.250 KWD");
 });
 
-test("an order whose payment is reversed or unknown has a warning against fulfilling it", () => {
-  const words = [undefined, "REFUNDED", "CHARGED_BACK", "DISPUTED", "UNKNOWN"].map((reversal) => orderInWords({ status: "CONFIRMED", reversal }));
-  assert.deepEqual(words.map((it) => it.state), ["Confirmed", "Refunded", "Charged back", "Disputed", "Confirmed"]);
-  assert.deepEqual(words.map((it) => Boolean(it.warning)), [false, true, true, true, true]);
+test("an order says what became of its payment, and is on hold while the shop does not keep it", () => {
+  const orders = [undefined, "REFUNDED", "CHARGED_BACK", "DISPUTED", "REFUND_FAILED"].map((reversal) => ({ status: "CONFIRMED", reversal }));
+  assert.deepEqual(orders.map((it) => orderInWords(it).state), ["Confirmed", "Refunded", "Charged back", "Disputed", "Refund failed"]);
+  assert.deepEqual(orders.map(isOnHold), [false, true, true, true, false]);
+  for (const shippingHold of ["REFUNDED", "DISPUTED", "UNKNOWN"]) assert.match(orderInWords({ status: "CONFIRMED", shippingHold }).next, /cannot be shipped/);
   assert.equal(orderInWords({ stage: "FULFILLED", reversal: "REFUNDED" }).state, "Fulfilled, refunded");
+  assert.deepEqual(["REFUNDED", "REFUND_FAILED"].map((reversal) => orderInWords({ stage: "SETTLED", reversal }).state), ["Cancelled", "Cancelled, refund failed"]);
+});
+
+test("a customer can cancel a confirmed order only within its window, and is shown the deadline", () => {
+  const orders = ["2999-01-15T00:00:00Z", "2020-01-15T00:00:00Z", undefined].map((cancellableUntil) => ({ status: "CONFIRMED", cancellableUntil }));
+  assert.deepEqual([...orders, { status: "PLACED" }, { status: "CANCELLED" }].map((it) => mayCancel(it, {})), [true, false, false, true, false]);
+  assert.ok(orders.every((it) => mayCancel(it, { isStaff: true })));
+  assert.match(orders.map((it) => windowInWords(it, {})).join("|"),
+    /^You can cancel it until Jan.*2999.*\|You could cancel it until Jan.*2020.*Only support.*\|Only support can cancel it now\.$/);
+});
+
+test("a request is not offered again to a payment that waits for a person or a bank", async () => {
+  const order = { settled: false, waitingFor: "refund" };
+  assert.deepEqual([undefined, { status: "CAPTURED" }, { status: "DISPUTED" }].map((it) => resendHelps(order, it)), [true, true, false]);
+  assert.ok(resendHelps({ waitingFor: "credit release and refund" }, { status: "DISPUTED" }));
+
+  const group = { cause: "REFUND", orders: 1, resendHelps: true };
+  const source = { get: async () => ({ items: [{ id: "a" }] }) };
+  const helps = async (orderId) => (await withStuckPayments(source, group, [{ orderId }])).resendHelps;
+  assert.deepEqual([await helps("a"), await helps("b")], [false, true]);
+});
+
+test("a refusal names a field as the page does, and a damaged link shows no path", async () => {
+  assert.deepEqual([["q", "must be a date"], ["amount.amount", "is too large"], ["creditLimit", "is missing"]].map(([field, rule]) => inPageWords({ field, detail: `${field} ${rule}` })),
+    ["The search text must be a date", "The amount is too large", "The credit limit is missing"]);
+  const failing = (status) => openedByLink({ load: () => Promise.reject(Object.assign(new Error("/a/path"), { status, body: { code: "ANY" } })) }).load();
+  await assert.rejects(failing(400), /link is damaged/);
+  await assert.rejects(failing(503), /a.path/);
+  for (const id of ["a", "other/1"]) await assert.rejects(allConsoles({}, async () => ["a"]).deadLetters.find(id), /link is damaged/);
+});
+
+test("an alert names a broker that is down and each injected fault", () => {
+  const health = { details: { messaging: { details: { database: "up", broker: "down since 12:00" } } } };
+  assert.deepEqual([health, { details: null }].map(unreachable), [["broker"], []]);
+  assert.ok(isBrokerDown({ services: [{ name: "order-service", instances: [{ unreachable: unreachable(health) }] }] }));
+  assert.deepEqual(injectedFaults({ outage: false, declineRate: 0, failureRate: 0, latency: "0ms" }), []);
+  assert.match(injectedFaults({ declineRate: 1, failureRate: 0.07, latency: "2000ms" }).join(), /declines 100% .*fails 7% .*by 2 s$/);
+});
+
+test("a trace has lost spans if any but its first has no parent", () => {
+  const span = (spanId, parentSpanId, traceId = "t") => ({ traceId, spanId, parentSpanId, startedAt: `2026-01-01T00:00:0${spanId}Z` });
+  const whole = [span("2", "1"), span("1", "the caller's"), span("3", "2"), span("4", "9", "of a batch")];
+  assert.deepEqual([whole, whole.slice(1)].map((spans) => hasLostSpans({ traceId: "t", spans })), [false, true]);
 });
 
 test("the dead letters of all services are paged together, and a service that does not answer is named", async () => {
@@ -353,6 +409,14 @@ test("a timed-out approval is not a cancellation by staff, whether or not its ap
     ["Cancelled: approval timed out", "Cancelled: approval by fraud and stock timed out"]);
 });
 
+test("a cancellation is described by its reason, and by its author if that is known", () => {
+  const why = (order) => orderInWords({ status: "CANCELLED", ...order }).why;
+  assert.equal(why({ reason: "BY_STAFF", cancelledByStaff: true, cancelledBy: "sam" }), "Cancelled: requested by staff (sam)");
+  assert.equal(why({ reason: "PAYMENT_ABANDONED" }), "Cancelled: the customer did not complete the payment");
+  assert.equal(reasonOf({ data: { reason: "APPROVAL_REFUSED", byStaff: true } }), "Approval refused");
+  assert.match(reasonOf({ data: { reason: "BY_CUSTOMER", byStaff: true } }), /staff, or not approved/);
+});
+
 test("a code is put into words, also one that the page does not know", () => {
   assert.deepEqual(["ERASED_USER", "SOLD_OUT", "constructor"].map(because), ["the customer's personal data was erased", "sold out", "constructor"]);
   assert.deepEqual(["REFUSED_BY_MAIL_SERVER", 7].map((reason) => reasonOf({ data: { reason } })), ["The mail server refused the email", null]);
@@ -385,6 +449,23 @@ test("leaving the tour ends the outage of its steps, and no other", async () => 
     let switches = { latency: "5ms", outage: true };
     await tidyUp({ get: async () => switches, put: async (path, next) => (switches = next) }, { step });
     assert.deepEqual(switches, { latency: "5ms", outage });
+  }
+});
+
+test("leaving the tour discards its dead letters, even while payment-service is down", async () => {
+  const all = [letter("9", "somebody's"), letter("8", "2a"), letter("7", "2b"), letter("6", "2c")];
+  const stored = deadLetters(...all);
+  const api = { ...stored, get: (path) => (path === "/simulated-provider" ? Promise.reject(new Error("It is down.")) : stored.get(path)) };
+  const left = await tidyUp(api, { step: 4, waiting: ["2a", "2b", "2c"], isPublished: true });
+  assert.deepEqual(all.map((it) => it.status), ["PARKED", "DISCARDED", "DISCARDED", "DISCARDED"]);
+  assert.match(left.join("|"), /^If Services still shows the simulated outage.* It is down\.$/);
+});
+
+test("the tour continues without a tick if its dead letters were discarded or its outage was ended", async () => {
+  const discarded = deadLetters({ ...letter("8", "2a"), status: "DISCARDED" });
+  for (const [step, api] of [[1, { get: async () => ({ outage: false }) }], [4, discarded], [6, discarded]]) {
+    const checks = await STEPS[step].seen(api, { waiting: ["2a"] });
+    assert.deepEqual(checks.map((it) => [it.holds, it.isSkipped]), [[false, true]]);
   }
 });
 

@@ -124,7 +124,7 @@ class MapController {
     /**
      * A line of the page's order lists. Customers read it too, so it names no approver.
      *
-     * @param waitingFor {@code approval}, which has no stage of its own, or null
+     * @param waitingFor {@code approval}, {@code customer} or {@code bank}, which the stage does not show, or null
      */
     @Introspected
     record Line(
@@ -150,11 +150,18 @@ class MapController {
                     placed.total(),
                     order.purchase().reference(),
                     Stage.of(order).getFirst(),
-                    order instanceof Order.AwaitingApproval ? "approval" : null,
+                    waitingFor(order),
                     order instanceof Order.Cancelled cancelled ? cancelled.reason() : null,
                     order instanceof Order.Cancelled cancelled && cancelled.byStaff(),
                     refusal == null ? null : refusal.code(),
                     order.progress().placedAt());
+        }
+
+        private static @Nullable String waitingFor(Order order) {
+            if (order instanceof Order.AwaitingPayment it && it.delay() != null) {
+                return it.delay().party();
+            }
+            return order instanceof Order.AwaitingApproval ? "approval" : null;
         }
     }
 

@@ -11,6 +11,7 @@ import io.micronaut.http.annotation.Get;
 import io.micronaut.security.annotation.Secured;
 import io.micronaut.security.authentication.Authentication;
 import io.swagger.v3.oas.annotations.Hidden;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Returns the caller's role. The page cannot read it from the token, because claim and role names are configurable. */
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 class SessionController {
 
     /**
+     * @param userId the id of a customer; null for staff
      * @param role {@code operator}, {@code support} or {@code customer}; everyone is an operator unless secured
      * @param simulated whether payments are simulated, which the tour and the sample orders require
      * @param hasApprovals whether any approver is listed, which changes the saga map
@@ -28,6 +30,7 @@ class SessionController {
     @Introspected
     record Session(
             String user,
+            @Nullable UUID userId,
             String role,
             boolean secured,
             boolean simulated,
@@ -51,6 +54,7 @@ class SessionController {
         String role = token.map(SessionController::role).orElse("operator");
         return new Session(
                 caller.name(),
+                caller.only().orElse(null),
                 role,
                 token.isPresent(),
                 isSimulated,

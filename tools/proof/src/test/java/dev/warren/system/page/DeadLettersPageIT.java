@@ -122,12 +122,12 @@ class DeadLettersPageIT {
         step("Stop the provider and order", "3 of 3 orders are waiting for payment");
         visit.page().reload();
         visit.sees("tour", "3 of 8: Cancel the waiting orders");
-        step("Cancel the three orders", "37.50 EUR of credit reserved");
+        step("Cancel the three orders", "0.00 EUR of credit reserved");
         step("Publish three messages", "3 of 3 malformed messages are dead letters");
         step("Redrive the dead letters", "1 of 3 sent, 0 handled: dead letter");
         step("Restore and fix", "No malformed messages remain");
         step("Redrive the dead letters", "3 of 3 handled");
-        visit.sees("tour", "Done: Credit: 37.50 EUR reserved + 962.50 EUR available = 1000.00 EUR, the limit");
+        visit.sees("tour", "Done: Credit: 0.00 EUR reserved + 1000.00 EUR available = 1000.00 EUR, the limit");
         visit.sees("tour", "Done: Money: 37.50 EUR captured and not refunded = 37.50 EUR");
         visit.isAccessible();
         visit.screenshot("tour");

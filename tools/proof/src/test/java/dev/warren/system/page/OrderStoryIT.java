@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -182,10 +183,10 @@ class OrderStoryIT {
         // An order changes the user's version, but not the limit.
         visit.button("Set limit").click();
         String order = place(user);
-        visit.sees("987.50 EUR");
+        visit.sees("Confirmed");
         visit.dialog().locator("input").fill("2,000");
         visit.inDialog("Set limit").click();
-        visit.sees("1,987.50 EUR");
+        visit.sees(Pattern.compile("Available\\s*2,000.00 EUR"));
         visit.isAccessible();
         visit.screenshot("customer");
 
@@ -209,6 +210,24 @@ class OrderStoryIT {
         visit.sees("personal data was erased");
         visit.sees(order.substring(28));
         assertThat(visit.section("view")).not().containsText(Pattern.compile("Grace|example.com"));
+    }
+
+    @Test
+    void a_customer_without_a_credit_limit_is_given_one_and_loses_it_again() throws IOException {
+        var user = shop.post("/users", Map.of("name", "Ada", "email", "unlimited@example.com"))
+                .expect(201);
+        visit.open("#/orders/" + place(user.get("id").asText()));
+        visit.page().locator("a:text-is('Ada')").click();
+        visit.sees(Pattern.compile("Limit\\s*None"));
+
+        visit.button("Set limit").click();
+        visit.dialog().locator("[name=limit]").fill("1,500");
+        visit.dialog().locator("[name=currency]").fill("eur");
+        visit.inDialog("Set limit").click();
+
+        visit.sees(Pattern.compile("Limit\\s*1,500.00 EUR"));
+        visit.act("Remove limit");
+        visit.sees(Pattern.compile("Limit\\s*None"));
     }
 
     /** Fakes a journal that has none of the order's events. */

@@ -260,10 +260,8 @@ class PageIT {
 
         visit.act("Refund", "1,204.50 EUR");
 
-        visit.sees("order-state", "should not be shipped");
-        visit.button("Mark as fulfilled").click();
-        assertThat(visit.dialog()).containsText("The whole payment is refunded");
-        assertThat(visit.inDialog("Fulfill anyway")).isVisible();
+        visit.sees("order-state", "cannot be shipped");
+        assertThat(visit.button("Mark as fulfilled")).hasCount(0);
         visit.open("#/orders?stage=CONFIRMED");
         assertThat(visit.row(order.substring(28))).containsText("Refunded");
     }
@@ -361,6 +359,7 @@ class PageIT {
         for (String service : system.names()) {
             assertThat(visit.page().locator(".keys")).containsText(service);
         }
+        assertThat(visit.section("view")).not().containsText("spans are missing");
         assertThat(visit.page().locator(".back")).hasAttribute("href", "#/orders/" + order);
         visit.screenshots("trace");
     }
@@ -387,6 +386,7 @@ class PageIT {
         try (var second = AnnouncedInstance.unhealthy(system, "notification-service");
                 var only = AnnouncedInstance.unhealthy(system, "stock-service")) {
             visit.sees("alerts", "2 services are unhealthy");
+            visit.sees("alerts", "A database is unavailable");
             assertThat(instance(second.port())).containsText("The database is unavailable");
             assertThat(instance(only.port())).containsText("The database is unavailable");
             assertThat(instance(system.service("notification-service").port()))
@@ -412,6 +412,7 @@ class PageIT {
         visit.page().getByLabel("Outage: all calls fail").check();
         visit.inDialog("Apply").click();
         visit.sees("alerts", "Simulated provider outage");
+        visit.sees("alerts", "declines 100% of payments");
         assertThat(door.read("/simulated-provider").get("declineRate").asDouble())
                 .isEqualTo(1);
 
@@ -432,6 +433,7 @@ class PageIT {
                 Map.of(
                         "MICRONAUT_SECURITY_ENABLED", "true",
                         "EDGE_SECURITY_SECRET", secret,
+                        "ORDERS_CANCELLATION_WINDOW", "1h",
                         "ORDERS_USUAL_WAIT", "1ms")));
         String customer = register();
         String paid = place(customer, "pm_card_visa");
@@ -443,6 +445,7 @@ class PageIT {
 
             signIn(guest, tokens.support("sam", TOKEN_LIFE), "Live", "Orders", "Waiting");
             supportHelpsWithAPaidOrder(guest, paid);
+            anExpiredTokenKeepsWhatWasTyped(guest, tokens);
             supportHelpsWithAWaitingOrder(guest, register());
             guest.open("#/dead-letters");
             guest.sees("Your role cannot open this view");
@@ -455,7 +458,7 @@ class PageIT {
             }
 
             signOut(guest);
-            signIn(guest, tokens.customer(UUID.fromString(customer), TOKEN_LIFE), "Live", "Orders");
+            signIn(guest, tokens.customer(UUID.fromString(customer), TOKEN_LIFE), "Live", "Orders", "My details");
             guest.open("#/live");
             assertThat(guest.page().locator(".latest a")).hasCount(1);
             assertThat(guest.page().locator("main button:not(.events *)"))
@@ -474,6 +477,7 @@ class PageIT {
                     .containsOnly("Cancel order", "Read");
             assertThat(guest.section("view")).not().containsText("Notes");
             customerSeesOnlyTheirOwnEventsAndDetails(guest, customer, foreign);
+            guest.sees("order-state", "You can cancel it until");
             guest.act("Cancel order");
             guest.sees("order-state", "Cancelled: requested by the customer");
 
@@ -507,7 +511,7 @@ class PageIT {
                 .formatted(foreignOrder, Instant.now().getEpochSecond());
         assertThat(fetch(guest, journal)).contains("NOT_FOUND");
         assertThat(fetch(guest, "page/api/session")).contains("\"links\":null");
-        guest.open("#/customers/" + customer);
+        guest.section("navigation").getByText("My details").click();
         assertThat(guest.page().locator("main button")).hasText(new String[] {"Edit"});
         assertThat(guest.section("view")).not().containsText("Notes");
         guest.page().goBack();
@@ -545,6 +549,30 @@ class PageIT {
         support.isAccessible();
     }
 
+    private static void anExpiredTokenKeepsWhatWasTyped(Visit support, TokenSigner tokens) {
+        support.button("Add note").click();
+        support.dialog().locator("input").fill("Typed in time");
+        // The feed connects again when the tab is shown, as it does after the server has ended it at the expiry.
+        support.page().evaluate("""
+                token => {
+                  sessionStorage["warren.token"] = token;
+                  for (const value of [true, false]) {
+                    Object.defineProperty(document, "hidden", {value, configurable: true});
+                    document.dispatchEvent(new Event("visibilitychange"));
+                  }
+                }""", tokens.support("sam", TOKEN_LIFE) + "x");
+
+        support.sees("renewal", "Your session has ended");
+        support.press("Escape");
+        support.isAccessible();
+        support.page().getByLabel("Token").fill(tokens.support("sam", TOKEN_LIFE));
+        support.inDialog("Sign in").click();
+
+        assertThat(support.section("renewal")).hasCount(0);
+        support.inDialog("Add note").click();
+        support.sees("Typed in time");
+    }
+
     private void supportHelpsWithAWaitingOrder(Visit support, String customer) throws IOException {
         // Every call of the provider times out, so the order waits for its payment however slow the browser is.
         door.put("/simulated-provider", Map.of("latency", "10s")).expect(200);
@@ -571,7 +599,7 @@ class PageIT {
             support.sees("order-state", Pattern.compile("Waiting for payment-service .* The deadline is"));
             support.act("Resend request");
             support.act("Cancel order");
-            support.sees("order-state", "Cancelled: requested by staff");
+            support.sees("order-state", "Cancelled: requested by staff (sam)");
         } finally {
             door.put("/simulated-provider", Map.of()).expect(200);
         }

@@ -98,7 +98,7 @@ class StripeShopIT {
         Assumptions.assumeTrue(visit != null);
         onlyItsWaitingIsExcused(leftAlone);
         expireCustomerWait(leftAlone);
-        ends(leftAlone, "Cancelled: the payment was declined", CANCELLED);
+        ends(leftAlone, "Cancelled: the customer did not complete the payment", CANCELLED);
         assertThat(new Quiescence(system.live(), Duration.ZERO).await(AT_MOST)).isEmpty();
         var evidence = new Collector(system.live(), Limits.DEFAULT, Interference.NONE)
                 .collect(Optional.empty(), Optional.empty());
@@ -139,6 +139,10 @@ class StripeShopIT {
     void after_a_declined_card_another_pays_the_same_order() throws IOException {
         String order = place(user, "pm_card_chargeDeclined");
         String payment = payment(order, "/action", "CHOOSE_ANOTHER_METHOD");
+        visit.open("#/orders?stage=DELAYED");
+        assertThat(visit.row(order.substring(28)).textContent())
+                .contains("Waiting for the customer")
+                .doesNotContain("bank");
 
         door.put(payment + "/method", Map.of("paymentMethod", "pm_card_visa")).expect(202);
 
@@ -194,6 +198,57 @@ class StripeShopIT {
     }
 
     @Test
+    void the_checkout_page_charges_only_what_it_shows_and_always_offers_a_way_to_continue() throws IOException {
+        setPrices("20.00");
+        String buyer = register("buyer@example.com");
+        try (var page = checkout.open(
+                visit.page().context(),
+                door.pageOf("").resolve("/"),
+                system.stripe().uri(),
+                "mistyped")) {
+            page.getByText("We do not know the user ID mistyped").waitFor();
+            page.getByLabel("User ID").fill(buyer);
+            CheckoutPage.click(page, "Continue");
+            page.getByLabel("Article").selectOption("TEA, EUR 20.00");
+
+            setPrices("21.00");
+            CheckoutPage.click(page, "Pay");
+            page.getByText("TEA is no longer sold at that price").waitFor();
+
+            Visit.loseNextResponse(page, "**/orders");
+            CheckoutPage.click(page, "Pay");
+            page.getByText("your order may have been placed").waitFor();
+            assertThat(page.getByLabel("Article").isDisabled()).isTrue();
+            assertThat(page.getByLabel("Payment method").isHidden()).isTrue();
+            page.reload();
+            page.getByText("your order may have been placed").waitFor();
+            assertThat(page.getByLabel("Article").inputValue()).isEqualTo("TEA, EUR 21.00");
+            CheckoutPage.click(page, "Try again");
+            orders.add(CheckoutPage.confirmedOrder(page));
+            assertThat(door.read("/orders?userId=" + buyer).findValuesAsText("id"))
+                    .containsExactly(orders.getLast());
+
+            CheckoutPage.pay(page, "Card with insufficient funds");
+            page.getByText("Your card has insufficient funds").waitFor();
+            orders.add(door.read("/orders?userId=" + buyer).at("/items/0/id").asText());
+            door.post("/orders/" + orders.getLast() + "/cancel").expect(202);
+            page.reload();
+            page.getByText(Pattern.compile("is cancelled\\. (You|Our staff) cancelled it"))
+                    .waitFor();
+        } finally {
+            door.delete("/prices?sku=TEA").expect(204);
+            door.delete("/prices?sku=MUG").expect(204);
+        }
+    }
+
+    private void setPrices(String amount) throws IOException {
+        var prices = Stream.of("MUG", "TEA")
+                .map(sku -> Map.of("sku", sku, "price", Map.of("amount", amount, "currency", "EUR")))
+                .toList();
+        door.post("/prices", Map.of("prices", prices)).expect(204);
+    }
+
+    @Test
     void a_free_order_is_confirmed_fulfilled_and_cancelled_without_a_payment() throws IOException {
         String order = door.post("/orders", Orders.order(user, "SAMPLE", 1, "0.00", "pm_card_visa"))
                 .expect(202)
@@ -218,6 +273,7 @@ class StripeShopIT {
         door.post("/orders/" + order + "/cancel").expect(202);
         decide(payment(order, "/status", "REFUNDED"), "/refunds/0/reference", false);
 
+        visit.sees("Cancelled, refund failed");
         visit.act("Mark as repaid");
 
         visit.sees("order-payment", "Repaid another way");
@@ -273,18 +329,24 @@ class StripeShopIT {
         ends(order, "Confirmed", CONFIRMED);
         visit.act("Refund", "7,50");
         String payment = payment(order, "/refunds/0/status", "SUCCEEDED");
-        door.post(payment + "/refunds", Map.of("amount", Map.of("amount", "12.51", "currency", "EUR")))
+        var tooMuch = Map.of("amount", Map.of("amount", "12.51", "currency", "EUR"));
+        door.post(payment + "/refunds", tooMuch, Map.of("Idempotency-Key", "too-much"))
                 .expect(409);
 
         decide(payment, "/refunds/0/reference", false);
         visit.open("#/waiting");
         visit.row("A refund failed").locator("a[href$='%s']".formatted(order)).click();
+        visit.sees("order-state", "Refund failed");
         visit.act("Retry");
         payment(order, "/refunds/1/status", "SUCCEEDED");
         door.post("/orders/" + order + "/cancel").expect(202);
 
         payment(order, "/refunds/2/amount/amount", "12.50");
         ends(order, "Cancelled", CONFIRMED, REFUNDED, "Your refund has not arrived", REFUNDED, CANCELLED);
+        assertThat(visit.page()
+                        .locator("li:has(strong:text-is('Order confirmed')) button:text-is('Send again')")
+                        .count())
+                .isZero();
         visit.sees("Payment refunded");
         visit.sees("order-payment", Pattern.compile("pi_\\w+Refunded"));
         visit.screenshot("refunds");

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 
 /** Somebody who looks at the page in a browser of their own. Whatever the browser complains of is noted. */
@@ -110,6 +111,19 @@ final class Visit implements AutoCloseable {
         }
         inDialog(action).click();
         assertThat(page.locator("dialog")).hasCount(0);
+    }
+
+    /** Lets the next request to a URL take effect, but cuts the connection before its response. */
+    static void loseNextResponse(Page page, String urlPattern) {
+        var isLost = new AtomicBoolean();
+        page.route(urlPattern, route -> {
+            if (route.request().method().equals("POST") && isLost.compareAndSet(false, true)) {
+                route.fetch();
+                route.abort();
+            } else {
+                route.resume();
+            }
+        });
     }
 
     /** Returns a node of the saga map. */
