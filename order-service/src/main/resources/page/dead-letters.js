@@ -31,11 +31,11 @@ function withAddedServices(letters, status) {
 /** The heartbeats of an added service have only the number of its dead letters. */
 function parkedInAddedServices(status) {
   const services = status.latest().services.filter((it) => it.foreign && it.parked > 0);
-  return services.length > 0 && card("In added services", h("ul", {class: "rows"}, services.map(({name, parked, console}) =>
+  return services.length > 0 && card("In added services", h("ul", {class: "rows"}, services.map(({name, parked, console, isConsoleOpen}) =>
     h("li", {class: "wrapping", "data-key": name},
       h("div", null, h("strong", null, `${plural(parked, "dead letter")} parked in ${name}`),
-        detail(console ? "Repair them in its console, or with ./warren dead-letters." : "To see them, run ./warren dead-letters list.")),
-      console && h("a", {class: "button", href: `${console}/#/dead-letters`}, "Open its console")))));
+        detail(isConsoleOpen ? "Repair them in its console, or with ./warren dead-letters." : "To see them, run ./warren dead-letters list.")),
+      isConsoleOpen && h("a", {class: "button", href: `${console}/#/dead-letters`}, "Open its console")))));
 }
 
 export const allDeadLettersView = ({parameters, status}) => deadLettersView(withAddedServices(source(status).deadLetters, status), {

@@ -25,8 +25,8 @@ export function orderFailures(status, id) {
     return {letters: found.deadLetters ?? found.items ?? [], waiting: found.waiting ?? [], warnings: (found.warnings ?? []).map((it) => `${name}: ${it}`)};
   }
 
-  function failuresOf({name, foreign, console}, {letters, waiting}) {
-    const inConsole = (path, parameters) => `${console}/#/${path}?${query(parameters)}`;
+  function failuresOf({name, foreign, console, isConsoleOpen}, {letters, waiting}) {
+    const inConsole = (path, parameters) => isConsoleOpen && `${console}/#/${path}?${query(parameters)}`;
     return [
       ...letters.filter((it) => it.status === "PARKED").map((it) => ({
         ...it, time: it.lastFailedAt, service: name, isParked: true,

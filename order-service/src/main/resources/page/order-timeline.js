@@ -71,4 +71,4 @@ function answer(type, {approver, code}, {status, refusalCode, approvers}) {
 const failure = ({isParked, service, reason, time, href}) => h("div", {class: "failure"}, notice(isParked ? "bad" : "warn",
   h("strong", null, isParked ? `Parked in ${service}` : `${service} retries it ${relative(time)}`),
   h("p", {class: "cause"}, brief(reason.replace(/^Attempt \d+ in .+? has failed: /, ""))),
-  h("a", {href}, isParked ? "Repair it" : "Open the retry")));
+  href ? h("a", {href}, isParked ? "Repair it" : "Open the retry") : isParked && "Repair it with ./warren dead-letters."));

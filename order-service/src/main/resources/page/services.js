@@ -124,11 +124,11 @@ function serviceCard(service) {
   ], state));
 }
 
-const addedLetters = ({parked, console}) => [
+const addedLetters = ({parked, console, isConsoleOpen}) => [
   parked !== undefined && facts([["Dead letters", parked > 0 ? `${number(parked)} parked` : "0"]]),
   h("div", {class: "padded ruled"}, detail([
     parked === undefined && "Its heartbeats do not count failed messages. ",
-    console ? ["Repair them in ", h("a", {href: `${console}/#/dead-letters`}, "its console"), ", or with ./warren dead-letters."] : "To see them, run ./warren dead-letters list.",
+    isConsoleOpen ? ["Repair them in ", h("a", {href: `${console}/#/dead-letters`}, "its console"), ", or with ./warren dead-letters."] : "To see them, run ./warren dead-letters list.",
   ])),
 ];
 

@@ -22,10 +22,11 @@ const verifiesTokens = new Map();
 /**
  * A status is {waiting, paused, services, provider, isSimulated, problem}. A service is {name, foreign, instances, parked, isPaused}, with
  * `missing` if it has vanished without deregistering, and a `queue` if it has registered consumed events. A foreign service lacks
- * the shop's routes for metrics and dead letters, and can have the URL of its `console`. Its `parked` is undefined if its
+ * the shop's routes for metrics and dead letters, and can have the URL of its `console`, which `isConsoleOpen` to a
+ * browser unless the shop is secured. Its `parked` is undefined if its
  * heartbeats do not report it. Each instance has a `health` in words, and can have a list of what is `unreachable`.
  */
-export function watchStatus({isStaff, isOperator}, onChange) {
+export function watchStatus({isStaff, isOperator, secured}, onChange) {
   const names = new Set(SERVICES);
   let latest = {waiting: [], paused: [], services: []};
   let known = [];
@@ -49,7 +50,7 @@ export function watchStatus({isStaff, isOperator}, onChange) {
         const missing = own.length === 0 && vanished.data.find((it) => it.name === name);
         const {deadLetters, console, queue} = missing || (known.find((it) => it.name === name) ?? {});
         return {
-          name, console, queue, foreign: !names.has(name), instances: own, missing,
+          name, console, isConsoleOpen: Boolean(console) && !secured, queue, foreign: !names.has(name), instances: own, missing,
           parked: names.has(name) ? Math.max(0, ...own.map((it) => it.parked ?? 0)) : deadLetters ?? undefined, isPaused: own.some((it) => it.isPaused),
         };
       }),

@@ -39,13 +39,13 @@ export const missingInWords = (missing) => (missing.length === 0 ? null
   : `The trace may be incomplete because these services did not respond: ${[...new Set(missing.map((it) => it.service))].join(", ")}.`);
 
 /**
- * Whether a span's parent is gone, as after a restart of the service that kept it. The parent of the first span can be
- * in the caller, and the commit of a batch can belong to another trace.
+ * Whether a span's parent is gone, as after a restart of the service that kept it. The parent of the first request can be
+ * in its caller, and the commit of a batch can belong to another trace.
  */
 export function hasLostSpans({traceId, spans}) {
   const ids = new Set(spans.map((it) => it.spanId));
-  const [, ...later] = spans.filter((it) => it.traceId === traceId).sort((a, b) => epochMillis(a.startedAt) - epochMillis(b.startedAt));
-  return later.some((it) => it.parentSpanId && !ids.has(it.parentSpanId));
+  const own = spans.filter((it) => it.traceId === traceId).sort((a, b) => epochMillis(a.startedAt) - epochMillis(b.startedAt));
+  return own.some((it, index) => it.parentSpanId && !ids.has(it.parentSpanId) && !(index === 0 && it.kind === "SERVER"));
 }
 
 const LOST = "Some spans are missing. Services keep spans only in memory, so a restart or newer traces remove them.";

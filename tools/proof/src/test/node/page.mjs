@@ -325,10 +325,10 @@ test("an alert names a broker that is down and each injected fault", () => {
   assert.match(injectedFaults({ declineRate: 1, failureRate: 0.07, latency: "2000ms" }).join(), /declines 100% .*fails 7% .*by 2 s$/);
 });
 
-test("a trace has lost spans if any but its first has no parent", () => {
+test("a trace has lost spans if any but its first request has no parent", () => {
   const span = (spanId, parentSpanId, traceId = "t") => ({ traceId, spanId, parentSpanId, startedAt: `2026-01-01T00:00:0${spanId}Z` });
-  const whole = [span("2", "1"), span("1", "the caller's"), span("3", "2"), span("4", "9", "of a batch")];
-  assert.deepEqual([whole, whole.slice(1)].map((spans) => hasLostSpans({ traceId: "t", spans })), [false, true]);
+  const whole = [span("2", "1"), { ...span("1", "the caller's"), kind: "SERVER" }, span("3", "2"), span("4", "9", "of a batch")];
+  assert.deepEqual([whole, whole.slice(1), whole.slice(2)].map((spans) => hasLostSpans({ traceId: "t", spans })), [false, true, true]);
 });
 
 test("the dead letters of all services are paged together, and a service that does not answer is named", async () => {

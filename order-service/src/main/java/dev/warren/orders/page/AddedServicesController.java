@@ -7,6 +7,7 @@ import dev.warren.edge.problem.Codes;
 import dev.warren.edge.problem.Ids;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Roles;
+import dev.warren.edge.security.SecuritySettings;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.registry.Instance;
 import io.micronaut.core.annotation.Introspected;
@@ -33,7 +34,7 @@ import reactor.core.publisher.Mono;
 
 /**
  * Reports the failed events and the queues of services without the shop's routes. Their consoles get no token, so they
- * answer only if they run on this machine.
+ * answer only if they run on this machine, and in a secured shop only to a signed request.
  */
 @Hidden
 @Controller("/page/api/added")
@@ -47,13 +48,16 @@ class AddedServicesController {
     private final Addresses addresses;
     private final Messaging messaging;
     private final HttpClient client;
+    private final Optional<SecuritySettings> security;
 
     AddedServicesController(
             LiveInstances instances,
             KnownServices known,
             Addresses addresses,
             Messaging messaging,
-            @Client("gateway") HttpClient client) {
+            @Client("gateway") HttpClient client,
+            Optional<SecuritySettings> security) {
+        this.security = security;
         this.instances = instances;
         this.known = known;
         this.addresses = addresses;
@@ -103,7 +107,9 @@ class AddedServicesController {
 
     private Mono<JsonNode> read(String name, String path) {
         URI console = consoleOf(name).orElseThrow(() -> ProblemException.notFound("console of the service", name));
-        return Mono.from(client.retrieve(HttpRequest.GET(console + "/api/" + path), JsonNode.class))
+        var request = HttpRequest.GET(console + "/api/" + path);
+        security.flatMap(it -> it.sign("console:" + path)).ifPresent(it -> request.header("X-Warren-Signature", it));
+        return Mono.from(client.retrieve(request, JsonNode.class))
                 .timeout(TIMEOUT)
                 .onErrorMap(failure -> new ProblemException(
                         HttpStatus.SERVICE_UNAVAILABLE,

@@ -18,7 +18,17 @@ final class CheckoutPage implements AutoCloseable {
             Path.of("../../examples/checkout").toAbsolutePath().normalize(),
             SimpleFileServer.OutputLevel.NONE);
 
+    private volatile byte[] config = {};
+
     CheckoutPage() {
+        // Not Playwright's routing, which would answer the CORS preflight requests itself.
+        server.createContext("/config.js", exchange -> {
+            try (exchange) {
+                exchange.getResponseHeaders().set("Content-Type", "text/javascript");
+                exchange.sendResponseHeaders(200, config.length);
+                exchange.getResponseBody().write(config);
+            }
+        });
         server.start();
     }
 
@@ -28,16 +38,8 @@ final class CheckoutPage implements AutoCloseable {
 
     /** Opens the page with a {@code config.js} for these servers, and signs in. */
     Page open(BrowserContext browser, URI api, URI stripe, String user) {
-        byte[] config = """
+        config = """
                 export const API = "http://%s", STRIPE_JS = "%s/stripe.js", PUBLISHABLE_KEY = "pk_test_standin";""".formatted(api.getAuthority(), stripe).getBytes(StandardCharsets.UTF_8);
-        // Not Playwright's routing, which would answer the CORS preflight requests itself.
-        server.createContext("/config.js", exchange -> {
-            try (exchange) {
-                exchange.getResponseHeaders().set("Content-Type", "text/javascript");
-                exchange.sendResponseHeaders(200, config.length);
-                exchange.getResponseBody().write(config);
-            }
-        });
         Page page = browser.newPage();
         page.navigate(origin());
         page.getByLabel("User ID").fill(user);

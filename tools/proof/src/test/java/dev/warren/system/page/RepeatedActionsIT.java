@@ -56,8 +56,8 @@ class RepeatedActionsIT {
     void a_note_and_an_email_are_made_once_although_their_responses_are_lost() throws IOException {
         String order = openPaidOrder();
 
-        actAfterLostResponse("**/notes", "Add note", "Called");
-        actAfterLostResponse("**/resend", "Send again");
+        actAfterLostResponse("/notes", "Add note", "Called");
+        actAfterLostResponse("/resend", "Send again");
 
         assertThat(shop.read("/users/" + user + "/notes").get("items")).hasSize(1);
         assertThat(shop.read("/notifications?orderId=" + order).get("items")).hasSize(2);
@@ -67,7 +67,7 @@ class RepeatedActionsIT {
     void a_refund_is_made_once_although_its_response_is_lost_and_an_equal_one_can_follow() throws IOException {
         String order = openPaidOrder();
 
-        actAfterLostResponse("**/refunds", "Refund", "2.50");
+        actAfterLostResponse("/refunds", "Refund", "2.50");
         assertThat(refunds(order)).containsExactly("2.50");
 
         visit.sees("order-payment", "Paid after refunds: 22.50 EUR");
@@ -145,7 +145,7 @@ class RepeatedActionsIT {
     void the_tour_takes_each_step_once_outlasts_a_reset_and_tidies_up_when_it_is_left() throws IOException {
         visit.open("#/live");
         visit.button("Start the tour").dblclick();
-        Visit.loseNextResponse(visit.page(), "**/orders");
+        Visit.loseNextResponse(visit.page(), "/orders");
         visit.button("Place three orders").dblclick();
         visit.sees("tour", "It is unknown whether the action was carried out");
         visit.button("Place three orders").click();
@@ -174,8 +174,8 @@ class RepeatedActionsIT {
                 .allMatch(it -> it.asBoolean()));
     }
 
-    private void actAfterLostResponse(String url, String action, String... typed) {
-        Visit.loseNextResponse(visit.page(), url);
+    private void actAfterLostResponse(String path, String action, String... typed) {
+        Visit.loseNextResponse(visit.page(), path);
         visit.button(action).click();
         for (String text : typed) {
             visit.dialog().locator("input").fill(text);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.microsoft.playwright.Route;
 import dev.warren.local.ReceivedMail;
 import dev.warren.local.stripe.StripeBooks;
 import dev.warren.local.stripe.StripeGate;
@@ -58,6 +59,7 @@ class StripeShopIT {
     private Edge door;
     private String user;
     private String leftAlone;
+    private String traceBeforeRestart;
 
     @AutoClose
     private Visit visit;
@@ -83,6 +85,7 @@ class StripeShopIT {
     void start(Rig rig) throws IOException {
         system = rig;
         door = rig.edge("order-service");
+        traceBeforeRestart = traceOfNewOrder();
         var environment = new HashMap<>(StripeStandIn.environment(rig.stripe().uri()));
         environment.put("EDGE_CORS_ALLOWED_ORIGINS", checkout.origin());
         environment.put("ORDERS_RETURN_URLS", checkout.origin());
@@ -133,6 +136,29 @@ class StripeShopIT {
                 .filteredOn(it -> it.which().equals(order))
                 .isNotEmpty()
                 .allMatch(WaitingOrder::explains);
+    }
+
+    private String traceOfNewOrder() throws IOException {
+        String buyer = door.post("/users", Orders.user("Ada", "traced@example.com", "100.00"))
+                .expect(201)
+                .get("id")
+                .asText();
+        String order = door.post("/orders", Orders.order(buyer, "TEA", 1, "20.00", "pm_card_visa"))
+                .expect(202)
+                .get("id")
+                .asText();
+        await().atMost(AT_MOST)
+                .until(() -> !door.read("/notifications?orderId=" + order)
+                        .get("items")
+                        .isEmpty());
+        return door.read("/orders/" + order + "/events").at("/items/0/traceId").asText();
+    }
+
+    @Test
+    void a_trace_says_that_the_spans_of_restarted_services_are_missing() {
+        visit.open("#/traces/" + traceBeforeRestart);
+
+        visit.sees("Some spans are missing");
     }
 
     @Test
@@ -215,12 +241,17 @@ class StripeShopIT {
             CheckoutPage.click(page, "Pay");
             page.getByText("TEA is no longer sold at that price").waitFor();
 
-            Visit.loseNextResponse(page, "**/orders");
+            Visit.loseNextResponse(page, "/orders");
             CheckoutPage.click(page, "Pay");
             page.getByText("your order may have been placed").waitFor();
             assertThat(page.getByLabel("Article").isDisabled()).isTrue();
             assertThat(page.getByLabel("Payment method").isHidden()).isTrue();
-            page.reload();
+            var expired = new Route.FulfillOptions().setStatus(401).setBody("{}");
+            page.route("**/orders", route -> route.fulfill(expired));
+            CheckoutPage.click(page, "Try again");
+            page.getByText("Sign in to continue").waitFor();
+            page.unrouteAll();
+            CheckoutPage.click(page, "Continue");
             page.getByText("your order may have been placed").waitFor();
             assertThat(page.getByLabel("Article").inputValue()).isEqualTo("TEA, EUR 21.00");
             CheckoutPage.click(page, "Try again");

@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 
 /** Somebody who looks at the page in a browser of their own. Whatever the browser complains of is noted. */
@@ -113,17 +112,19 @@ final class Visit implements AutoCloseable {
         assertThat(page.locator("dialog")).hasCount(0);
     }
 
-    /** Lets the next request to a URL take effect, but cuts the connection before its response. */
-    static void loseNextResponse(Page page, String urlPattern) {
-        var isLost = new AtomicBoolean();
-        page.route(urlPattern, route -> {
-            if (route.request().method().equals("POST") && isLost.compareAndSet(false, true)) {
-                route.fetch();
-                route.abort();
-            } else {
-                route.resume();
-            }
-        });
+    /** Lets the next POST to a path with that ending take effect, but fails it as a cut connection does. */
+    static void loseNextResponse(Page page, String pathEnding) {
+        // Not Playwright's routing, which mangles the name Idempotency-Key in a Turkish locale.
+        page.evaluate("""
+                ending => {
+                  const real = fetch;
+                  window.fetch = async (url, options) => {
+                    if (options.method !== "POST" || !String(url).endsWith(ending)) return real(url, options);
+                    window.fetch = real;
+                    await real(url, options);
+                    throw new TypeError("Failed to fetch");
+                  };
+                }""", pathEnding);
     }
 
     /** Returns a node of the saga map. */
