@@ -1076,6 +1076,15 @@ operations:
       amqp:
         ack: true
         bindingVersion: 0.3.0
+  user-service.hears.order.confirmed.v1:
+    action: receive
+    channel:
+      $ref: "#/channels/order.confirmed.v1"
+    summary: user-service consumes this event from the queue user-service.events.
+    bindings:
+      amqp:
+        ack: true
+        bindingVersion: 0.3.0
   user-service.hears.order.placed.v1:
     action: receive
     channel:
@@ -1371,6 +1380,15 @@ operations:
       amqp:
         ack: true
         bindingVersion: 0.3.0
+  notification-service.hears.payment.refund-cancelled.v1:
+    action: receive
+    channel:
+      $ref: "#/channels/payment.refund-cancelled.v1"
+    summary: notification-service consumes this event from the queue notification-service.events.
+    bindings:
+      amqp:
+        ack: true
+        bindingVersion: 0.3.0
   notification-service.hears.payment.refund-failed.v1:
     action: receive
     channel:
@@ -1599,7 +1617,7 @@ components:
     user.credit-limit-changed.v1:
       name: user.credit-limit-changed.v1
       title: Credit limit changed
-      summary: A user's credit limit changed.
+      summary: "A user's credit limit was set, changed or removed."
       contentType: application/json
       traits:
         - $ref: "#/components/messageTraits/event"
@@ -1634,7 +1652,7 @@ components:
     user.credit-reserved.v1:
       name: user.credit-reserved.v1
       title: Credit reserved
-      summary: Part of the user's credit was reserved for an order.
+      summary: "Part of the user's credit was reserved for an order, until the order is confirmed or cancelled."
       contentType: application/json
       traits:
         - $ref: "#/components/messageTraits/event"
@@ -2275,6 +2293,7 @@ components:
               documents:
                 openapi: /openapi
               paused: false
+              checksTokens: true
             deadLetters: 0
     registry.left.v1:
       name: registry.left.v1
@@ -2885,7 +2904,7 @@ components:
           $ref: "#/components/schemas/email"
     user.credit-limit-changed.v1:
       title: Credit limit changed
-      description: A user's credit limit changed.
+      description: "A user's credit limit was set, changed or removed."
       type: object
       required:
         - userId
@@ -2896,9 +2915,12 @@ components:
           allOf:
             - $ref: "#/components/schemas/userId"
         creditLimit:
-          description: The maximum amount that can be reserved for the user's orders.
+          description: "The maximum total of the user's unpaid orders, or zero if the user has no limit."
           allOf:
             - $ref: "#/components/schemas/money"
+        unlimited:
+          type: boolean
+          description: True if the user has no limit. Otherwise absent.
     user.erased.v1:
       title: User erased
       description: A user's personal data was erased. Every consumer that stores a copy must delete it.
@@ -2912,7 +2934,7 @@ components:
             - $ref: "#/components/schemas/userId"
     user.credit-reserved.v1:
       title: Credit reserved
-      description: Part of the user's credit was reserved for an order.
+      description: "Part of the user's credit was reserved for an order, until the order is confirmed or cancelled."
       type: object
       required:
         - orderId
@@ -2933,7 +2955,7 @@ components:
             - $ref: "#/components/schemas/positiveMoney"
         waived:
           type: boolean
-          description: "True if the shop runs without credit limits, so that nothing counts against a limit. Otherwise absent."
+          description: "True if the user has no limit or the shop runs without credit limits, so that nothing counts against a limit. Otherwise absent."
     user.credit-released.v1:
       title: Credit released
       description: The credit for a cancelled order was released and is available again.
@@ -2952,7 +2974,7 @@ components:
           allOf:
             - $ref: "#/components/schemas/userId"
         amount:
-          description: "The released amount, or zero if none had been reserved."
+          description: "The released amount, or zero if the order held none, as after its payment."
           allOf:
             - $ref: "#/components/schemas/money"
     user.credit-refused.v1:
@@ -3979,6 +4001,9 @@ components:
             paused:
               type: boolean
               description: "Whether an operator has paused the instance's decider. If absent, it is not paused."
+            checksTokens:
+              type: boolean
+              description: "Whether the instance verifies the token of each request that needs one. If absent, it does not."
     registry.left.v1:
       title: Left
       description: An instance of a service is stopping. Do not send it further requests.
@@ -4033,17 +4058,20 @@ components:
             - available
           properties:
             limit:
-              description: The maximum amount that can be reserved for the user's orders.
+              description: "The maximum total of the user's unpaid orders, or zero if the user has no limit."
               allOf:
                 - $ref: "#/components/schemas/money"
             reserved:
-              description: The amount that is reserved for open orders or spent by confirmed orders.
+              description: The amount that is reserved for unpaid orders.
               allOf:
                 - $ref: "#/components/schemas/money"
             available:
-              description: The amount that remains for new orders.
+              description: "The amount that remains for new orders, or zero if the user has no limit."
               allOf:
                 - $ref: "#/components/schemas/money"
+            unlimited:
+              type: boolean
+              description: True if the user has no limit. Otherwise absent.
     user.search.v1.question:
       title: User search request
       description: Searches for users by email address or name.

@@ -495,12 +495,12 @@ paths:
   /events:
     get:
       summary: Streams the events of all services as server-sent events.
-      description: "Streams the events of all services as server-sent events. Personal data is omitted. The `event` field is the event type, and `data` is the CloudEvent in structured JSON. Customers receive only the events of their own orders. A client that reconnects with `Last-Event-ID` receives the events it missed. The feed also sends the control events `reset`, `closing` and `live`, which have no id."
+      description: "Streams the events of all services as server-sent events. Personal data is omitted. The `event` field is the event type, and `data` is the CloudEvent in structured JSON. Customers receive only the shop's own events about them. A client that reconnects with `Last-Event-ID` receives the events it missed. The feed also sends the control events `reset`, `closing` and `live`, which have no id, and `position`."
       operationId: events
       parameters:
         - name: types
           in: query
-          description: "a comma-separated list of event types: `order.placed.v1` for one version, `order.placed` for all versions, or a wildcard such as `order.*`"
+          description: "a comma-separated list of event types: `order.placed.v2` for one version, `order.placed` for all versions, or a wildcard such as `order.*`. An entry that can match no new event is refused"
           schema:
             type: string
         - name: subject
@@ -529,10 +529,10 @@ paths:
             type: string
         - name: positions
           in: query
-          description: "whether to send the control event `position`, whose id is a place to resume from, at the start and as each heartbeat. Use it with a client that takes an id only from an event with data"
+          description: "whether to send the control event `position`, whose id is a place to resume from, at the start and as each heartbeat. With false, the id comes in a message without data, which some clients ignore"
           schema:
             type: boolean
-            default: false
+            default: true
       responses:
         "200":
           description: The event stream. It stays open until either side closes it or the token expires.
@@ -995,13 +995,17 @@ paths:
   /notifications/{id}/resend:
     post:
       summary: Resends an email to the user's current address.
-      description: Resends an email to the user's current address. The copy is recorded as a new notification.
+      description: "Resends an email to the user's current address. The copy is recorded as a new notification. If the caller has already resent this email with the same `Idempotency-Key`, nothing is sent."
       operationId: resendMail
       parameters:
+        - $ref: "#/components/parameters/Idempotency-Key"
         - $ref: "#/components/parameters/id"
       responses:
         "202":
           description: The email is queued for sending.
+          headers:
+            Idempotent-Replayed:
+              $ref: "#/components/headers/Idempotent-Replayed"
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -1326,7 +1330,7 @@ paths:
             type: string
         - name: types
           in: query
-          description: "a comma-separated list of event types: `order.placed.v1` for one version, `order.placed` for all versions, or a wildcard such as `order.*`"
+          description: "a comma-separated list of event types: `order.placed.v2` for one version, `order.placed` for all versions, or a wildcard such as `order.*`. An entry that can match no new event is refused"
           schema:
             type: string
         - name: subject
@@ -2875,8 +2879,8 @@ paths:
       tags:
         - Users
     post:
-      summary: Registers a user with a credit limit.
-      description: Registers a user with a credit limit. Requests from one caller with the same idempotency key register at most one user.
+      summary: "Registers a user, with or without a credit limit."
+      description: "Registers a user, with or without a credit limit. Requests from one caller with the same idempotency key register at most one user."
       operationId: registerUser
       parameters:
         - $ref: "#/components/parameters/Idempotency-Key"
@@ -2996,7 +3000,7 @@ paths:
         - Users
     delete:
       summary: Erases a user's personal data in all services.
-      description: Erases a user's personal data in all services. The account remains without personal data. Repeating the request has no further effect.
+      description: "Erases a user's personal data in all services. The account remains without personal data. Repeating the request has no further effect. Customers cannot erase themselves while an order, a refund or a dispute is open."
       operationId: eraseUser
       parameters:
         - $ref: "#/components/parameters/If-Match"
@@ -3014,6 +3018,12 @@ paths:
           $ref: "#/components/responses/NotFound"
         "406":
           $ref: "#/components/responses/NotAcceptable"
+        "409":
+          description: "The caller is the customer, and has an open order, refund or dispute."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "412":
           description: The resource has changed and no longer matches If-Match. Read it again.
           content:
@@ -3110,7 +3120,7 @@ paths:
   /users/{id}/credit-limit:
     put:
       summary: Sets a user's credit limit.
-      description: Sets a user's credit limit. A limit below the reserved amount leaves existing reservations in place but allows no new ones.
+      description: Sets a user's credit limit. A limit below the reserved amount leaves existing reservations in place but allows no new ones. Orders that were placed without a limit do not count against it.
       operationId: changeCreditLimit
       parameters:
         - $ref: "#/components/parameters/If-Match"
@@ -3180,6 +3190,62 @@ paths:
             - operator
       tags:
         - Users
+    delete:
+      summary: Removes a user's credit limit.
+      description: Removes a user's credit limit. Existing reservations stay until their orders are paid or cancelled.
+      operationId: removeCreditLimit
+      parameters:
+        - $ref: "#/components/parameters/If-Match"
+        - $ref: "#/components/parameters/id"
+      responses:
+        "200":
+          description: The updated user.
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/UserView"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "406":
+          $ref: "#/components/responses/NotAcceptable"
+        "410":
+          description: The user was erased.
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "412":
+          description: The resource has changed and no longer matches If-Match. Read it again.
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "431":
+          $ref: "#/components/responses/HeadersTooLarge"
+        "500":
+          $ref: "#/components/responses/Internal"
+        "502":
+          $ref: "#/components/responses/BadGateway"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+        "504":
+          $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - operator
+      tags:
+        - Users
   /users/{id}/notes:
     get:
       summary: Lists the support notes on all of a user's orders.
@@ -3226,9 +3292,10 @@ paths:
         - Users
     post:
       summary: Adds a support note to one of the user's orders.
-      description: Adds a support note to one of the user's orders. The note is deleted when the user is erased.
+      description: Adds a support note to one of the user's orders. The note is deleted when the user is erased. Requests from one caller with the same idempotency key add at most one note.
       operationId: addNote
       parameters:
+        - $ref: "#/components/parameters/Idempotency-Key"
         - $ref: "#/components/parameters/id"
       requestBody:
         content:
@@ -3239,6 +3306,9 @@ paths:
       responses:
         "201":
           description: The note is saved.
+          headers:
+            Idempotent-Replayed:
+              $ref: "#/components/headers/Idempotent-Replayed"
           content:
             application/json:
               schema:
@@ -3257,6 +3327,12 @@ paths:
           $ref: "#/components/responses/BodyTooLarge"
         "415":
           $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          description: The idempotency key was already used for a different request.
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "429":
           $ref: "#/components/responses/TooManyRequests"
         "431":
@@ -4235,6 +4311,7 @@ components:
         - reason
         - sentAt
         - updatedAt
+        - resendable
       type: object
       properties:
         id:
@@ -4271,6 +4348,9 @@ components:
           type: string
           description: when the notification entered its current status
           format: date-time
+        resendable:
+          type: boolean
+          description: whether staff can resend the email now
       description: A notification to a customer. It contains no name or email address.
       examples:
         - id: 019b2f51-0b52-7d18-a6c4-2e8f0b7d5a91
@@ -5451,6 +5531,9 @@ components:
         ready:
           type: boolean
           description: Whether the instance is ready to receive requests. The default is true.
+        checksTokens:
+          type: boolean
+          description: "Whether the instance verifies the token of each request that needs one. The default is false, so that a secured shop forwards only an operator's requests to it."
         renewSeconds:
           maximum: 20
           minimum: 1
@@ -5820,37 +5903,6 @@ components:
           items:
             $ref: "#/components/schemas/Trace.Link"
       description: One span.
-    UserLookup.Credit:
-      required:
-        - limit
-        - reserved
-        - available
-      type: object
-      properties:
-        limit:
-          $ref: "#/components/schemas/Money"
-        reserved:
-          $ref: "#/components/schemas/Money"
-        available:
-          $ref: "#/components/schemas/Money"
-    UserLookup.Found:
-      required:
-        - id
-        - name
-        - email
-        - credit
-      type: object
-      properties:
-        id:
-          type: string
-          format: uuid
-          pattern: "^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$"
-        name:
-          type: string
-        email:
-          type: string
-        credit:
-          $ref: "#/components/schemas/UserLookup.Credit"
     UserOrders:
       required:
         - user
@@ -5861,7 +5913,7 @@ components:
       properties:
         user:
           oneOf:
-            - $ref: "#/components/schemas/UserLookup.Found"
+            - $ref: "#/components/schemas/UserOrders.User"
             - type: "null"
         degraded:
           type: boolean
@@ -5923,6 +5975,42 @@ components:
               updatedAt: "2026-01-31T12:00:00.123Z"
               fulfilledAt: null
           nextCursor: null
+    UserOrders.Credit:
+      required:
+        - limit
+        - reserved
+        - available
+      type: object
+      properties:
+        limit:
+          oneOf:
+            - $ref: "#/components/schemas/Money"
+            - type: "null"
+        reserved:
+          $ref: "#/components/schemas/Money"
+        available:
+          oneOf:
+            - $ref: "#/components/schemas/Money"
+            - type: "null"
+    UserOrders.User:
+      required:
+        - id
+        - name
+        - email
+        - credit
+      type: object
+      properties:
+        id:
+          type: string
+          format: uuid
+          pattern: "^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$"
+        name:
+          type: string
+        email:
+          type: string
+        credit:
+          $ref: "#/components/schemas/UserOrders.Credit"
+      description: "A user and the user's credit, as `GET /users/{id}` returns them."
     UserPatch:
       minProperties: 1
       type: object
@@ -5982,11 +6070,15 @@ components:
       type: object
       properties:
         limit:
-          $ref: "#/components/schemas/Money"
+          oneOf:
+            - $ref: "#/components/schemas/Money"
+            - type: "null"
         reserved:
           $ref: "#/components/schemas/Money"
         available:
-          $ref: "#/components/schemas/Money"
+          oneOf:
+            - $ref: "#/components/schemas/Money"
+            - type: "null"
     Wait:
       type: string
       description: What an order is waiting for.

@@ -124,12 +124,9 @@ public final class BrokerPart {
         Broker broker = state.broker();
         RabbitAdmin admin = admin(broker).duringStartup();
         admin.createVhost(broker.vhost());
-        FreeOrderBindings.check(
-                admin,
-                broker.vhost(),
-                state.all().stream().map(Service::described).toList());
         String definitions = SystemTopology.definitions(
                 broker.vhost(), state.all().stream().map(Service::described).toList());
+        FreeOrderBindings.check(admin, broker.vhost(), definitions);
         Definitions.importInto(admin, definitions, home::secret);
         return admin.queues(broker.vhost()).size() + " queues";
     }
