@@ -9,7 +9,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param shop null unless the service belongs to a secured shop
  */
-record Access(String readRole, String changeRole, boolean readOnly, @Nullable SecuredShop shop) {
+record Access(
+        String readRole,
+        String changeRole,
+        boolean readOnly,
+        @Nullable SecuredShop shop) {
 
     /** Another site's page cannot send a custom header without the server's consent. */
     static final String CHANGE_HEADER = "X-Warren-Console";

@@ -13,11 +13,11 @@ import dev.warren.messaging.Retries;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.Redrive;
 import java.io.IOException;
-import java.util.Map;
-import java.nio.file.Path;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
@@ -59,7 +59,8 @@ class ConsoleApiIT {
 
     @Test
     void in_a_secured_shop_a_local_request_reads_only_what_the_shop_has_signed(@TempDir Path folder) throws Exception {
-        String file = Files.writeString(folder.resolve("secret"), "the shop's secret\n").toString();
+        String file = Files.writeString(folder.resolve("secret"), "the shop's secret\n")
+                .toString();
         var secret = new ShopSecret(file);
         var variables = Map.of("MICRONAUT_SECURITY_ENABLED", "true", "EDGE_SECURITY_SECRET_FILE", file);
         try (var secured = WarrenConsole.of(() -> bakery.warren, new RecentSpans(file), variables)

@@ -60,8 +60,7 @@ class ShippedBrokerTest {
             }
         });
 
-        assertThat(others)
-                .isSubsetOf(LAUNCHER, "docs/operations/upgrades.md", "CHANGELOG.md", PRODUCTION);
+        assertThat(others).isSubsetOf(LAUNCHER, "docs/operations/upgrades.md", "CHANGELOG.md", PRODUCTION);
     }
 
     @Test
