@@ -37,7 +37,9 @@ const REFUNDS = {
 
 const CUSTOMER_ACTIONS = {AUTHENTICATE: "authenticate", CHOOSE_ANOTHER_METHOD: "choose another card"};
 
-export const paymentBadge = ({status}) => badge(...PAYMENTS[status] ?? [status]);
+/** The status is REFUNDED whenever nothing is left, also if the bank took the money. */
+export const paymentBadge = ({status, disputes}) => (status === "REFUNDED" && disputes.some((it) => it.outcome === "LOST")
+  ? badge("Charged back", "bad") : badge(...PAYMENTS[status] ?? [status]));
 
 export const paymentCard = (payments, order, steps, {isOperator}) => partCard("Payment", payments, ({items: [payment]}) => {
   if (!payment) return blank(Number(order.total.amount) === 0 ? "A free order needs no payment." : "No payment has been requested.");

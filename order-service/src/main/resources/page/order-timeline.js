@@ -19,7 +19,7 @@ export function timelineCard({order, steps, problem, uncovered}, {session, journ
     const elapsed = it.at - steps[0].at;
     const open = () => showEvent({
       type: it.type || it.title, publisher: it.service, consumers: it.type ? consumers.of(it.type) : null, json: it.json,
-      withoutJson: isApproversAnswer(it.type) && !session.isStaff ? "Only staff can read this event." : journal.whyNoJson(it),
+      withoutJson: journal.whyNoJson(it),
       more: [["Time", absolute(it.at)], ["Reason", reason(it, order)]],
     });
     return h("li", {"data-key": it.key, class: it.failures.length ? (it.failures.some((one) => one.isParked) ? "bad" : "warn") : it.tone},

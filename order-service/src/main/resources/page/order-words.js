@@ -65,7 +65,7 @@ function reversalInWords(order) {
   switch (stageOf(order)) {
     case "CONFIRMED": return {state, tone, next: isOnHold(order) ? `${text} The order is not cancelled, but it cannot be shipped.` : text};
     case "FULFILLED": return also("Fulfilled");
-    default: return ["REFUND_FAILED", "DISPUTED"].includes(reversal) ? {...also("Cancelled"), waits: null} : {};
+    default: return ["REFUND_FAILED", "DISPUTED", "CHARGED_BACK"].includes(reversal) ? {...also("Cancelled"), waits: null} : {};
   }
 }
 

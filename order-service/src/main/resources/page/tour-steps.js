@@ -34,11 +34,16 @@ const skipped = (text) => ({ text, holds: false, isSkipped: true });
 
 const ordersOf = (api, ids = []) => Promise.all(ids.map((id) => api.get(`/orders/${id}`)));
 
+/** A secured shop has no stock of the sample articles. */
+const notApproved = ({ items, refusalCode }) => `. The order for ${items[0].sku} was not approved: ${refusalCode}. `
+  + "Make the approver grant such orders, for example by adding stock. Then leave the tour and start it again";
+
 /** How many of the orders are as they should be. */
 async function orders(api, ids, what, isSo) {
   const all = await ordersOf(api, ids);
   const n = all.filter(isSo).length;
-  return { text: `${n} of ${ORDERS} orders ${what}`, holds: n === ORDERS, all };
+  const refused = n < ORDERS && all.find((it) => it.refusalCode);
+  return { text: `${n} of ${ORDERS} orders ${what}${refused ? notApproved(refused) : ""}`, holds: n === ORDERS, all };
 }
 
 async function provider(api, isAway) {

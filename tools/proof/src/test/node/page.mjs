@@ -27,6 +27,7 @@ const { dataOf, reasonOf } = await import("./page-under-test/event-dialog.js");
 const { mayCancel, resendHelps, windowInWords } = await import("./page-under-test/order-actions.js");
 const { inPageWords, openedByLink } = await import("./page-under-test/refusals.js");
 const { injectedFaults, isBrokerDown } = await import("./page-under-test/status.js");
+const { withReversals } = await import("./page-under-test/reversals.js");
 const { withStuckPayments } = await import("./page-under-test/waiting.js");
 const { duration } = await import("./page-under-test/console/format.js");
 
@@ -286,7 +287,14 @@ test("an order says what became of its payment, and is on hold while the shop do
   assert.deepEqual(orders.map(isOnHold), [false, true, true, true, false]);
   for (const shippingHold of ["REFUNDED", "DISPUTED", "UNKNOWN"]) assert.match(orderInWords({ status: "CONFIRMED", shippingHold }).next, /cannot be shipped/);
   assert.equal(orderInWords({ stage: "FULFILLED", reversal: "REFUNDED" }).state, "Fulfilled, refunded");
-  assert.deepEqual(["REFUNDED", "REFUND_FAILED"].map((reversal) => orderInWords({ stage: "SETTLED", reversal }).state), ["Cancelled", "Cancelled, refund failed"]);
+  assert.deepEqual(["REFUNDED", "REFUND_FAILED", "CHARGED_BACK"].map((reversal) => orderInWords({ stage: "SETTLED", reversal }).state),
+    ["Cancelled", "Cancelled, refund failed", "Cancelled, charged back"]);
+});
+
+test("an unknown hold counts only while payment-service does not answer the page either", async () => {
+  const order = { id: "a", status: "CONFIRMED", total: { amount: "1.00" }, shippingHold: "UNKNOWN" };
+  const isHeld = async (result) => isOnHold((await withReversals([order], async () => result))[0]);
+  assert.deepEqual(await Promise.all([{ problem: {} }, { data: { a: "REFUNDED" } }, { data: {} }].map(isHeld)), [true, true, false]);
 });
 
 test("a customer can cancel a confirmed order only within its window, and is shown the deadline", () => {
@@ -467,6 +475,13 @@ test("the tour continues without a tick if its dead letters were discarded or it
     const checks = await STEPS[step].seen(api, { waiting: ["2a"] });
     assert.deepEqual(checks.map((it) => [it.holds, it.isSkipped]), [[false, true]]);
   }
+});
+
+test("the tour names the article and the code of an order that was not approved", async () => {
+  const api = { get: async () => ({ status: "CANCELLED", items: [{ sku: "book" }], refusalCode: "out-of-stock" }) };
+  const [{ text, holds }] = await STEPS[0].seen(api, { good: ["a", "b", "c"] });
+  assert.match(text, /^0 of 3 .* book was not approved: out-of-stock\. .* adding stock/);
+  assert.equal(holds, false);
 });
 
 test("a sample order takes the first current price above zero, from any page of the list", async () => {

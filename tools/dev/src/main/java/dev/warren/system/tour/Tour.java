@@ -120,7 +120,7 @@ public final class Tour {
                                 deadline,
                                 isSoon
                                         ? "The tour waits for the deadline."
-                                        : "To save time, the customer cancels them now. (For a shorter"
+                                        : "To save time, the tour cancels them now. (For a shorter"
                                                 + " deadline, start Warren with ORDERS_PAYMENT_DEADLINE=30s"
                                                 + " ./warren up.)"));
         if (!isSoon) {

@@ -112,8 +112,9 @@ class ApprovalsPageIT {
             assertThat(customer.section("view")).not().containsText(APPROVERS);
             assertThat(customer.section("view")).not().containsText(Pattern.compile("[Rr]equested by"));
         }
-        customer.button("Approval refused").click();
-        assertThat(customer.dialog()).containsText("Only staff can read this event");
+        assertThat(customer.button("Approval refused")).hasCount(0);
+        customer.button("Order cancelled").click();
+        assertThat(customer.dialog()).containsText("Approval refused (sold-out)");
         assertThat(customer.dialog()).not().containsText(APPROVERS);
         assertThat(forbidden).isEmpty();
     }

@@ -27,6 +27,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -404,6 +405,25 @@ class PageIT {
         system.awaitReady();
     }
 
+    /** The broker is shared with other tests, so only the services' reports of it are faked. */
+    @Test
+    void an_unavailable_broker_is_named_and_the_feed_is_not_shown_as_connected() {
+        var health = new Route.FulfillOptions()
+                .setStatus(503)
+                .setContentType("application/json")
+                .setBody("""
+                        {"status": "DOWN", "details": {"messaging": {"details": {"database": "up", "broker": "gone"}}}}""");
+        visit.open("#/live");
+        visit.page().route("**/health", route -> route.fulfill(health));
+        try {
+            visit.sees("alerts", "The broker is unavailable");
+            visit.sees("connection", "No broker");
+        } finally {
+            visit.page().unrouteAll();
+        }
+        visit.sees("connection", "Connected");
+    }
+
     @Test
     void faults_are_injected_into_the_provider_and_reset() {
         visit.open("#provider");
@@ -463,6 +483,8 @@ class PageIT {
             assertThat(guest.page().locator(".latest a")).hasCount(1);
             assertThat(guest.page().locator("main button:not(.events *)"))
                     .hasText(new String[] {"Play animation", "Pause list", "Find"});
+            aCustomerCannotCancelAfterTheWindow(guest, paid);
+            guest.open("#/live");
             guest.sees("connection", "Connected");
             String foreign = place(register(), "pm_card_visa");
             door.post("/orders/" + paid + "/fulfill").expect(202);
@@ -500,6 +522,18 @@ class PageIT {
         return (String) guest.page().evaluate("""
                 path => fetch(path, {headers: {Authorization: `Bearer ${sessionStorage["warren.token"]}`}})
                   .then(it => it.text())""", path);
+    }
+
+    private void aCustomerCannotCancelAfterTheWindow(Visit customer, String order) throws SQLException {
+        try (var database = system.database().connect("order-service")) {
+            Sql.update(
+                    database,
+                    "update orders set confirmed_at = confirmed_at - interval '2 hours' where id = ?",
+                    UUID.fromString(order));
+        }
+        customer.open("#/orders/" + order);
+        customer.sees("order-state", Pattern.compile("You could cancel it until .* Only support can cancel it now"));
+        assertThat(customer.button("Cancel order")).hasCount(0);
     }
 
     private static void customerSeesOnlyTheirOwnEventsAndDetails(Visit guest, String customer, String foreignOrder) {
@@ -565,6 +599,7 @@ class PageIT {
         support.sees("renewal", "Your session has ended");
         support.press("Escape");
         support.isAccessible();
+        support.screenshot("renewal");
         support.page().getByLabel("Token").fill(tokens.support("sam", TOKEN_LIFE));
         support.inDialog("Sign in").click();
 

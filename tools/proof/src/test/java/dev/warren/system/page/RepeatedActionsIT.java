@@ -93,6 +93,33 @@ class RepeatedActionsIT {
     }
 
     @Test
+    void an_operator_learns_that_an_order_was_refunded_just_before_it_would_be_fulfilled() throws IOException {
+        String order = openPaidOrder();
+        visit.button("Mark as fulfilled").click();
+        String payment =
+                shop.read("/payments?orderId=" + order).at("/items/0/id").asText();
+        shop.post("/payments/" + payment + "/refunds", Map.of()).expect(202);
+
+        visit.inDialog("Mark as fulfilled").click();
+
+        assertThat(visit.dialog()).containsText("its whole payment is refunded. Do not ship it");
+        visit.press("Escape");
+        visit.sees("order-state", "cannot be shipped");
+    }
+
+    @Test
+    void sample_orders_that_cannot_be_placed_promise_no_retry() {
+        visit.open("#/live");
+        visit.page().route("**/prices?*", Route::abort);
+
+        visit.button("Place 1").click();
+
+        assertThat(visit.dialog().locator(".notice")).hasText("The shop does not answer.");
+        visit.press("Escape");
+        visit.sees("0 orders placed");
+    }
+
+    @Test
     void the_same_search_is_made_again_and_a_failed_one_keeps_its_field() throws IOException {
         String order = openPaidOrder();
         visit.open("#/orders?q=" + order);
@@ -165,6 +192,7 @@ class RepeatedActionsIT {
             visit.button(action).click();
         }
         visit.sees("tour", "Done: 3 of 3 malformed messages");
+        Object saved = visit.page().evaluate("localStorage['warren.guided-tour']");
         visit.button("Leave the tour").click();
 
         assertThat(visit.button("Start the tour")).isVisible();
@@ -172,6 +200,19 @@ class RepeatedActionsIT {
                 .doesNotContainAnyElementsOf(orders);
         await().until(() -> shop.read("/orders?userId=" + tourist).findValues("settled").stream()
                 .allMatch(it -> it.asBoolean()));
+        discardedDeadLettersGetNoTick(saved);
+    }
+
+    /** Resumes a tour at the step that redrives its dead letters. */
+    private void discardedDeadLettersGetNoTick(Object savedTour) {
+        visit.page()
+                .evaluate(
+                        "saved => localStorage['warren.guided-tour'] = JSON.stringify({...JSON.parse(saved), step: 6})",
+                        savedTour);
+        visit.page().reload();
+        visit.sees("tour", "Skipped: 0 of 3 handled; 3 discarded outside the tour");
+        visit.button("Leave the tour").click();
+        assertThat(visit.button("Start the tour")).isVisible();
     }
 
     private void actAfterLostResponse(String path, String action, String... typed) {

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Route;
 import dev.warren.local.ReceivedMail;
 import dev.warren.local.stripe.StripeBooks;
 import dev.warren.local.stripe.StripeGate;
 import dev.warren.local.stripe.StripeStandIn;
 import dev.warren.local.stripe.Webhooks;
+import dev.warren.messaging.database.Sql;
 import dev.warren.system.check.Checker;
 import dev.warren.system.check.Limits;
 import dev.warren.system.check.collect.Collector;
@@ -264,8 +266,7 @@ class StripeShopIT {
             orders.add(door.read("/orders?userId=" + buyer).at("/items/0/id").asText());
             door.post("/orders/" + orders.getLast() + "/cancel").expect(202);
             page.reload();
-            page.getByText(Pattern.compile("is cancelled\\. (You|Our staff) cancelled it"))
-                    .waitFor();
+            page.getByText("is cancelled. Our staff cancelled it").waitFor();
         } finally {
             door.delete("/prices?sku=TEA").expect(204);
             door.delete("/prices?sku=MUG").expect(204);
@@ -309,6 +310,42 @@ class StripeShopIT {
 
         visit.sees("order-payment", "Repaid another way");
         payment(order, "/status", "REFUNDED");
+    }
+
+    @Test
+    void an_order_whose_whole_refund_failed_is_not_called_refunded_and_its_email_cannot_be_resent() throws IOException {
+        String order = place(user, "pm_card_refundFail");
+        ends(order, "Confirmed", CONFIRMED);
+        visit.act("Refund", "20");
+        ends(order, "Refunded", CONFIRMED, REFUNDED);
+
+        decide(payment(order, "/status", "REFUNDED"), "/refunds/0/reference", false);
+
+        ends(order, "Refund failed", CONFIRMED, REFUNDED, "Your refund has not arrived");
+        resendButton("Refund failed").waitFor();
+        assertThat(resendButton("Refund succeeded").count()).isZero();
+        assertThat(visit.page().locator(".heading .badge").textContent()).isEqualTo("Refund failed");
+        visit.screenshot("refund-failed");
+        visit.open("#/orders?stage=CONFIRMED");
+        assertThat(visit.row(order.substring(28)).textContent()).contains("Refund failed");
+        checkReportsProgressAndEnds();
+
+        visit.open("#/orders/" + order);
+        visit.act("Mark as repaid");
+        payment(order, "/status", "REFUNDED");
+    }
+
+    /** The order that is left alone waits for its customer. */
+    private void checkReportsProgressAndEnds() {
+        assertThat(new Quiescence(system.live(), Duration.ZERO, true).await(AT_MOST))
+                .isEmpty();
+        var progress = new ArrayList<String>();
+        new Quiescence(system.live(), Duration.ZERO).await(Duration.ZERO, progress::add);
+        assertThat(progress).isNotEmpty();
+    }
+
+    private Locator resendButton(String email) {
+        return visit.page().locator("li:has(strong:text-is('%s')) button:text-is('Send again')".formatted(email));
     }
 
     @Test
@@ -374,10 +411,7 @@ class StripeShopIT {
 
         payment(order, "/refunds/2/amount/amount", "12.50");
         ends(order, "Cancelled", CONFIRMED, REFUNDED, "Your refund has not arrived", REFUNDED, CANCELLED);
-        assertThat(visit.page()
-                        .locator("li:has(strong:text-is('Order confirmed')) button:text-is('Send again')")
-                        .count())
-                .isZero();
+        assertThat(resendButton("Order confirmed").count()).isZero();
         visit.sees("Payment refunded");
         visit.sees("order-payment", Pattern.compile("pi_\\w+Refunded"));
         visit.screenshot("refunds");
@@ -394,6 +428,36 @@ class StripeShopIT {
         decide(payment, "/disputes/0/reference", false);
 
         visit.sees("order-payment", "Lost");
+    }
+
+    @Test
+    void a_cancelled_order_in_dispute_offers_no_resend_and_claims_no_refund_once_it_is_lost() throws Exception {
+        String order = place(user, "pm_card_createDispute");
+        String payment = payment(order, "/status", "DISPUTED");
+        door.post("/orders/" + order + "/cancel").expect(202);
+        await().until(() ->
+                door.read("/orders/" + order).get("waitingFor").asText().equals("refund"));
+        visit.open("#/orders/" + order);
+        visit.sees("Cancelled, disputed");
+        assertThat(visit.button("Resend request").count()).isZero();
+        try (var database = system.database().connect("order-service")) {
+            Sql.update(
+                    database,
+                    "update orders set updated_at = updated_at - interval '1 hour' where id = ?",
+                    UUID.fromString(order));
+        }
+        visit.open("#/waiting");
+        visit.sees("Their payments are disputed or need an operator");
+        assertThat(visit.page().locator("[data-key=REFUND] button").count()).isZero();
+
+        decide(payment, "/disputes/0/reference", false);
+
+        visit.open("#/orders/" + order);
+        visit.sees("order-timeline", "Payment charged back");
+        visit.sees("Cancelled, charged back");
+        visit.sees("order-payment", Pattern.compile("pi_\\w+Charged back"));
+        assertThat(visit.section("view").textContent()).doesNotContainIgnoringCase("refunded");
+        visit.screenshot("charged-back");
     }
 
     @Test
