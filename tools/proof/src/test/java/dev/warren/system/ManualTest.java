@@ -32,7 +32,7 @@ class ManualTest {
     static List<String> pages() throws IOException {
         try (var docs = Files.walk(PROJECT.resolve("docs"))) {
             return Stream.concat(
-                            Stream.of("README.md", "CONTRIBUTING.md"),
+                            Stream.of("README.md", "CONTRIBUTING.md", "CHANGELOG.md"),
                             docs.map(it -> PROJECT.relativize(it).toString()).filter(it -> it.endsWith(".md")))
                     .toList();
         }
