@@ -11,6 +11,8 @@ info:
 
     Events are delivered at least once and in any order. Use `id` to detect duplicates, and `sequence` to order the
     events of one subject.
+
+    A version of an event can gain optional fields and enum values, so a consumer must tolerate both.
   license:
     name: Apache-2.0
     url: https://www.apache.org/licenses/LICENSE-2.0
@@ -777,7 +779,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/order.free-confirmed.v1"
-    summary: order-service publishes this event.
+    summary: Only earlier releases of order-service publish this event. Queues and the journal can still contain it.
     bindings:
       amqp:
         deliveryMode: 2
@@ -788,7 +790,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/order.free-cancelled.v1"
-    summary: order-service publishes this event.
+    summary: Only earlier releases of order-service publish this event. Queues and the journal can still contain it.
     bindings:
       amqp:
         deliveryMode: 2

@@ -13,6 +13,9 @@ info:
     Errors are returned as problem details (RFC 9457). Clients should act on the `code` field. If a path does not
     support a method, the response is 405 and its `Allow` header lists the supported methods.
 
+    An operation refuses a field that it does not read, with 400 `UNKNOWN_FIELD`. An operation without a request body
+    accepts no body or `{}`. Responses can gain fields and enum values, so a client must tolerate both.
+
     Wherever a body is `application/json`, you can use `application/cbor` instead by setting `Content-Type` and
     `Accept`.
   version: 1.0.0
@@ -846,6 +849,7 @@ paths:
             schema:
               oneOf:
                 - type: object
+                  additionalProperties: false
                   properties:
                     configuredLevel:
                       description: "The new level, or null to clear the configured level."
@@ -3470,7 +3474,7 @@ components:
     Idempotency-Key:
       name: Idempotency-Key
       in: header
-      description: A key that the client chooses so that it can retry safely. A repeated request with the same key is executed only once and returns the same resource.
+      description: A key that the client chooses so that it can retry safely. A repeated request with the same key is executed only once and returns the same resource. A refund with an amount requires it.
       schema:
         type: string
         pattern: "^[!-~]{1,128}$"
@@ -3531,7 +3535,7 @@ components:
           schema:
             $ref: "#/components/schemas/Problem"
     Forbidden:
-      description: The token does not permit this operation.
+      description: "The token does not permit this operation or one of its fields. While security is disabled, a request from a foreign page or for a foreign host name is refused."
       content:
         application/problem+json:
           schema:
@@ -3693,7 +3697,6 @@ components:
         - APPROVAL_REFUSED
         - APPROVAL_TIMEOUT
         - PAYMENT_ABANDONED
-        - UNRECOGNIZED
     Channel:
       type: string
       description: "How a notification is delivered. With `record`, it is only stored in the database and not sent."
@@ -4362,6 +4365,7 @@ components:
           reason: null
           sentAt: "2026-01-31T12:00:00.214Z"
           updatedAt: "2026-01-31T12:00:00.214Z"
+          resendable: true
     Occurrence.Direction:
       type: string
       enum:
@@ -4546,10 +4550,6 @@ components:
         - placedAt
         - updatedAt
         - fulfilledAt
-        - confirmedAt
-        - cancellableUntil
-        - shippingHold
-        - cancelledBy
       type: object
       properties:
         id:
@@ -4614,25 +4614,17 @@ components:
           type: string
           description: "why an approver refused the order, such as `out-of-stock`, or `timeout` if it was not approved in time; otherwise omitted"
         confirmedAt:
-          type:
-            - string
-            - "null"
+          type: string
           description: "when the order was confirmed, also if it was cancelled later; omitted if it was not, or if the time was not recorded"
           format: date-time
         cancellableUntil:
-          type:
-            - string
-            - "null"
+          type: string
           description: "the time until which the customer can cancel the confirmed order; omitted if the order is not confirmed, is fulfilled, or the shop has no cancellation window"
           format: date-time
         shippingHold:
-          oneOf:
-            - $ref: "#/components/schemas/ShippingHold"
-            - type: "null"
+          $ref: "#/components/schemas/ShippingHold"
         cancelledBy:
-          type:
-            - string
-            - "null"
+          type: string
           description: the member of staff who cancelled the order; returned only to support and operators
       description: An order.
       examples:
@@ -4762,6 +4754,7 @@ components:
               reason: null
               sentAt: "2026-01-31T12:00:00.214Z"
               updatedAt: "2026-01-31T12:00:00.214Z"
+              resendable: true
           nextCursor: null
     Page_OrderEventView_:
       required:
@@ -4920,6 +4913,7 @@ components:
               idempotencyKey: return-17
               createdAt: "2026-02-03T09:30:00.412Z"
               updatedAt: "2026-02-03T09:30:01.020Z"
+              requestedBy: olga
           nextCursor: null
     Page_SchemaController.EventSchema_:
       required:
@@ -5071,6 +5065,9 @@ components:
         - amount:
             amount: "12.50"
             currency: EUR
+          expectedRemaining:
+            amount: "64.40"
+            currency: EUR
     PaymentController.OtherMethod:
       required:
         - paymentMethod
@@ -5104,13 +5101,11 @@ components:
       enum:
         - AUTHENTICATE
         - CHOOSE_ANOTHER_METHOD
-        - UNRECOGNIZED
     PaymentStep.Outcome:
       type: string
       enum:
         - WON
         - LOST
-        - UNRECOGNIZED
     PaymentSummary:
       required:
         - id
@@ -5413,7 +5408,6 @@ components:
         - amount
         - status
         - reference
-        - requestedBy
       type: object
       properties:
         key:
@@ -5429,9 +5423,7 @@ components:
             - "null"
           description: the provider's id for the refund; null until the provider has assigned one
         requestedBy:
-          type:
-            - string
-            - "null"
+          type: string
           description: "the operator who requested the refund, if that is known; returned only to support and operators"
       description: A refund of all or part of a payment.
     Refund.RefundStatus:
@@ -5457,7 +5449,6 @@ components:
         - idempotencyKey
         - createdAt
         - updatedAt
-        - requestedBy
       type: object
       properties:
         key:
@@ -5498,9 +5489,7 @@ components:
           description: when the refund entered its status; null if that was before the shop recorded such times
           format: date-time
         requestedBy:
-          type:
-            - string
-            - "null"
+          type: string
           description: "the operator who requested the refund, if that is known; returned only to support and operators"
       description: A refund with its order and its times.
       examples:
@@ -5515,6 +5504,7 @@ components:
           idempotencyKey: return-17
           createdAt: "2026-02-03T09:30:00.412Z"
           updatedAt: "2026-02-03T09:30:01.020Z"
+          requestedBy: olga
     Registration:
       required:
         - port
@@ -5572,6 +5562,7 @@ components:
         - port: 8084
           version: 1.0.0
           ready: true
+          checksTokens: true
           renewSeconds: 5
           publishes:
             - stock.reserved.v1
@@ -5977,21 +5968,15 @@ components:
           nextCursor: null
     UserOrders.Credit:
       required:
-        - limit
         - reserved
-        - available
       type: object
       properties:
         limit:
-          oneOf:
-            - $ref: "#/components/schemas/Money"
-            - type: "null"
+          $ref: "#/components/schemas/Money"
         reserved:
           $ref: "#/components/schemas/Money"
         available:
-          oneOf:
-            - $ref: "#/components/schemas/Money"
-            - type: "null"
+          $ref: "#/components/schemas/Money"
     UserOrders.User:
       required:
         - id
@@ -6064,21 +6049,15 @@ components:
               currency: EUR
     UserView.CreditView:
       required:
-        - limit
         - reserved
-        - available
       type: object
       properties:
         limit:
-          oneOf:
-            - $ref: "#/components/schemas/Money"
-            - type: "null"
+          $ref: "#/components/schemas/Money"
         reserved:
           $ref: "#/components/schemas/Money"
         available:
-          oneOf:
-            - $ref: "#/components/schemas/Money"
-            - type: "null"
+          $ref: "#/components/schemas/Money"
     Wait:
       type: string
       description: What an order is waiting for.

@@ -18,8 +18,17 @@ final class Schemas {
     static final String PREFIX = "#/components/schemas/";
 
     /** The optional fields of responses, by schema. */
-    private static final Map<String, Set<String>> OMITTED_IF_NULL =
-            Map.of("OrderView", Set.of("reference", "refusalCode"));
+    private static final Map<String, Set<String>> OMITTED_IF_NULL = Map.of(
+            "OrderView",
+            Set.of("reference", "refusalCode", "confirmedAt", "cancellableUntil", "shippingHold", "cancelledBy"),
+            "Refund",
+            Set.of("requestedBy"),
+            "RefundSummary",
+            Set.of("requestedBy"),
+            "UserOrders.Credit",
+            Set.of("limit", "available"),
+            "UserView.CreditView",
+            Set.of("limit", "available"));
 
     private final ObjectNode document;
     private final ObjectNode schemas;
@@ -126,6 +135,7 @@ final class Schemas {
                 pattern(object);
                 nullable(object);
                 anything(object);
+                withoutUnrecognized(object);
                 if (object.path("format").asText().equals("uuid")) {
                     object.put("pattern", UUID);
                 }
@@ -181,6 +191,13 @@ final class Schemas {
             JsonNode values = node.path("additionalProperties");
             if (values.size() == 1 && values.path("type").asText().equals("object")) {
                 node.put("additionalProperties", true);
+            }
+        }
+
+        /** An event's enum has this constant for the values of later releases. No response contains it. */
+        private static void withoutUnrecognized(ObjectNode node) {
+            if (node.get("enum") instanceof ArrayNode values) {
+                values.removeIf(it -> it.asText().equals("UNRECOGNIZED"));
             }
         }
 

@@ -116,7 +116,10 @@ public final class ShopMessages {
     }
 
     private void publishes(Participant participant, String type, boolean persistent) {
-        api.send(participant.name() + ".says." + type, type, participant.name() + " publishes this event.", persistent);
+        String summary = type.startsWith("order.free-")
+                ? "Only earlier releases of %s publish this event. Queues and the journal can still contain it."
+                : "%s publishes this event.";
+        api.send(participant.name() + ".says." + type, type, summary.formatted(participant.name()), persistent);
     }
 
     private void consumes(Participant participant, String type, String queue) {

@@ -13,6 +13,8 @@ info:
 
     Events are delivered at least once and in any order. Use `id` to detect duplicates, and `sequence` to order the
     events of one subject.
+
+    A version of an event can gain optional fields and enum values, so a consumer must tolerate both.
   license:
     name: Apache-2.0
     url: https://www.apache.org/licenses/LICENSE-2.0

@@ -87,6 +87,7 @@ RefundSummary:
   idempotencyKey: return-17
   createdAt: "2026-02-03T09:30:00.412Z"
   updatedAt: "2026-02-03T09:30:01.020Z"
+  requestedBy: olga
 PaymentSummary:
   id: 019b2f51-0a1e-7b41-8f02-5d7c9e3a1b64
   orderId: *orderId
@@ -112,6 +113,7 @@ PaymentController.OtherMethod:
 
 PaymentController.NewRefund:
   amount: {amount: "12.50", currency: EUR}
+  expectedRemaining: *total
 
 Price: &price
   sku: TEA-DARJEELING-250G
@@ -178,6 +180,7 @@ NotificationSummary:
   reason: null
   sentAt: &sent "2026-01-31T12:00:00.214Z"
   updatedAt: *sent
+  resendable: true
 DeadLetterView:
   id: &letter 019b2f60-1f3a-7c06-b1d9-4a5e6f708192
   messageId: &message 019b2f60-1e02-7a9b-8c3d-7e6f5a4b3c2d
@@ -244,6 +247,7 @@ Registration:
   port: 8084
   version: 1.0.0
   ready: true
+  checksTokens: true
   renewSeconds: 5
   publishes: [stock.reserved.v1]
   consumes: [order.placed.v2]

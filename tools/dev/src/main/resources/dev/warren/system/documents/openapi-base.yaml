@@ -15,6 +15,9 @@ info:
     Errors are returned as problem details (RFC 9457). Clients should act on the `code` field. If a path does not
     support a method, the response is 405 and its `Allow` header lists the supported methods.
 
+    An operation refuses a field that it does not read, with 400 `UNKNOWN_FIELD`. An operation without a request body
+    accepts no body or `{}`. Responses can gain fields and enum values, so a client must tolerate both.
+
     Wherever a body is `application/json`, you can use `application/cbor` instead by setting `Content-Type` and
     `Accept`.
   version: 1.0.0
@@ -174,6 +177,7 @@ paths:
             schema:
               oneOf:
                 - type: object
+                  additionalProperties: false
                   properties:
                     configuredLevel:
                       description: The new level, or null to clear the configured level.
@@ -242,7 +246,7 @@ components:
     Idempotency-Key:
       name: Idempotency-Key
       in: header
-      description: A key that the client chooses so that it can retry safely. A repeated request with the same key is executed only once and returns the same resource.
+      description: A key that the client chooses so that it can retry safely. A repeated request with the same key is executed only once and returns the same resource. A refund with an amount requires it.
       schema:
         type: string
         pattern: ^[!-~]{1,128}$
@@ -296,7 +300,7 @@ components:
     Unauthorized:
       description: The token is missing or invalid.
     Forbidden:
-      description: The token does not permit this operation.
+      description: The token does not permit this operation or one of its fields. While security is disabled, a request from a foreign page or for a foreign host name is refused.
     NotFound:
       description: The resource does not exist, or the caller is not allowed to see it.
     NotAcceptable:

@@ -44,6 +44,13 @@ class DocumentsTest {
     }
 
     @Test
+    void no_document_lists_the_constant_for_the_values_of_later_releases() {
+        assertThat(OpenApi.text() + ShopMessages.asyncApi())
+                .contains("BY_STAFF")
+                .doesNotContain("UNRECOGNIZED");
+    }
+
+    @Test
     void the_list_of_settings_is_the_generated_one() throws IOException {
         assertUpToDate(DocumentsCommand.CONFIGURATION, Configuration.text());
     }

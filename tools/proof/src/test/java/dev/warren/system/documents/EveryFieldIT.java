@@ -12,6 +12,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
+import java.util.UUID;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -26,9 +27,8 @@ class EveryFieldIT {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** A schema cannot state that these are optional only with a price list, in a free order, or without credit limits. */
-    private static final List<String> REQUIRED_HERE =
-            List.of("/unitPrice left out", "/paymentMethod left out", "/creditLimit left out");
+    /** A schema cannot state that these are optional only with a price list, or in a free order. */
+    private static final List<String> REQUIRED_HERE = List.of("/unitPrice left out", "/paymentMethod left out");
 
     @Test
     void a_field_left_out_null_at_its_limits_and_beyond_is_taken_or_refused_as_documented(Rig system) throws Exception {
@@ -56,6 +56,9 @@ class EveryFieldIT {
                                     http,
                                     HttpRequest.newBuilder(path)
                                             .header("Content-Type", "application/json")
+                                            .header(
+                                                    "Idempotency-Key",
+                                                    UUID.randomUUID().toString())
                                             .method(
                                                     operation.method(),
                                                     BodyPublishers.ofString(
