@@ -20,7 +20,7 @@ class IntegrationPageIT {
 
     /** It skips the events of other tests, some of which are malformed on purpose. */
     private static final String USE = """
-            import time
+            import time, uuid
             from datetime import datetime, timezone
 
             def until(condition):
@@ -29,9 +29,10 @@ class IntegrationPageIT {
                     assert time.monotonic() < deadline, "timed out"
                     time.sleep(0.2)
 
-            page = call("/orders/events?types=points.none")
+            nothing = "/orders/events?subject=" + str(uuid.uuid4())
+            page = call(nothing)
             while page["more"]:
-                page = call("/orders/events?types=points.none&after=" + page["position"])
+                page = call(nothing + "&after=" + page["position"])
             ledger = sqlite3.connect(":memory:")
             ledger.execute("create table progress as select ? as position", (page["position"],))
 

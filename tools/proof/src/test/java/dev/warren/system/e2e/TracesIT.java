@@ -56,6 +56,7 @@ class TracesIT {
             "publish payment.events:payment.captured.v1 > process payment.events:payment.captured.v1:order-service.events",
             "process payment.events:payment.captured.v1:order-service.events > publish order.events:order.confirmed.v1",
             "publish order.events:order.confirmed.v1 > process order.events:order.confirmed.v1:notification-service.events",
+            "publish order.events:order.confirmed.v1 > process order.events:order.confirmed.v1:user-service.events",
             "process order.events:order.confirmed.v1:notification-service.events > perform SendMail",
             "perform SendMail > decide MailAccepted",
             "decide MailAccepted > publish notification.events:notification.sent.v1",
@@ -89,7 +90,7 @@ class TracesIT {
                 .map(link -> link.get("spanId").asText())
                 .collect(Collectors.toSet());
         assertThat(trace.get("spans").valueStream().filter(TracesIT::isDecision))
-                .hasSize(8)
+                .hasSize(9)
                 .allSatisfy(span ->
                         assertThat(committed).contains(span.get("spanId").asText()));
     }

@@ -28,7 +28,13 @@ final class BadRequests {
     private static final JsonNode EDIT = JSON.valueToTree(Map.of("version", 1, "body", "{}"));
 
     /** What takes a body: where, a right one, and a field in which nothing but the right one is right. */
-    private record Target(String service, String method, String path, JsonNode right, String field) {}
+    private record Target(String service, String method, String path, JsonNode right, String field) {
+
+        /** A user needs no credit limit. */
+        String requiredField() {
+            return field.equals("creditLimit") ? "email" : field;
+        }
+    }
 
     private static final List<Target> TARGETS = List.of(
             new Target("user-service", "POST", "/users", USER, "creditLimit"),
@@ -112,7 +118,11 @@ final class BadRequests {
     private BadRequest aSpoiledBody(int i) {
         Target target = target(i);
         return switch (random.nextInt(8)) {
-            case 0 -> json(target, Spoiled.without(target.right(), target.field()), "without " + target.field());
+            case 0 ->
+                json(
+                        target,
+                        Spoiled.without(target.right(), target.requiredField()),
+                        "without " + target.requiredField());
             case 1 -> json(target, Spoiled.ofAnotherType(target.right(), target.field(), random), "another type");
             case 2, 3, 4 -> json(target, Spoiled.truncated(target.right(), random), "truncated");
             default -> json(target, Spoiled.noise(random), "noise");

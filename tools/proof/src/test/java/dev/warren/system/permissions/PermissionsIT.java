@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PermissionsIT {
 
     private static final String PASSWORD = Secrets.newPassword();
+    private static final Set<String> REPLYING = Set.of("order-service", "user-service", "payment-service");
     private static final List<String> BUILT_IN =
             List.of("", "amq.direct", "amq.fanout", "amq.headers", "amq.match", "amq.topic", "amq.rabbitmq.trace");
 
@@ -113,7 +114,7 @@ class PermissionsIT {
     void it_publishes_to_its_own_exchanges_and_the_shared_ones_and_to_no_other_not_even_the_default(Participant service)
             throws Exception {
         var own = new TreeSet<>(Set.of(service.exchange(), service.ownExchange(), "registry", "requests"));
-        if (Set.of("user-service", "payment-service").contains(service.name())) {
+        if (REPLYING.contains(service.name())) {
             own.add("replies");
         }
         assertThat(attempts(service).allowed(exchanges, Attempts::publish)).isEqualTo(own);
@@ -123,7 +124,7 @@ class PermissionsIT {
     @MethodSource("participants")
     void it_consumes_its_own_queues_and_the_journal_and_no_other(Participant service) throws Exception {
         var own = new TreeSet<>(Set.of(service.queue(), service.deadQueue()));
-        if (Set.of("user-service", "payment-service").contains(service.name())) {
+        if (REPLYING.contains(service.name())) {
             own.add(service.name() + ".requests");
         }
         // A stream can neither be taken from nor purged: whoever may read it loses its connection over the attempt.
