@@ -49,7 +49,8 @@ public final class ToolsContainer extends Containers implements DeadLetterSource
     /** Returns whether a command works here. The others need a checkout, or the processes of {@code ./warren up}. */
     public boolean offers(String command) {
         return switch (command) {
-            case "check", "dead-letters", "emails", "help", "listener", "orders", "prices", "replay", "token" -> true;
+            case "check", "dead-letters", "emails", "gaps", "help", "listener", "orders", "prices", "replay", "token" ->
+                true;
             // A live shop must not get sample orders, and only it mounts the live settings for writing.
             case "demo" -> !isProduction();
             case "settings" -> isProduction();
