@@ -59,10 +59,9 @@ record BrokerSearch(Home home, ForeignBroker foreign, ContainerBroker container)
             container.stop();
         }
         boolean tls = Certificates.of(home.broker()).isPresent();
-        Optional<Broker> found = tls ? Optional.empty() : foreign.found();
-        boolean nodeWasLast =
-                Files.exists(nodeWasLast()) && RabbitInstallation.find().isPresent();
-        var choice = BrokerChoice.of(found.isPresent(), nodeWasLast, tls, () -> container.hindrance(progress));
+        BrokerKind last = tls ? null : lastOfOurs();
+        Optional<Broker> found = tls || last != null ? Optional.empty() : foreign.found();
+        var choice = BrokerChoice.of(found.isPresent(), last, tls, () -> container.hindrance(progress));
         return choice.kind() == BrokerKind.FOUND
                 ? new TakenBroker(found.orElseThrow(), List.of(choice.why()))
                 : start(choice, ports(known), undo, progress, booting);
@@ -70,7 +69,25 @@ record BrokerSearch(Home home, ForeignBroker foreign, ContainerBroker container)
 
     /** Returns whether {@link #ensure} takes our own broker without looking for another. */
     boolean prefersOurs() {
-        return RabbitNode.attach(home.broker()).isPresent() || data().belongsToCachedBroker() || container.isRunning();
+        return RabbitNode.attach(home.broker()).isPresent()
+                || data().belongsToCachedBroker()
+                || container.isRunning()
+                || lastOfOurs() != null;
+    }
+
+    /** Returns the kind of our own broker if that has the queues of the local data. */
+    private @Nullable BrokerKind lastOfOurs() {
+        boolean isNode = Files.exists(nodeWasLast());
+        if (!isNode && !home.hasSecret("container")) {
+            return null;
+        }
+        // Earlier releases moved on to a broker that they found. Only the stored password shows that.
+        if (foreign.administrator()
+                .filter(it -> it.password().equals(password()))
+                .isPresent()) {
+            return null;
+        }
+        return isNode ? BrokerKind.NODE : BrokerKind.CONTAINER;
     }
 
     /** Deletes the reason, because for every later command the node is already running. */
@@ -112,7 +129,7 @@ record BrokerSearch(Home home, ForeignBroker foreign, ContainerBroker container)
             throw new LocalException(
                     "NO_TLS_IN_CLUSTER",
                     "--tls supports only a single-node broker, but the local broker is a three-node"
-                            + " cluster. Omit --tls, or delete the local data with --fresh and omit"
+                            + " cluster. Use --no-tls, or delete the local data with --fresh and omit"
                             + " --cluster.");
         }
         RabbitNode first = cluster.nodes().getFirst();
@@ -221,20 +238,30 @@ record BrokerSearch(Home home, ForeignBroker foreign, ContainerBroker container)
     record BrokerChoice(BrokerKind kind, String why) {
 
         /**
-         * @param nodeWasLast whether a private node was our last broker: it holds what was under way
+         * @param last the kind of our own broker, if that holds what was under way
          * @param tls whether the broker needs a certificate, which only a private node gets
          * @param hindrance why no container can be started, empty when one can; asked only if that matters, as it may take long
+         * @throws LocalException {@code BROKER_UNREACHABLE} if the queues are in Docker, which is unavailable
          */
         static BrokerChoice of(
-                boolean admitted, boolean nodeWasLast, boolean tls, Supplier<Optional<String>> hindrance) {
+                boolean admitted, @Nullable BrokerKind last, boolean tls, Supplier<Optional<String>> hindrance) {
             if (tls) {
                 return new BrokerChoice(BrokerKind.NODE, "--tls requires a local node");
             }
+            if (last == BrokerKind.CONTAINER) {
+                hindrance.get().ifPresent(why -> {
+                    throw new LocalException(
+                            "BROKER_UNREACHABLE",
+                            ("the queues of the local data are in the broker in Docker, but %s. Start Docker, or delete"
+                                            + " the data with --fresh.")
+                                    .formatted(why));
+                });
+            }
+            if (last != null) {
+                return new BrokerChoice(last, "it holds the data of the previous run");
+            }
             if (admitted) {
                 return new BrokerChoice(BrokerKind.FOUND, "it accepts the administrator credentials");
-            }
-            if (nodeWasLast) {
-                return new BrokerChoice(BrokerKind.NODE, "it holds the data of the previous run");
             }
             return hindrance
                     .get()

@@ -149,7 +149,7 @@ public final class Startup {
             throw new LocalException(
                     "BROKER_NOT_OURS",
                     ("--tls requires a broker started by ./warren up, but WARREN_AMQP_URI points to"
-                                    + " an external one at %s:%s. Unset the variable or omit --tls.")
+                                    + " an external one at %s:%s. Unset the variable or use --no-tls.")
                             .formatted(taken.broker().host(), taken.broker().port()));
         }
         return taken.said(parts.broker().admin(taken.broker()).duringStartup().version());

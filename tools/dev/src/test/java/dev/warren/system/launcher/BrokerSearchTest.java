@@ -1,6 +1,7 @@
 package dev.warren.system.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.system.launcher.BrokerSearch.BrokerChoice;
 import dev.warren.system.launcher.BrokerSearch.TakenBroker;
@@ -20,19 +21,27 @@ class BrokerSearchTest {
     /** To ask Docker may take long: only where something depends on it. */
     @ParameterizedTest
     @CsvSource({
-        "true,  true,  false, not asked,          FOUND,     it accepts the administrator credentials",
-        "false, true,  false, not asked,          NODE,      it holds the data of the previous run",
-        "false, false, false, '',                 CONTAINER, Docker is available",
-        "false, false, false, there is no Docker, NODE,      there is no Docker",
-        "true,  false, true,  not asked,          NODE,      --tls requires a local node"
+        "true,  ,          false, not asked,          FOUND,     it accepts the administrator credentials",
+        "true,  NODE,      false, not asked,          NODE,      it holds the data of the previous run",
+        "true,  CONTAINER, false, '',                 CONTAINER, it holds the data of the previous run",
+        "false, ,          false, '',                 CONTAINER, Docker is available",
+        "false, ,          false, there is no Docker, NODE,      there is no Docker",
+        "true,  ,          true,  not asked,          NODE,      --tls requires a local node"
     })
     void the_best_that_there_is_is_taken(
-            boolean admitted, boolean nodeWasLast, boolean tls, String docker, BrokerKind kind, String why) {
+            boolean admitted, BrokerKind last, boolean tls, String docker, BrokerKind kind, String why) {
         Supplier<Optional<String>> hindrance = () -> {
             assertThat(docker).isNotEqualTo("not asked");
             return Optional.of(docker).filter(it -> !it.isEmpty());
         };
-        assertThat(BrokerChoice.of(admitted, nodeWasLast, tls, hindrance)).isEqualTo(new BrokerChoice(kind, why));
+        assertThat(BrokerChoice.of(admitted, last, tls, hindrance)).isEqualTo(new BrokerChoice(kind, why));
+    }
+
+    @Test
+    void no_other_broker_replaces_the_one_in_Docker_that_has_the_queues() {
+        assertThatThrownBy(
+                        () -> BrokerChoice.of(false, BrokerKind.CONTAINER, false, () -> Optional.of("it is stopped")))
+                .hasMessageContainingAll("BROKER_UNREACHABLE", "it is stopped", "--fresh");
     }
 
     @Test

@@ -263,6 +263,10 @@ class UpAndDownIT {
                     .satisfies(says("NOT_CONFIRMED"));
         }
         assertThat(data).exists();
+        // A checkout whose own broker has its queues leaves a broker that it only finds on the usual port alone.
+        var found = Map.of("WARREN_AMQP_ADMIN_URI", named.get("WARREN_AMQP_ADMIN_URI"));
+        PrivateFile.write(EarlyStart.nodeWasLast(second.resolve(".warren/broker")), "");
+        assertThat(warren(second, found, "up", "--yes")).satisfies(says("PORT_IN_USE"));
         assertThat(broker.queues("warren")).isNotEmpty();
 
         assertThat(warren(second, named, "up", "--yes")).satisfies(says("PORT_IN_USE"));
