@@ -190,7 +190,7 @@ public final class OrdersCommand extends WritingCommand {
         }
     }
 
-    /** A refusal has the reason BY_CUSTOMER, which would mislead. */
+    /** The approver's code says more than the reason. */
     static String reason(JsonNode order) {
         if (order.hasNonNull("refusalCode")) {
             return ", not approved: " + text(order, "refusalCode");

@@ -156,7 +156,8 @@ public final class WatchCommand extends WritingCommand {
                     about.append("  ").append(data.get(field).asText());
                 }
             }
-            if (data.path("byStaff").asBoolean()) {
+            // Earlier releases gave this reason to all three causes.
+            if (data.path("byStaff").asBoolean() && data.path("reason").asText().equals("BY_CUSTOMER")) {
                 about.append("  (by staff, or not approved)");
             }
             return plain(about.toString());

@@ -77,6 +77,9 @@ class ApprovalMessagesTest {
         assertThat(new WatchCommand.Lanes(Service.ALL, Ansi.OFF, ZoneOffset.UTC).line("""
                         {"type":"order.cancelled.v1","data":{"reason":"BY_CUSTOMER","byStaff":true}}"""))
                 .endsWith("BY_CUSTOMER  (by staff, or not approved)");
+        assertThat(new WatchCommand.Lanes(Service.ALL, Ansi.OFF, ZoneOffset.UTC).line("""
+                        {"type":"order.cancelled.v1","data":{"reason":"BY_STAFF","byStaff":true}}"""))
+                .endsWith("  BY_STAFF");
     }
 
     @Test

@@ -83,11 +83,11 @@ class FixtureCommandIT {
             List<FlowEvent> events =
                     Recording.of(UUID.fromString(order), system.broker().administrator(), Await.LIMIT);
             String text = events.stream().map(FlowEvent::toString).collect(Collectors.joining("\n"));
-            // Without security, every caller is staff. A customer's cancellation differs only in this field.
+            // Without security, every caller is staff. A customer's cancellation differs only in two fields.
             boolean byCustomer = files.size() % 2 == 0 && !text.contains("order.fulfilled");
             Path file = folder.resolve(order + ".jsonl");
-            files.add(Files.writeString(file, byCustomer ? text.replace(",\"byStaff\":true", "") : text)
-                    .toString());
+            String ofCustomer = text.replace(",\"byStaff\":true", "").replace("BY_STAFF", "BY_CUSTOMER");
+            files.add(Files.writeString(file, byCustomer ? ofCustomer : text).toString());
         }
 
         Process process = fixture(files);

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 
 /** Places orders and applies random actions to them, while the services that they wait for are paused in turn. */
 final class GeneratedOrders {
@@ -142,9 +143,10 @@ final class GeneratedOrders {
 
     private boolean postToFirst(String collection, Placed order, String action, Object body) throws IOException {
         JsonNode items = shop.read(collection + "?orderId=" + order.id()).get("items");
+        var key = Map.of("Idempotency-Key", UUID.randomUUID().toString());
         return !items.isEmpty()
                 && isAccepted(shop.post(
-                        "%s/%s/%s".formatted(collection, items.get(0).get("id").asText(), action), body));
+                        "%s/%s/%s".formatted(collection, items.get(0).get("id").asText(), action), body, key));
     }
 
     /** The shop refuses an action that does not fit the order's state. */
