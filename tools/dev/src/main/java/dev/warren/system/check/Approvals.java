@@ -30,7 +30,6 @@ final class Approvals {
         }
     }
 
-    /** A timeout publishes the same event as a cancellation by staff, so only the stored code tells them apart. */
     private static boolean hasTimedOut(Order order, List<Event> steps) {
         return ApprovalEvent.TIMEOUT.equals(order.refusalCode())
                 && steps.size() > 1

@@ -21,7 +21,7 @@ public record Books(
         List<Line> timelines) {
 
     /**
-     * @param reason of a cancellation, or null
+     * @param reason of a cancellation, as order-service shows it, or null
      * @param outstanding what a cancelled order still waits for: NOTHING, RELEASE, REFUND, RELEASE_AND_REFUND; null unless cancelled
      * @param sequence of the last event it said
      * @param awaiting the approvers that have yet to answer, separated by commas, or null
@@ -64,9 +64,9 @@ public record Books(
             return !status.equals("CONFIRMED") && !status.equals("CANCELLED");
         }
 
-        /** From the answer about its credit until it is cancelled. */
+        /** From the answer about its credit until it is confirmed or cancelled. */
         boolean holdsCredit() {
-            return !isFree() && (!status.equals("PLACED") || awaitsApproval()) && !status.equals("CANCELLED");
+            return !isFree() && (status.equals("CREDIT_RESERVED") || awaitsApproval());
         }
 
         boolean isFree() {
@@ -79,13 +79,13 @@ public record Books(
     }
 
     /**
-     * @param reserved including the orders that were accepted while credit limits were turned off
+     * @param reserved for the unpaid orders that were placed under a limit
      * @param sequence of the last event about the user
      */
     public record Account(UUID userId, Amount limit, Amount reserved, boolean isErased, long sequence) {}
 
     /**
-     * @param status RESERVED, WAIVED, REFUSED, RELEASED or TOMBSTONE
+     * @param status RESERVED, WAIVED, PAID, REFUSED, RELEASED or TOMBSTONE
      * @param amount null where nothing was reserved
      */
     public record Reservation(

@@ -103,7 +103,7 @@ public final class Checker {
     /**
      * Whether all the credit of one user was within his limit; holds only what was said within the time that clocks may be apart.
      *
-     * @param events about the user's credit and its limit, in the order of their times
+     * @param events about the user's credit, its limit and the confirmations of the user's orders, in the order of their times
      */
     public static List<Violation> credit(UUID user, Iterator<Event> events, Limits limits) {
         var found = new Findings(Invariant.I7);
@@ -129,7 +129,7 @@ public final class Checker {
     public enum Scope {
         /** All that belongs to an order, and the recipients among the users. */
         ORDER,
-        /** A user's account and events, and all his orders as one. */
+        /** A user's account and events, and all their reservations as one. */
         USER,
         /** All the credit that was ever granted to a user. */
         CREDIT,

@@ -13,8 +13,10 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -24,13 +26,13 @@ final class Credits {
 
     private Credits() {}
 
-    /** What is reserved is what the orders say, for each user. */
+    /** Each user's reserved credit is the sum of their reservations, so nothing was released twice or not at all. */
     static void spent(Facts facts, Findings found) {
         var books = facts.evidence.books();
         Map<UUID, Long> spent = new HashMap<>();
-        for (Order order : books.orders()) {
-            if (order.holdsCredit()) {
-                spent.merge(order.userId(), order.total().minor(), Math::addExact);
+        for (Reservation reservation : books.reservations()) {
+            if (reservation.status().equals("RESERVED")) {
+                spent.merge(reservation.userId(), Amount.orZero(reservation.amount()), Math::addExact);
             }
         }
         for (Account account : books.accounts()) {
@@ -45,24 +47,53 @@ final class Credits {
         }
     }
 
-    /** The same for each order. */
+    /** Each order's reservation fits its status. Only an unpaid order holds credit. */
     static void reserved(Facts facts, Findings found) {
         var books = facts.evidence.books();
-        Map<UUID, List<Amount>> held = books.reservations().stream()
-                .filter(reservation -> reservation.status().matches("RESERVED|WAIVED"))
-                .collect(Collectors.groupingBy(
-                        Reservation::orderId, Collectors.mapping(Reservation::amount, Collectors.toList())));
+        Map<UUID, List<Reservation>> accepted = books.reservations().stream()
+                .filter(reservation -> reservation.status().matches("RESERVED|WAIVED|PAID"))
+                .collect(Collectors.groupingBy(Reservation::orderId));
         for (Order order : books.orders()) {
-            List<Amount> due = order.holdsCredit() ? List.of(order.total()) : List.of();
-            List<Amount> actual = held.remove(order.id());
-            found.equal(
-                    "reservations of the %s order".formatted(order.status()),
-                    order.id(),
-                    due,
-                    actual == null ? List.of() : actual);
+            List<Reservation> actual = Objects.requireNonNullElse(accepted.remove(order.id()), List.of());
+            List<String> allowed = statusesFor(order, facts.evidence.limits());
+            boolean fits = actual.isEmpty()
+                    ? allowed.isEmpty() || order.isFree()
+                    : actual.size() == 1 && fits(actual.getFirst(), order, allowed);
+            if (!fits) {
+                found.add(
+                        "reservations of the %s order".formatted(order.status()),
+                        order.id(),
+                        allowed.isEmpty() ? "none" : "%s for %s".formatted(String.join(" or ", allowed), order.total()),
+                        shown(actual));
+            }
         }
-        held.forEach((order, amounts) ->
-                found.add("credit reservations for order", order, "none (the order does not exist)", amounts));
+        accepted.forEach((order, reservations) -> found.add(
+                "credit reservations for order", order, "none (the order does not exist)", shown(reservations)));
+    }
+
+    private static List<String> statusesFor(Order order, Limits limits) {
+        if (order.isFree()) {
+            return List.of("PAID");
+        }
+        if (order.holdsCredit()) {
+            // The upgrade has marked every reservation as paid, including those of open orders.
+            return limits.isOneRelease() ? List.of("RESERVED", "WAIVED") : List.of("RESERVED", "WAIVED", "PAID");
+        }
+        return order.status().equals("CONFIRMED") ? List.of("PAID", "WAIVED") : List.of();
+    }
+
+    private static boolean fits(Reservation reservation, Order order, List<String> statuses) {
+        return statuses.contains(reservation.status())
+                && reservation.userId().equals(order.userId())
+                && order.total().equals(reservation.amount());
+    }
+
+    private static String shown(List<Reservation> reservations) {
+        return reservations.isEmpty()
+                ? "none"
+                : reservations.stream()
+                        .map(it -> "%s for %s of user %s".formatted(it.status(), it.amount(), it.userId()))
+                        .collect(Collectors.joining(", "));
     }
 
     /** Nothing was granted that the limit of the time did not allow. */
@@ -70,7 +101,7 @@ final class Credits {
         Map<UUID, List<Event>> byUser = new HashMap<>();
         for (Event event : facts.events) {
             switch (event.kind()) {
-                case "user.credit-reserved", "user.credit-released" -> {
+                case "user.credit-reserved", "user.credit-released", "order.confirmed" -> {
                     Order order = facts.orders.get(event.subject());
                     if (order != null) {
                         byUser.computeIfAbsent(order.userId(), user -> new ArrayList<>())
@@ -108,6 +139,12 @@ final class Credits {
         /** Read, and perhaps not held yet when the next is granted. */
         private final Deque<Event> recent = new ArrayDeque<>();
 
+        /** By order, the grants that have been read and have not ended. */
+        private final Map<UUID, Long> open = new HashMap<>();
+
+        /** By order, when its credit was freed, for as long as a slower clock may still date its grant later. */
+        private final LinkedHashMap<UUID, Instant> freed = new LinkedHashMap<>();
+
         private long held;
 
         Grants(UUID user, Duration clocks, Findings found) {
@@ -143,10 +180,23 @@ final class Credits {
                     if (event.amount() != null) {
                         grants.add(event);
                         recent.add(event);
+                        open.put(event.subject(), event.amount().minor());
+                        if (freed.containsKey(event.subject())) {
+                            free(event);
+                        }
                     }
                 }
-                case "user.credit-released" -> held -= Amount.orZero(event.amount());
+                case "user.credit-released", "order.confirmed" -> free(event);
                 default -> limits.add(event);
+            }
+        }
+
+        /** user-service frees the credit of a paid order without an event, at some time after the confirmation. */
+        private void free(Event event) {
+            held -= Objects.requireNonNullElse(open.remove(event.subject()), 0L);
+            freed.putLast(event.subject(), event.at());
+            while (freed.firstEntry().getValue().plus(clocks).isBefore(event.at())) {
+                freed.pollFirstEntry();
             }
         }
 

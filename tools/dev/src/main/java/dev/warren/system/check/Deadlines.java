@@ -48,8 +48,7 @@ final class Deadlines {
         String timeout = patience.reason();
         Instant due = waiting.at().plus(limit);
         Instant ended = next.map(Event::at).orElse(takenAt);
-        boolean fired =
-                next.isPresent() && (timeout.equals(next.get().reason()) || timeout.equals(order.refusalCode()));
+        boolean fired = next.isPresent() && timeout.equals(next.get().reason());
         if (fired && ended.plus(limits.clocks()).plus(ROUNDING).isBefore(due)) {
             found.add(timeout + " of order", order.id(), "not before " + due, ended);
         }

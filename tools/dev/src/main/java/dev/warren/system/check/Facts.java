@@ -32,7 +32,7 @@ final class Facts {
     final Map<UUID, Event> byId = new HashMap<>();
     final Map<UUID, Order> orders = new HashMap<>();
 
-    /** What each aggregate has said, by sequence. */
+    /** What each aggregate has said, by sequence, in the types and reasons of this release. */
     final Map<Aggregate, List<Event>> lives = new HashMap<>();
 
     /** Orders whose operators had them say their request again. */
@@ -52,8 +52,11 @@ final class Facts {
         evidence.books().orders().forEach(order -> orders.put(order.id(), order));
         for (Event event : events) {
             byId.put(event.id(), event);
-            lives.computeIfAbsent(new Aggregate(noun(event), event.subject()), it -> new ArrayList<>())
-                    .add(event);
+            var aggregate = new Aggregate(noun(event), event.subject());
+            boolean mayBeEarlier =
+                    !evidence.limits().isOneRelease() && aggregate.noun().equals("order");
+            lives.computeIfAbsent(aggregate, it -> new ArrayList<>())
+                    .add(mayBeEarlier ? EarlierEvents.upcast(event, orders.get(event.subject())) : event);
         }
         evidence.calls().stream().flatMap(List::stream).forEach(call -> {
             if (call.request() instanceof Call.Resend resend) {

@@ -13,7 +13,7 @@ public enum Invariant {
     I5("captures minus refunds equal the order total minus recorded refunds for a confirmed"
             + " order, and zero for a cancelled order"),
     I6("each order has at most one capture; the provider's ledger matches the payments"),
-    I7("reserved credit equals the total of the confirmed orders, is never granted above the limit,"
+    I7("only unpaid orders hold credit; reserved credit equals their total, is never granted above the limit,"
             + " and is never negative"),
     I8("a capture that arrives after the cancellation is refunded within the time limit"),
     I9("no deadline fires early or late"),

@@ -4,12 +4,16 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long things may take in the checked run.
+ * How long things may take in the checked run, and which rules apply to it.
  *
  * @param approvalDeadline null if it is unknown, and therefore not checked
  * @param slack how late a deadline may fire; outages that move deadlines count in
  * @param refund from a late capture to its refund, outages counted in
  * @param clocks how far two clocks may be apart: events closer than this have no order
+ * @param cancellationWindow for how long a customer may cancel a confirmed order; null if it is unknown, and therefore
+ *     not checked
+ * @param isOneRelease whether this release has written all the evidence. Otherwise what earlier releases wrote is
+ *     accepted too
  */
 public record Limits(
         Duration creditDeadline,
@@ -18,7 +22,9 @@ public record Limits(
         Duration slack,
         Duration refund,
         Duration registry,
-        Duration clocks) {
+        Duration clocks,
+        @Nullable Duration cancellationWindow,
+        boolean isOneRelease) {
 
     /** The services' defaults, and a minute for everything that must be soon. */
     public static final Limits DEFAULT = new Limits(
@@ -37,11 +43,18 @@ public record Limits(
             Duration refund,
             Duration registry,
             Duration clocks) {
-        this(creditDeadline, paymentDeadline, null, slack, refund, registry, clocks);
+        this(creditDeadline, paymentDeadline, null, slack, refund, registry, clocks, null, false);
     }
 
     public Limits withDeadlines(Duration credit, Duration payment) {
-        return new Limits(credit, payment, approvalDeadline, slack, refund, registry, clocks);
+        return new Limits(
+                credit, payment, approvalDeadline, slack, refund, registry, clocks, cancellationWindow, isOneRelease);
+    }
+
+    /** The same, for a system that this release has run from its start, with one cancellation window. */
+    public Limits ofOneRelease(Duration window) {
+        return new Limits(
+                creditDeadline, paymentDeadline, approvalDeadline, slack, refund, registry, clocks, window, true);
     }
 
     /** The same, with so much more time for everything that waits for what was away. */
@@ -53,11 +66,22 @@ public record Limits(
                 slack.plus(outages),
                 refund.plus(outages),
                 registry,
-                clocks);
+                clocks,
+                cancellationWindow,
+                isOneRelease);
     }
 
     /** The same, for clocks that may be apart by so much. */
     public Limits withClocks(Duration apart) {
-        return new Limits(creditDeadline, paymentDeadline, approvalDeadline, slack, refund, registry, apart);
+        return new Limits(
+                creditDeadline,
+                paymentDeadline,
+                approvalDeadline,
+                slack,
+                refund,
+                registry,
+                apart,
+                cancellationWindow,
+                isOneRelease);
     }
 }

@@ -133,8 +133,8 @@ final class Mails {
 
     private static String template(Event event) {
         return switch (event.kind()) {
-            case "order.confirmed", "order.free-confirmed" -> "ORDER_CONFIRMED";
-            case "order.cancelled", "order.free-cancelled" -> "ORDER_CANCELLED";
+            case "order.confirmed" -> "ORDER_CONFIRMED";
+            case "order.cancelled" -> "ORDER_CANCELLED";
             case "payment.refund-succeeded" -> "REFUND_SUCCEEDED#" + event.sequence() * SERIALS_OF_A_STEP;
             case "payment.refund-failed" -> "REFUND_FAILED#" + event.sequence() * SERIALS_OF_A_STEP;
             default -> "";

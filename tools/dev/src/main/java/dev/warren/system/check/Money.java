@@ -23,6 +23,7 @@ final class Money {
 
     private static final Set<String> OF_A_PART = Set.of(
             "user.credit-released",
+            "payment.charged-back",
             "payment.refund-succeeded",
             "payment.refund-failed",
             "payment.refund-cancelled",

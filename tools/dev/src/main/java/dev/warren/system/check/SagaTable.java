@@ -1,6 +1,5 @@
 package dev.warren.system.check;
 
-import dev.warren.events.ApprovalEvent;
 import dev.warren.system.check.Traffic.Event;
 import java.time.Duration;
 import java.util.List;
@@ -45,14 +44,13 @@ final class SagaTable {
     private static final String CONFIRMED = "order.confirmed";
     private static final String CANCELLED = "order.cancelled";
     private static final String FULFILLED = "order.fulfilled";
-    private static final String FREE_CONFIRMED = "order.free-confirmed";
-    private static final String FREE_CANCELLED = "order.free-cancelled";
     private static final String RESERVED = "user.credit-reserved";
     private static final String REFUSED = "user.credit-refused";
     private static final String RELEASED = "user.credit-released";
     private static final String CAPTURED = "payment.captured";
     private static final String DECLINED = "payment.declined";
     private static final String REFUNDED = "payment.refunded";
+    private static final String CHARGED_BACK = "payment.charged-back";
 
     /**
      * A status of an order.
@@ -62,19 +60,17 @@ final class SagaTable {
      */
     record Stage(String status, String enteredBy, @Nullable Patience patience) {}
 
-    /** @param reason the cancellation reason or refusal code of an order that has waited for so long */
+    /** @param reason the cancellation reason of an order that has waited for so long */
     record Patience(String reason, Function<Limits, @Nullable Duration> limit) {}
 
     /** In the only order in which a client may see them. */
     private static final List<Stage> STAGES = List.of(
             new Stage("PLACED", PLACED, new Patience("CREDIT_TIMEOUT", Limits::creditDeadline)),
-            new Stage("PLACED", APPROVAL_REQUESTED, new Patience(ApprovalEvent.TIMEOUT, Limits::approvalDeadline)),
+            new Stage("PLACED", APPROVAL_REQUESTED, new Patience("APPROVAL_TIMEOUT", Limits::approvalDeadline)),
             new Stage("CREDIT_RESERVED", REQUESTED, new Patience("PAYMENT_TIMEOUT", Limits::paymentDeadline)),
             new Stage("CONFIRMED", CONFIRMED, null),
-            new Stage("CONFIRMED", FREE_CONFIRMED, null),
             new Stage("CONFIRMED", FULFILLED, null),
-            new Stage("CANCELLED", CANCELLED, null),
-            new Stage("CANCELLED", FREE_CANCELLED, null));
+            new Stage("CANCELLED", CANCELLED, null));
 
     static final List<String> STATUSES =
             STAGES.stream().map(Stage::status).distinct().toList();
@@ -87,25 +83,37 @@ final class SagaTable {
             new Row(PLACED, CANCELLED, "CURRENCY_MISMATCH", REFUSED),
             new Row(PLACED, CANCELLED, "CREDIT_TIMEOUT", null),
             new Row(PLACED, CANCELLED, "BY_CUSTOMER", null),
+            new Row(PLACED, CANCELLED, "BY_STAFF", null),
             new Row(PLACED, APPROVAL_REQUESTED, null, RESERVED),
             new Row(APPROVAL_REQUESTED, REQUESTED, null, APPROVAL_GRANTED),
-            new Row(APPROVAL_REQUESTED, CANCELLED, "BY_CUSTOMER", APPROVAL_REFUSED),
+            new Row(APPROVAL_REQUESTED, CANCELLED, "APPROVAL_REFUSED", APPROVAL_REFUSED),
+            new Row(APPROVAL_REQUESTED, CANCELLED, "APPROVAL_TIMEOUT", null),
             new Row(APPROVAL_REQUESTED, CANCELLED, "BY_CUSTOMER", null),
+            new Row(APPROVAL_REQUESTED, CANCELLED, "BY_STAFF", null),
             new Row(REQUESTED, CONFIRMED, null, CAPTURED),
             new Row(REQUESTED, CANCELLED, "PAYMENT_DECLINED", DECLINED),
+            new Row(REQUESTED, CANCELLED, "PAYMENT_ABANDONED", DECLINED),
             new Row(REQUESTED, CANCELLED, "PAYMENT_TIMEOUT", null),
             new Row(REQUESTED, CANCELLED, "BY_CUSTOMER", null),
+            new Row(REQUESTED, CANCELLED, "BY_STAFF", null),
             new Row(CONFIRMED, CANCELLED, "BY_CUSTOMER", null),
+            new Row(CONFIRMED, CANCELLED, "BY_STAFF", null),
             new Row(CONFIRMED, FULFILLED, null, null),
-            new Row(FULFILLED, CANCELLED, "BY_CUSTOMER", null),
-            new Row(null, FREE_CONFIRMED, null, null),
+            new Row(FULFILLED, CANCELLED, "BY_STAFF", null));
+
+    /** The steps of an order whose total is zero. */
+    static final Set<Row> FREE_ORDER = Set.of(
+            new Row(null, CONFIRMED, null, null),
             new Row(null, APPROVAL_REQUESTED, null, null),
-            new Row(APPROVAL_REQUESTED, FREE_CONFIRMED, null, APPROVAL_GRANTED),
-            new Row(APPROVAL_REQUESTED, FREE_CANCELLED, "BY_CUSTOMER", APPROVAL_REFUSED),
-            new Row(APPROVAL_REQUESTED, FREE_CANCELLED, "BY_CUSTOMER", null),
-            new Row(FREE_CONFIRMED, FULFILLED, null, null),
-            new Row(FREE_CONFIRMED, FREE_CANCELLED, "BY_CUSTOMER", null),
-            new Row(FULFILLED, FREE_CANCELLED, "BY_CUSTOMER", null));
+            new Row(APPROVAL_REQUESTED, CONFIRMED, null, APPROVAL_GRANTED),
+            new Row(APPROVAL_REQUESTED, CANCELLED, "APPROVAL_REFUSED", APPROVAL_REFUSED),
+            new Row(APPROVAL_REQUESTED, CANCELLED, "APPROVAL_TIMEOUT", null),
+            new Row(APPROVAL_REQUESTED, CANCELLED, "BY_CUSTOMER", null),
+            new Row(APPROVAL_REQUESTED, CANCELLED, "BY_STAFF", null),
+            new Row(CONFIRMED, CANCELLED, "BY_CUSTOMER", null),
+            new Row(CONFIRMED, CANCELLED, "BY_STAFF", null),
+            new Row(CONFIRMED, FULFILLED, null, null),
+            new Row(FULFILLED, CANCELLED, "BY_STAFF", null));
 
     static final Set<Row> CREDIT = Set.of(
             new Row(null, RESERVED, null, PLACED),
@@ -122,7 +130,9 @@ final class SagaTable {
             new Row(null, DECLINED, "ORDER_CANCELLED", REQUESTED),
             new Row(null, DECLINED, "ORDER_CANCELLED", null),
             new Row(CAPTURED, REFUNDED, null, CANCELLED),
-            new Row(CAPTURED, REFUNDED, null, null));
+            new Row(CAPTURED, REFUNDED, null, null),
+            new Row(CAPTURED, CHARGED_BACK, null, CANCELLED),
+            new Row(CAPTURED, CHARGED_BACK, null, null));
 
     /** The steps of a payment that are no answer to its order, and the answers after which each may come. */
     static final Map<String, Set<String>> BETWEEN = Map.of(
@@ -131,15 +141,15 @@ final class SagaTable {
             "payment.settling",
             Set.of("nothing"),
             "payment.refund-succeeded",
-            Set.of(CAPTURED, REFUNDED),
+            Set.of(CAPTURED, REFUNDED, CHARGED_BACK),
             "payment.refund-failed",
-            Set.of(CAPTURED, REFUNDED),
+            Set.of(CAPTURED, REFUNDED, CHARGED_BACK),
             "payment.refund-cancelled",
-            Set.of(CAPTURED, REFUNDED),
+            Set.of(CAPTURED, REFUNDED, CHARGED_BACK),
             "payment.disputed",
-            Set.of(CAPTURED, REFUNDED),
+            Set.of(CAPTURED, REFUNDED, CHARGED_BACK),
             "payment.dispute-closed",
-            Set.of(CAPTURED, REFUNDED));
+            Set.of(CAPTURED, REFUNDED, CHARGED_BACK));
 
     private SagaTable() {}
 

@@ -20,6 +20,9 @@ final class Sagas {
     private static final Set<String> CREDIT_REFUSALS =
             Set.of("UNKNOWN_USER", "INSUFFICIENT_CREDIT", "CURRENCY_MISMATCH");
 
+    private static final Set<String> FINAL_PAYMENT_EVENTS =
+            Set.of("payment.declined", "payment.refunded", "payment.charged-back");
+
     private Sagas() {}
 
     /** I3, of the orders alone. */
@@ -37,8 +40,7 @@ final class Sagas {
     static void end(Facts facts, Findings found) {
         Map<UUID, Set<String>> paymentAnswers = facts.events.stream()
                 .filter(event -> event.order() != null)
-                .filter(event ->
-                        event.kind().equals("payment.declined") || event.kind().equals("payment.refunded"))
+                .filter(event -> FINAL_PAYMENT_EVENTS.contains(event.kind()))
                 .collect(Collectors.groupingBy(Event::order, Collectors.mapping(Event::type, Collectors.toSet())));
         for (Order order : facts.evidence.books().orders()) {
             List<Event> life = facts.lifeOf(order.id());
@@ -71,7 +73,11 @@ final class Sagas {
             found.add("settled order", order.id(), "a user.credit-released event", "missing");
         }
         if (facts.said(order.id(), "order.payment-requested").isPresent() && paymentAnswers.isEmpty()) {
-            found.add("settled order", order.id(), "a payment.declined or payment.refunded event", "missing");
+            found.add(
+                    "settled order",
+                    order.id(),
+                    "a payment.declined, payment.refunded or payment.charged-back event",
+                    "missing");
         }
     }
 
@@ -81,7 +87,9 @@ final class Sagas {
             gapless(aggregate, life, found);
             switch (aggregate.noun()) {
                 case "order" -> {
-                    follow(SagaTable.ORDER, aggregate, facts.stepsOf(aggregate), facts, found);
+                    Amount total = life.getFirst().amount();
+                    var table = total != null && total.minor() == 0 ? SagaTable.FREE_ORDER : SagaTable.ORDER;
+                    follow(table, aggregate, facts.stepsOf(aggregate), facts, found);
                     if (!facts.orders.containsKey(aggregate.id())) {
                         found.add("events of order", aggregate.id(), "a stored order", "missing");
                     }

@@ -31,6 +31,8 @@ public record Traffic(
      * @param amount total, amount or limit, or null
      * @param reason of a refusal, a decline, a cancellation or a failure; otherwise null
      * @param approver of an answer to an approval request; otherwise null
+     * @param byStaff of a cancellation
+     * @param abandoned of a declined payment
      */
     public record Event(
             UUID id,
@@ -42,9 +44,11 @@ public record Traffic(
             @Nullable UUID cause,
             @Nullable Amount amount,
             @Nullable String reason,
-            @Nullable String approver) {
+            @Nullable String approver,
+            boolean byStaff,
+            boolean abandoned) {
 
-        /** Any event except an approver's answer. */
+        /** An event without flags that is not an approver's answer. */
         public Event(
                 UUID id,
                 String type,
@@ -55,7 +59,7 @@ public record Traffic(
                 @Nullable UUID cause,
                 @Nullable Amount amount,
                 @Nullable String reason) {
-            this(id, type, subject, sequence, at, order, cause, amount, reason, null);
+            this(id, type, subject, sequence, at, order, cause, amount, reason, null, false, false);
         }
 
         /**
@@ -65,7 +69,12 @@ public record Traffic(
          */
         public static Event ofApprover(
                 UUID id, String type, UUID order, Instant at, String approver, @Nullable String code) {
-            return new Event(id, type, order, 1, at, order, null, null, code, approver);
+            return new Event(id, type, order, 1, at, order, null, null, code, approver, false, false);
+        }
+
+        /** Returns a copy without an amount. */
+        public Event withoutAmount() {
+            return new Event(id, type, subject, sequence, at, order, cause, null, reason, approver, byStaff, abandoned);
         }
 
         /** Returns the type without its version, so that a new version of an event needs no change of the checks. */

@@ -31,7 +31,7 @@ public final class MailGate implements AutoCloseable {
         KIND,
         /** 451 to every mail: try again later. */
         BUSY,
-        /** 554 to every mail: do not try again. */
+        /** 554 to every email, with an enhanced code that blames the message, so that it is not retried. */
         REFUSING,
         /** Takes the mail and hangs up before it says so. */
         HANGING_UP,
@@ -176,7 +176,7 @@ public final class MailGate implements AutoCloseable {
                 case BUSY -> forget("451 4.3.0 come back later");
                 case REFUSING -> {
                     refused.add(id);
-                    forget("554 5.7.1 not wanted");
+                    forget("554 5.6.0 content not accepted");
                 }
                 case HANGING_UP -> {
                     if (deliver(mail).startsWith("250")) {

@@ -57,7 +57,9 @@ final class Witness {
                 slack,
                 lifetime,
                 Duration.ofMinutes(1),
-                Duration.ZERO);
+                Duration.ZERO,
+                null,
+                true);
         return new Evidence(
                 world.clock.instant(),
                 limits,
@@ -221,7 +223,10 @@ final class Witness {
                 ShopEvents.order(event).map(order -> order.value()).orElse(null),
                 cause == null ? null : UUID.fromString(cause.toString()),
                 Optional.ofNullable(money(event)).map(Witness::amount).orElse(null),
-                reason(event));
+                reason(event),
+                null,
+                event instanceof OrderEvent.OrderCancelled it && Boolean.TRUE.equals(it.byStaff()),
+                event instanceof PaymentEvent.PaymentDeclined it && Boolean.TRUE.equals(it.abandoned()));
     }
 
     private static @Nullable Money money(Object event) {
@@ -232,7 +237,7 @@ final class Witness {
             case OrderEvent.OrderConfirmed it -> it.total();
             case OrderEvent.OrderCancelled it -> it.total();
             case PaymentEvent it -> it.amount();
-            case UserEvent.CreditReserved it -> it.amount();
+            case UserEvent.CreditReserved it -> Boolean.TRUE.equals(it.waived()) ? null : it.amount();
             case UserEvent.CreditReleased it -> it.amount();
             case UserEvent.CreditLimitChanged it -> it.creditLimit();
             default -> null;
@@ -242,7 +247,6 @@ final class Witness {
     private static @Nullable String reason(Object event) {
         return switch (event) {
             case OrderEvent.OrderCancelled it -> it.reason().name();
-            case OrderEvent.FreeOrderCancelled it -> it.reason().name();
             case PaymentEvent.PaymentDeclined it -> it.reason().name();
             case UserEvent.CreditRefused it -> it.reason().name();
             case NotificationEvent.NotificationFailed it -> it.reason().name();

@@ -17,13 +17,14 @@ class ApprovalChecksTest {
 
     private static final UUID ORDER = UUID.randomUUID();
     private static final UUID USER = UUID.randomUUID();
-    private static final String CONFIRMED = "order.free-confirmed.v1";
-    private static final String CANCELLED = "order.free-cancelled.v1";
+    private static final String CONFIRMED = "order.confirmed.v1";
+    private static final String CANCELLED = "order.cancelled.v1";
 
     private final Tampered run = new Tampered();
     private final Instant now = Instant.now();
     private Amount total = cents(0);
     private long sequence;
+    private String reason;
 
     @Test
     void a_resend_repeated_grants_and_the_refusal_of_an_unlisted_approver_are_allowed() {
@@ -49,7 +50,7 @@ class ApprovalChecksTest {
     @Test
     void a_refused_order_has_the_approver_and_the_code_of_the_refusal() {
         publish(ApprovalEvent.REQUESTED, null);
-        publish(CANCELLED, answer("stock", "out-of-stock"));
+        cancel("APPROVAL_REFUSED", answer("stock", "out-of-stock"));
 
         assertThat(violations("CANCELLED", null, "stock", "out-of-stock")).isEmpty();
         assertThat(violations("CANCELLED", null, "fraud", "timeout"))
@@ -57,21 +58,29 @@ class ApprovalChecksTest {
     }
 
     @Test
-    void an_early_timeout_is_a_violation_if_the_deadline_is_known_but_an_early_cancellation_is_not() {
+    void an_early_timeout_is_a_violation_if_the_deadline_is_known() {
         publish(ApprovalEvent.REQUESTED, null);
-        publish(CANCELLED, null);
+        cancel("APPROVAL_TIMEOUT", null);
         assertThat(violations("CANCELLED", null, "stock", "timeout")).isEmpty();
 
         run.limits = Tampered.with(run.limits, "approvalDeadline", Duration.ofMinutes(5));
 
-        assertThat(violations("CANCELLED", null, "stock", "timeout")).containsExactly("I9 timeout of order");
+        assertThat(violations("CANCELLED", null, "stock", "timeout")).containsExactly("I9 APPROVAL_TIMEOUT of order");
+    }
+
+    @Test
+    void an_early_cancellation_by_staff_is_no_timeout() {
+        run.limits = Tampered.with(run.limits, "approvalDeadline", Duration.ofMinutes(5));
+        publish(ApprovalEvent.REQUESTED, null);
+        cancel("BY_STAFF", null);
+
         assertThat(violations("CANCELLED", null, null, null)).isEmpty();
     }
 
     @Test
     void an_earlier_release_may_leave_the_approvers_on_a_cancelled_order() {
         publish(ApprovalEvent.REQUESTED, null);
-        publish(CANCELLED, null);
+        cancel("BY_STAFF", null);
 
         assertThat(violations("CANCELLED", "stock", null, null)).isEmpty();
     }
@@ -91,10 +100,15 @@ class ApprovalChecksTest {
                 .containsExactly(stillOpen, "I3 wait for approval of order", "I7 reservations of the PLACED order");
     }
 
+    private void cancel(String shopsReason, UUID cause) {
+        reason = shopsReason;
+        publish(CANCELLED, cause);
+    }
+
     private UUID publish(String type, UUID cause) {
         UUID id = UUID.randomUUID();
-        String reason = type.equals(CANCELLED) ? "BY_CUSTOMER" : null;
-        run.events.add(new Event(id, type, ORDER, ++sequence, now, ORDER, cause, total, reason));
+        run.events.add(
+                new Event(id, type, ORDER, ++sequence, now, ORDER, cause, total, reason, null, reason != null, false));
         run.timelines.add(new Books.Line(ORDER, id, true));
         return id;
     }
@@ -108,7 +122,6 @@ class ApprovalChecksTest {
 
     /** Checks the events so far against an order that is stored with these values. */
     private List<String> violations(String status, String awaiting, String refusedBy, String code) {
-        String reason = status.equals("CANCELLED") ? "BY_CUSTOMER" : null;
         run.orders.clear();
         run.orders.add(new Books.Order(
                 ORDER, USER, total, null, status, reason, "NOTHING", sequence, null, awaiting, refusedBy, code));

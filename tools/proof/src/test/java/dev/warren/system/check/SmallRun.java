@@ -30,7 +30,7 @@ public final class SmallRun {
                             "payment.captured.v1",
                             "payment.declined.v1",
                             "payment.refunded.v1"),
-            "user-service", Set.of("order.placed.v2", "order.cancelled.v1"),
+            "user-service", Set.of("order.placed.v2", "order.confirmed.v1", "order.cancelled.v1"),
             "payment-service", Set.of("order.payment-requested.v1", "order.cancelled.v1"),
             "notification-service", Set.of("user.registered.v1", "order.confirmed.v1", "order.cancelled.v1"));
 
@@ -52,7 +52,7 @@ public final class SmallRun {
     private void register() {
         say("user.registered.v1", ADA, 1, null, null, null, null);
         say("user.credit-limit-changed.v1", ADA, 2, null, null, euros(100), null);
-        run.accounts.add(new Account(ADA, euros(100), euros(20), false, 2));
+        run.accounts.add(new Account(ADA, euros(100), euros(0), false, 2));
         run.recipients.add(new Recipient(ADA, "ada@example.com", false));
     }
 
@@ -66,7 +66,7 @@ public final class SmallRun {
         Instant at = now;
         say("order.confirmed.v1", order, 3, order, captured, euros(20), null);
         row(order, euros(20), "CONFIRMED", null, null, 3);
-        run.reservations.add(new Reservation(order, ADA, "RESERVED", euros(20)));
+        run.reservations.add(new Reservation(order, ADA, "PAID", euros(20)));
         run.payments.add(new Payment(payment, order, euros(20), "CAPTURED", null, "cap-1", null, null, null));
         run.ledger.add(new Entry("capture-" + order, "CAPTURE", order, "cap-1", euros(20), null, at));
         told(order, "ORDER_CONFIRMED");

@@ -1,7 +1,7 @@
 package dev.warren.system.check.collect;
 
-import dev.warren.system.check.Books.Order;
 import dev.warren.system.check.Books.Recipient;
+import dev.warren.system.check.Books.Reservation;
 import dev.warren.system.check.Evidence;
 import dev.warren.system.check.Traffic.Event;
 import dev.warren.system.check.Traffic.Parked;
@@ -27,8 +27,8 @@ interface Archive extends AutoCloseable {
     /** Rows of the books in the order of ids ({@link Rows#BY_ID}): orders by theirs, accounts by the user, all else by the order, those for none first. */
     <T> Iterator<T> rows(Class<T> type);
 
-    /** For each user, in their order, one confirmed order that costs as much as all that hold his credit. */
-    Iterator<Order> spending();
+    /** For each user, in their order, one reservation for the total of all that hold credit. */
+    Iterator<Reservation> spending();
 
     List<Recipient> recipients(Set<UUID> users);
 
@@ -38,7 +38,10 @@ interface Archive extends AutoCloseable {
     /** What a service has handled, by the last eight bytes of the ids. */
     Iterator<UUID> inbox(String service);
 
-    /** Replaces {@link #inbox}, which is then empty, for a service that needs {@link HandlerInboxes}. */
+    /**
+     * Returns the events that a service is done with although {@link #inbox} lacks them: those from before it consumed
+     * their type, or all that it has handled if it needs {@link HandlerInboxes}.
+     */
     default Set<UUID> completedByHandlers(String service, List<Event> events) {
         return Set.of();
     }

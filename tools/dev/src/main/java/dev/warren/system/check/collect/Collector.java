@@ -87,14 +87,14 @@ public record Collector(LiveSystem system, Limits limits, Interference interfere
                 resources);
     }
 
-    private Traffic traffic(Archive archive, Traffic rest, List<Account> accounts, List<Event> journal) {
+    private Traffic traffic(LiveArchive archive, Traffic rest, List<Account> accounts, List<Event> journal) {
         Map<String, Set<UUID>> inboxes = new HashMap<>();
         rest.hears().keySet().forEach(service -> {
             var inbox = new HashSet<UUID>();
             archive.inbox(service).forEachRemaining(inbox::add);
             inboxes.put(service, inbox);
         });
-        List<Event> events = new ArrayList<>(journal);
+        List<Event> events = journal.stream().map(archive::judged).collect(Collectors.toCollection(ArrayList::new));
         var met = Stream.of(inboxes, rest.outboxes())
                 .flatMap(boxes -> boxes.values().stream())
                 .flatMap(Set::stream);

@@ -109,7 +109,10 @@ final class Journal {
                     order == null ? null : UUID.fromString(order),
                     cause.isEmpty() ? null : UUID.fromString(cause),
                     data.path("waived").asBoolean() ? null : amount(data),
-                    data.hasNonNull("reason") ? data.get("reason").asText().intern() : null));
+                    data.hasNonNull("reason") ? data.get("reason").asText().intern() : null,
+                    null,
+                    data.path("byStaff").asBoolean(),
+                    data.path("abandoned").asBoolean()));
         } catch (IOException | IllegalArgumentException | DateTimeException | ArithmeticException e) {
             return Optional.empty();
         }

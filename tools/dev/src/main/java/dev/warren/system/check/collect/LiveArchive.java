@@ -14,6 +14,7 @@ import dev.warren.system.check.Books.Payment;
 import dev.warren.system.check.Books.Recipient;
 import dev.warren.system.check.Books.Reservation;
 import dev.warren.system.check.Evidence;
+import dev.warren.system.check.Evidence.Broker;
 import dev.warren.system.check.Evidence.Instances;
 import dev.warren.system.check.Limits;
 import dev.warren.system.check.Traffic;
@@ -54,10 +55,27 @@ final class LiveArchive implements Archive {
             where (user_id, idempotency_key) in (
                 select user_id, idempotency_key from orders where idempotency_key is not null group by 1, 2 having count(*) > 1)""";
     private static final String SPENDING = """
-            select user_id, user_id, sum(total_minor)::bigint, currency, null, 'CONFIRMED', null, null, 0::bigint, null::timestamptz,
-                null, null, null
-            from orders where status <> 'CANCELLED' and (status <> 'PLACED' or awaiting is not null)
-            group by user_id, currency order by user_id""";
+            select user_id, user_id, 'RESERVED', sum(amount_minor)::bigint, min(currency)
+            from reservations where status = 'RESERVED' group by user_id order by user_id""";
+
+    /** The columns of {@code orders} that the database of an earlier release may lack, and what to read instead. */
+    private static final Map<String, String> LATER_COLUMNS = Map.of(
+            "awaiting", "null",
+            "refused_by", "null",
+            "refusal_code", "null::text",
+            "cancelled_by_staff", "false",
+            "payment_abandoned", "false");
+
+    /** Until the upgrade, a paid order keeps its reservation. This reads the rows as the upgrade will leave them. */
+    private static final String RESERVATIONS_BEFORE_UPGRADE =
+            "select order_id, user_id, replace(status, 'RESERVED', 'PAID'), amount_minor, currency from reservations";
+
+    private static final String ACCOUNTS_BEFORE_UPGRADE = """
+            select user_id, limit_minor, currency, reserved_minor - coalesce(held, 0), currency, name is null, sequence
+            from accounts left join (
+                select user_id, sum(amount_minor)::bigint as held from reservations where status = 'RESERVED' group by user_id
+            ) as released using (user_id)""";
+
     private static final String PARKED =
             "select '%s', message_id, reason from dead_letters where status = 'PARKED' and ";
 
@@ -72,22 +90,25 @@ final class LiveArchive implements Archive {
     private static final Map<Class<?>, Table> TABLES = Map.of(
             Order.class,
             new Table("order-service", """
-                    select id, user_id, total_minor, currency, idempotency_key, status, reason, outstanding, sequence, deadline,
-                        awaiting, refused_by, refusal_code
+                    select id, user_id, total_minor, currency, idempotency_key, status,
+                        case when refusal_code = 'timeout' then 'APPROVAL_TIMEOUT'
+                            when refusal_code is not null then 'APPROVAL_REFUSED'
+                            when cancelled_by_staff then 'BY_STAFF'
+                            when payment_abandoned then 'PAYMENT_ABANDONED'
+                            else reason end,
+                        outstanding, sequence, deadline, awaiting, refused_by, refusal_code
                     from orders""", "id"),
             Line.class,
             new Table("order-service", "select order_id, event_id, said from order_events", "order_id, position"),
             Account.class,
             new Table("user-service", """
-                    select user_id, limit_minor, currency, reserved_minor + coalesce(waived, 0), currency, name is null, sequence
-                    from accounts left join (
-                        select user_id, sum(amount_minor)::bigint as waived from reservations where status = 'WAIVED' group by user_id
-                    ) as unlimited using (user_id)""", "user_id"),
+                    select user_id, limit_minor, currency, reserved_minor, currency, name is null, sequence
+                    from accounts""", "user_id"),
             Reservation.class,
-            new Table(
-                    "user-service",
-                    "select order_id, user_id, status, amount_minor, currency from reservations",
-                    "order_id"),
+            new Table("user-service", """
+                    select order_id, user_id, case when paid and status = 'WAIVED' then 'PAID' else status end,
+                        amount_minor, currency
+                    from reservations""", "order_id"),
             Payment.class,
             new Table("payment-service", """
                     select payment_id, order_id, amount_minor, currency, status, reason, capture_reference, refund_reference,
@@ -111,7 +132,8 @@ final class LiveArchive implements Archive {
     private final Instant takenAt = Instant.now();
     private final Map<String, Snapshot> databases = new HashMap<>();
     private final Map<String, Set<String>> hears;
-    private final boolean hasApprovalColumns;
+    private final Map<String, Upgrade> upgrades = new HashMap<>();
+    private final List<String> orderColumns;
     private List<Parked> parked = List.of();
 
     LiveArchive(LiveSystem system, Limits limits) {
@@ -120,15 +142,33 @@ final class LiveArchive implements Archive {
         this.elsewhere = StripeLedger.entries(system.stripe().get());
         hears = system.participants().stream().collect(Collectors.toMap(Participant::name, Participant::consumes));
         hears.keySet().forEach(this::database);
-        hasApprovalColumns = database("order-service")
-                        .count(
-                                "select count(*) from pg_attribute where attrelid = to_regclass('orders') and attname = 'awaiting'")
-                > 0;
+        orderColumns = database("order-service")
+                .rows(String.class, "select attname::text from pg_attribute where attrelid = to_regclass('orders')");
+        Upgrade.CHANGES.keySet().forEach(this::upgrade);
     }
 
-    /** Reads nulls in place of the columns that the database of an earlier release lacks. */
+    private Upgrade upgrade(String service) {
+        return upgrades.computeIfAbsent(service, it -> Upgrade.of(it, database(it)));
+    }
+
     private String forThisSchema(String query) {
-        return hasApprovalColumns ? query : query.replaceAll("awaiting|refused_by|refusal_code", "null");
+        String adapted = query;
+        for (var column : LATER_COLUMNS.entrySet()) {
+            adapted = orderColumns.contains(column.getKey())
+                    ? adapted
+                    : adapted.replace(column.getKey(), column.getValue());
+        }
+        return adapted;
+    }
+
+    /** The upgrade has released every reservation without an event, so the earlier ones count against no limit. */
+    Event judged(Event event) {
+        Upgrade upgrade = upgrade("user-service");
+        return event.kind().equals("user.credit-reserved")
+                        && !upgrade.isPending()
+                        && event.at().isBefore(upgrade.at())
+                ? event.withoutAmount()
+                : event;
     }
 
     private Snapshot database(String service) {
@@ -139,6 +179,12 @@ final class LiveArchive implements Archive {
         Table table = Optional.ofNullable(TABLES.get(type)).orElseThrow();
         if (type == Order.class) {
             return new Table(table.service(), forThisSchema(table.rows()), table.order());
+        }
+        if (type == Reservation.class && upgrade("user-service").isPending()) {
+            return new Table(table.service(), RESERVATIONS_BEFORE_UPGRADE, table.order());
+        }
+        if (type == Account.class && upgrade("user-service").isPending()) {
+            return new Table(table.service(), ACCOUNTS_BEFORE_UPGRADE, table.order());
         }
         return type == Payment.class && !elsewhere.isEmpty()
                 ? new Table(table.service(), table.rows().replace("reason", BOOKED_REASON), table.order())
@@ -151,7 +197,7 @@ final class LiveArchive implements Archive {
                 system.admin().get("queues/%s/%s".formatted(RabbitAdmin.encoded(system.vhost()), Definitions.JOURNAL));
         try (var bar = Progress.of("journal", journal.path("messages").asLong()).build()) {
             return Journal.each(system, Instant.EPOCH, event -> {
-                each.accept(event);
+                each.accept(judged(event));
                 bar.step();
             });
         }
@@ -222,8 +268,10 @@ final class LiveArchive implements Archive {
     }
 
     @Override
-    public Iterator<Order> spending() {
-        return database("order-service").each(Order.class, forThisSchema(SPENDING));
+    public Iterator<Reservation> spending() {
+        return upgrade("user-service").isPending()
+                ? Collections.emptyIterator()
+                : database("user-service").each(Reservation.class, SPENDING);
     }
 
     @Override
@@ -250,7 +298,12 @@ final class LiveArchive implements Archive {
 
     @Override
     public Set<UUID> completedByHandlers(String service, List<Event> events) {
-        return handlerInboxes(service).map(it -> it.completed(events)).orElse(Set.of());
+        return handlerInboxes(service)
+                .map(it -> it.completed(events))
+                .orElseGet(() -> events.stream()
+                        .filter(upgrade(service)::missed)
+                        .map(Event::id)
+                        .collect(Collectors.toSet()));
     }
 
     private Optional<HandlerInboxes> handlerInboxes(String service) {
@@ -291,10 +344,20 @@ final class LiveArchive implements Archive {
                 Optional.empty(),
                 new Books(shared, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of()),
                 new Traffic(hears, List.of(), Map.of(), outboxes, parked, List.of()),
-                Optional.of(BrokerAtRest.of(system)),
+                Optional.of(broker()),
                 Optional.empty(),
                 Optional.of(instances()),
                 Optional.empty());
+    }
+
+    /** A shop that has not been upgraded may keep the definitions of its release. */
+    private Broker broker() {
+        Broker broker = BrokerAtRest.of(system);
+        var expected = new HashSet<>(broker.catalogue());
+        if (upgrade("user-service").isPending()) {
+            expected.removeIf(Upgrade::adds);
+        }
+        return new Broker(broker.queues(), broker.bindings(), expected);
     }
 
     /** The rows of the services' dead letters, and what still rests in their dead-letter queues. */

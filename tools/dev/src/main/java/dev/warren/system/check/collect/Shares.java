@@ -153,7 +153,7 @@ public final class Shares implements AutoCloseable {
 
     private void users() {
         Rows<Account, UUID> accounts = Rows.byId(archive.rows(Account.class), Account::userId);
-        Rows<Order, UUID> spending = Rows.byId(archive.spending(), Order::userId);
+        Rows<Reservation, UUID> spending = Rows.byId(archive.spending(), Reservation::userId);
         Rows<Event, UUID> events = Rows.byId(byUser.read(), Event::subject);
         do {
             List<Account> share = accounts.take(size);
@@ -164,7 +164,7 @@ public final class Shares implements AutoCloseable {
             }
             said.forEach(event -> add(event, Map.of()));
             var books = new Books(
-                    spending.until(bound), share, List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+                    List.of(), share, spending.until(bound), List.of(), List.of(), List.of(), List.of(), List.of());
             check(books, completeSince.isEmpty() ? traffic(said, Map.of(), List.of()) : Traffic.FORGOTTEN, Scope.USER);
         } while (accounts.next() != null);
     }
@@ -184,7 +184,7 @@ public final class Shares implements AutoCloseable {
     private void add(Event event, Map<UUID, UUID> usersByOrder) {
         byTail.add(event);
         UUID user = switch (event.kind()) {
-            case "user.credit-reserved", "user.credit-released" -> usersByOrder.get(event.subject());
+            case "user.credit-reserved", "user.credit-released", "order.confirmed" -> usersByOrder.get(event.subject());
             case "user.credit-limit-changed" -> event.subject();
             default -> null;
         };

@@ -140,13 +140,11 @@ class ApprovalEvidenceIT {
                     null as outstanding, 1::bigint as sequence, now() as deadline""");
         try (var archive = new LiveArchive(system(), Limits.DEFAULT)) {
             assertThat(archive.rows(Books.Order.class).next().awaiting()).isNull();
-            assertThat(archive.spending()).isExhausted();
         }
 
         run("alter table orders add awaiting text default 'stock', add refused_by text, add refusal_code text");
         try (var archive = new LiveArchive(system(), Limits.DEFAULT)) {
             assertThat(archive.rows(Books.Order.class).next().awaiting()).isEqualTo("stock");
-            assertThat(archive.spending().next().total().minor()).isEqualTo(100);
         }
     }
 

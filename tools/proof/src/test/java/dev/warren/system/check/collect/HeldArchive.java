@@ -80,16 +80,13 @@ class HeldArchive implements Archive {
     }
 
     @Override
-    public Iterator<Order> spending() {
+    public Iterator<Reservation> spending() {
         Map<UUID, Long> spent = new TreeMap<>(Rows.BY_ID);
-        evidence.books().orders().stream()
-                .filter(order -> Set.of("CREDIT_RESERVED", "CONFIRMED").contains(order.status()))
-                .forEach(order -> spent.merge(order.userId(), order.total().minor(), Long::sum));
+        evidence.books().reservations().stream()
+                .filter(it -> it.status().equals("RESERVED"))
+                .forEach(it -> spent.merge(it.userId(), it.amount().minor(), Long::sum));
         return spent.entrySet().stream()
-                .map(it -> {
-                    var total = new Amount(it.getValue(), "EUR");
-                    return new Order(it.getKey(), it.getKey(), total, null, "CONFIRMED", null, null, 0, null);
-                })
+                .map(it -> new Reservation(it.getKey(), it.getKey(), "RESERVED", new Amount(it.getValue(), "EUR")))
                 .iterator();
     }
 
