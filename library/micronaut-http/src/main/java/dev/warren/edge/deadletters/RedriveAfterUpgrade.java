@@ -1,0 +1,108 @@
+package dev.warren.edge.deadletters;
+
+import dev.warren.messaging.Messaging;
+import dev.warren.messaging.deadletters.DeadLetter;
+import dev.warren.messaging.deadletters.DeadLetters;
+import dev.warren.messaging.deadletters.Filter;
+import dev.warren.messaging.deadletters.RefusedException;
+import io.micronaut.context.annotation.Requires;
+import io.micronaut.scheduling.annotation.Scheduled;
+import jakarta.inject.Singleton;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Redrives the dead letters that an earlier release could not read and this one can. During an upgrade, an old instance
+ * parks an event of a newly bound type, or one with a new enum value. A dead letter that an operator has acted on is
+ * left to the operator.
+ */
+@Singleton
+@Requires(beans = Messaging.class)
+final class RedriveAfterUpgrade {
+
+    private static final Logger log = LoggerFactory.getLogger(RedriveAfterUpgrade.class);
+
+    private static final String ACTOR = "upgrade";
+    private static final int PAGE = 100;
+
+    private final Messaging messaging;
+    private volatile long parkedAtLastSearch;
+
+    RedriveAfterUpgrade(Messaging messaging) {
+        this.messaging = messaging;
+    }
+
+    @Scheduled(initialDelay = "5s", fixedDelay = "5s")
+    void search() {
+        DeadLetters letters = messaging.deadLetters().orElse(null);
+        if (letters == null || letters.parked() == parkedAtLastSearch) {
+            return;
+        }
+        long parked = letters.parked();
+        try {
+            int redriven = redriveReadable(letters, messaging.participant().name() + " does not consume ")
+                    + redriveReadable(letters, "INVALID_EVENT: ");
+            if (redriven > 0) {
+                log.info("Redrove {} dead letters that an earlier release could not read", redriven);
+            }
+            // An old instance that still runs can park them again, which leaves their number unchanged.
+            parkedAtLastSearch = redriven == 0 ? parked : -1;
+        } catch (SQLException e) {
+            log.warn("Could not search for dead letters of an earlier release, which is retried: {}", e.getMessage());
+        }
+    }
+
+    private int redriveReadable(DeadLetters letters, String reason) throws SQLException {
+        int redriven = 0;
+        Optional<UUID> below = Optional.empty();
+        while (true) {
+            List<DeadLetter> page = letters.list(Filter.parkedWithReason(reason), below, PAGE);
+            for (DeadLetter letter : page) {
+                if (letter.reason().startsWith(reason) && redriveIfReadable(letters, letter.id())) {
+                    redriven++;
+                }
+            }
+            if (page.size() < PAGE) {
+                return redriven;
+            }
+            below = Optional.of(page.getLast().id());
+        }
+    }
+
+    private boolean redriveIfReadable(DeadLetters letters, UUID id) throws SQLException {
+        try {
+            if (!isReadable(letters.find(id))
+                    || letters.auditLog(id).stream().anyMatch(it -> !it.actor().equals(ACTOR))) {
+                return false;
+            }
+            letters.redrive(id, false, ACTOR);
+            return true;
+        } catch (RefusedException e) {
+            // Another instance was faster, or the message is so old that only an operator may force it.
+            log.debug("Dead letter {} was not redriven: {}", id, e.getMessage());
+            return false;
+        }
+    }
+
+    private boolean isReadable(DeadLetter letter) {
+        String type = letter.type();
+        if (type == null || !messaging.participant().consumes().contains(type)) {
+            return false;
+        }
+        try {
+            messaging
+                    .engine()
+                    .service()
+                    .contract
+                    .read()
+                    .apply(type, letter.readable().body());
+            return true;
+        } catch (RuntimeException stillInvalid) {
+            return false;
+        }
+    }
+}
