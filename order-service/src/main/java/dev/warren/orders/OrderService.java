@@ -31,6 +31,8 @@ import dev.warren.orders.storage.Orders;
 import io.micronaut.context.annotation.Context;
 import io.micronaut.context.annotation.Factory;
 import io.micronaut.context.annotation.Value;
+import io.micronaut.context.exceptions.ConfigurationException;
+import io.micronaut.core.convert.ConversionService;
 import io.micronaut.runtime.Micronaut;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -119,10 +121,15 @@ public final class OrderService {
         return saga.warren().requests();
     }
 
-    /** Payment-service's setting. */
+    /** Payment-service's setting. An empty value counts as unset, as it does there. */
     @Singleton
-    Provider provider(@Value("${payments.provider:simulated}") Provider provider) {
-        return provider;
+    Provider provider(@Value("${payments.provider:}") String name) {
+        return name.isBlank()
+                ? Provider.SIMULATED
+                : ConversionService.SHARED
+                        .convert(name, Provider.class)
+                        .orElseThrow(() -> new ConfigurationException("payments.provider must be one of %s but was %s"
+                                .formatted(List.of(Provider.values()), name)));
     }
 
     /** Serializes money in HTTP bodies in the same format as in events. */
