@@ -69,7 +69,7 @@ public final class ShippingHolds {
         ShippingHold hold = ask(List.of(order), DEADLINE_TO_SHIP).get(order.id());
         if (hold != null) {
             String cause = hold == ShippingHold.REFUNDED
-                    ? "its whole payment is refunded"
+                    ? "its whole payment is refunded or is owed to the customer"
                     : "its payment is disputed or charged back";
             throw new ProblemException(
                     HttpStatus.CONFLICT,

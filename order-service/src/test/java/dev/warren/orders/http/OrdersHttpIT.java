@@ -187,7 +187,7 @@ class OrdersHttpIT {
     }
 
     @Test
-    void orders_are_filtered_by_days_in_a_time_zone_and_by_fulfillment() {
+    void orders_are_filtered_by_days_in_a_time_zone_and_by_fulfillment() throws Exception {
         // Ids of 23:30 and 22:30 UTC on March 28, 2020, and of 22:30 UTC on the next day, which has 23 hours in Berlin.
         var ids = Stream.of("2020-03-29T22:30:00Z", "2020-03-28T23:30:00Z", "2020-03-28T22:30:00Z")
                 .map(time -> new UUID(Instant.parse(time).toEpochMilli() << 16 | 0x7000, Long.MIN_VALUE).toString())
@@ -204,8 +204,10 @@ class OrdersHttpIT {
         assertThat(listed.apply("from=2020-03-29&to=2020-03-29&zone=Europe/Berlin"))
                 .containsExactly(ids.get(1));
         assertThat(listed.apply("from=0001-01-01&to=2020-12-31&fulfilled=true")).containsExactly(ids.get(1));
-        assertThat(listed.apply("to=2020-12-31&fulfilled=false&status=CONFIRMED"))
-                .containsExactly(ids.get(0));
+        try (var payments = service.nothingIsHeld()) {
+            assertThat(listed.apply("to=2020-12-31&fulfilled=false&status=CONFIRMED"))
+                    .containsExactly(ids.get(0));
+        }
         assertThat(listed.apply("q=2020-03-28&fulfilled=false")).containsExactly(ids.get(2));
         var first = service.get("/orders?to=2020-12-31&fulfilled=false&limit=1").json(200);
         assertThat(idsOf(first)).containsExactly(ids.get(0));

@@ -2,6 +2,8 @@ package dev.warren.payments.storage;
 
 import dev.warren.events.PaymentHolds;
 import dev.warren.messaging.database.Sql;
+import dev.warren.payments.provider.Refund;
+import dev.warren.payments.provider.Refund.RefundStatus;
 import dev.warren.payments.provider.Returns;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import javax.sql.DataSource;
+import org.joda.money.Money;
 
 /** The payments as people read them, newest first. Every method blocks on the database; thread-safe. */
 @Singleton
@@ -57,15 +60,22 @@ public final class Payments {
                 .toList();
     }
 
-    /** Returns those of the orders whose payment is disputed, or of whose payment nothing remains. */
+    /**
+     * Returns those of the orders whose payment is disputed, or of whose payment nothing remains. The money of a failed
+     * refund does not remain, because the shop still owes it.
+     */
     public PaymentHolds.Found holds(List<UUID> orderIds) throws SQLException {
         var refunded = new ArrayList<UUID>();
         var disputed = new ArrayList<UUID>();
         for (PaymentSummary payment : ofOrders(orderIds, Optional.empty())) {
             Returns returns = payment.returns();
+            Money kept = returns.left(payment.amount())
+                    .minus(returns.refunds(RefundStatus.FAILED).stream()
+                            .map(Refund::amount)
+                            .toList());
             if (returns.hasOpenDispute()) {
                 disputed.add(payment.orderId());
-            } else if (!returns.left(payment.amount()).isPositive()) {
+            } else if (!kept.isPositive()) {
                 (returns.chargedBack(payment.amount()).isPositive() ? disputed : refunded).add(payment.orderId());
             }
         }

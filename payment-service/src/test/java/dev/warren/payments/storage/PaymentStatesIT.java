@@ -153,7 +153,7 @@ class PaymentStatesIT {
                         Fixtures.after(captured, new PaymentInput.RefundAsked(ORDER, key, null)), "refunded", true),
                 Arguments.of(Fixtures.after(captured, Fixtures.refund(RefundStatus.PENDING)), "refunded", true),
                 Arguments.of(Fixtures.after(captured, Fixtures.refund(RefundStatus.SUCCEEDED)), "refunded", false),
-                Arguments.of(Fixtures.after(captured, Fixtures.refund(RefundStatus.FAILED)), "none", true),
+                Arguments.of(Fixtures.after(captured, Fixtures.refund(RefundStatus.FAILED)), "refunded", true),
                 Arguments.of(Fixtures.after(captured, Fixtures.refund(RefundStatus.CANCELLED)), "none", false),
                 Arguments.of(Fixtures.aRefundThatNobodyAnswered(), "refunded", true),
                 Arguments.of(Fixtures.aDisputedPayment(), "disputed", true),
