@@ -46,11 +46,13 @@ final class WebhookChannel implements NotificationChannel {
         var id = mail.notice().id();
         renewals.begin(id);
         try {
-            return switch (receiver.send(id.toString(), body(mail))) {
+            var attempt = receiver.attempt(id.toString(), body(mail));
+            return switch (attempt.delivery()) {
                 case ACCEPTED -> mail.accepted();
                 case REFUSED -> mail.refused();
                 case OBJECTED -> mail.putOff();
-                case UNAVAILABLE -> mail.unknown();
+                // An outage also fails first attempts, so it is noticed without the retries.
+                case UNAVAILABLE -> attempt.isServerError() && mail.isRetry() ? mail.unknownAgain() : mail.unknown();
             };
         } finally {
             renewals.end(id);

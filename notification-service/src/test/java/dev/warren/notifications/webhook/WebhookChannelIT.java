@@ -9,6 +9,7 @@ import dev.warren.events.NotificationEvent;
 import dev.warren.notifications.ChannelContract;
 import dev.warren.notifications.Surroundings;
 import dev.warren.notifications.domain.NotificationChannel;
+import dev.warren.notifications.domain.SendMail;
 import dev.warren.notifications.domain.SendingRights;
 import dev.warren.notifications.mail.MailTemplates;
 import java.time.Duration;
@@ -91,6 +92,17 @@ class WebhookChannelIT extends ChannelContract {
         assertThat(channel.outcome(channel.perform(MAIL))).isEqualTo(outcome);
         assertThat(receiver.calls).hasSize(1);
         assertThat(channel.unavailableReason().orElse("")).doesNotContain("hidden");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"500, false", "502, false", "403, true", "429, true"})
+    void a_server_error_for_a_retried_notification_is_no_outage(int status, boolean isOutage) {
+        receiver.status = status;
+        channel(PATIENCE, ALONE);
+        var retry = new SendMail(MAIL.notice(), MAIL.name(), MAIL.email(), MAIL.since(), true);
+
+        assertThat(channel.isOutage(channel.perform(MAIL))).isTrue();
+        assertThat(channel.perform(retry)).isEqualTo(isOutage ? retry.unknown() : retry.unknownAgain());
     }
 
     @ParameterizedTest

@@ -1,5 +1,6 @@
 package dev.warren.extras.webhooks;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.UntrustedPeerException;
@@ -75,8 +76,18 @@ public final class WebhookEndpoint implements AutoCloseable {
      * @param json the request body
      */
     public Delivery send(String id, String json) {
+        return attempt(id, json).delivery();
+    }
+
+    /** @param isServerError whether the receiver answered this request with a 5xx status, which the body may have caused */
+    @API(status = INTERNAL)
+    public record Attempt(Delivery delivery, boolean isServerError) {}
+
+    /** Like {@link #send}, for a caller that counts outages. */
+    @API(status = INTERNAL)
+    public Attempt attempt(String id, String json) {
         if (rests()) {
-            return Delivery.UNAVAILABLE;
+            return new Attempt(Delivery.UNAVAILABLE, false);
         }
         var head = new AtomicReference<ResponseInfo>();
         var call = client.sendAsync(request(id, json), answer -> {
@@ -96,7 +107,9 @@ public final class WebhookEndpoint implements AutoCloseable {
         }
         // The status counts, whatever became of the body.
         ResponseInfo answer = head.get();
-        return answer == null ? Delivery.UNAVAILABLE : answered(id, answer);
+        return answer == null
+                ? new Attempt(Delivery.UNAVAILABLE, false)
+                : new Attempt(answered(id, answer), answer.statusCode() >= 500);
     }
 
     /** Returns why the receiver is not accepting webhooks, as of the last attempt, or empty if no problem is known. */
