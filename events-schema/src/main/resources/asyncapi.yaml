@@ -3393,9 +3393,13 @@ components:
             - PAYMENT_TIMEOUT
             - PAYMENT_DECLINED
             - BY_CUSTOMER
+            - BY_STAFF
+            - APPROVAL_REFUSED
+            - APPROVAL_TIMEOUT
+            - PAYMENT_ABANDONED
         byStaff:
           type: boolean
-          description: "True if support or an operator cancelled the order, and otherwise absent. The reason is then BY_CUSTOMER, because this version cannot gain a reason."
+          description: "True if support or an operator cancelled the order, and otherwise absent. In events of earlier releases, the reason is then BY_CUSTOMER."
     payment.captured.v1:
       title: Payment captured
       description: The payment provider captured the total of the order.
@@ -3649,6 +3653,10 @@ components:
           description: The amount of the refund that is still owed to the customer.
           allOf:
             - $ref: "#/components/schemas/positiveMoney"
+        providerReference:
+          description: "The payment provider's ID for the refund. It is absent if the provider created no refund, and in events of earlier releases."
+          allOf:
+            - $ref: "#/components/schemas/providerReference"
     payment.refund-cancelled.v1:
       title: Refund cancelled
       description: The shop cancelled a refund at the payment provider. It may have been reported as successful earlier.

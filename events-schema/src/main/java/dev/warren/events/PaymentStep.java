@@ -5,6 +5,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 import java.time.Instant;
 import org.apiguardian.api.API;
 import org.joda.money.Money;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Payment events that report a pending payment, a manual, failed or cancelled refund, or a dispute.
@@ -62,10 +63,27 @@ public sealed interface PaymentStep extends PaymentEvent {
         }
     }
 
-    /** A refund of {@code amount} did not reach the customer. It may have been reported as successful earlier. */
-    record RefundFailed(PaymentId paymentId, OrderId orderId, UserId userId, Money amount) implements PaymentStep {
+    /**
+     * A refund of {@code amount} did not reach the customer. It may have been reported as successful earlier.
+     *
+     * @param providerReference as in {@link RefundSucceeded}; null if the provider created no refund, and in events of
+     *     earlier releases
+     */
+    record RefundFailed(
+            PaymentId paymentId,
+            OrderId orderId,
+            UserId userId,
+            Money amount,
+            @Nullable String providerReference) implements PaymentStep {
         public RefundFailed {
             check(paymentId, orderId, userId, amount);
+            if (providerReference != null) {
+                Checks.text("providerReference", providerReference, 200);
+            }
+        }
+
+        public RefundFailed(PaymentId paymentId, OrderId orderId, UserId userId, Money amount) {
+            this(paymentId, orderId, userId, amount, null);
         }
     }
 

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param items of a confirmation whose event lists them; otherwise empty
  * @param refusalCode null unless an approver or the approval deadline cancelled the order
  * @param resendKey identifies the request that created this copy, if that had an idempotency key; otherwise null
+ * @param refund the provider's reference of the refund that it is about; null if there is none, or none was stored
  */
 public record Notice(
         NotificationId id,
@@ -37,7 +38,8 @@ public record Notice(
         boolean byStaff,
         List<OrderItem> items,
         @Nullable String refusalCode,
-        @Nullable UUID resendKey) {
+        @Nullable UUID resendKey,
+        @Nullable String refund) {
 
     public Notice(
             NotificationId id,
@@ -49,7 +51,7 @@ public record Notice(
             @Nullable CancellationReason reason,
             boolean byStaff,
             List<OrderItem> items) {
-        this(id, orderId, userId, topic, channel, total, reason, byStaff, items, null, null);
+        this(id, orderId, userId, topic, channel, total, reason, byStaff, items, null, null, null);
     }
 
     public Notice(
@@ -90,6 +92,7 @@ public record Notice(
                 it.byStaff(),
                 List.of(),
                 it.refusalCode(),
+                null,
                 null);
     }
 
@@ -101,11 +104,16 @@ public record Notice(
                 news.topic(),
                 channel,
                 news.amount(),
-                null);
+                null,
+                false,
+                List.of(),
+                null,
+                null,
+                news.refund());
     }
 
     static Notice of(RefundCancelled it, Channel channel) {
-        return of(new PaymentNews(it.orderId(), it.userId(), it.topic(), it.amount()), channel);
+        return of(new PaymentNews(it.orderId(), it.userId(), it.topic(), it.amount(), it.refund()), channel);
     }
 
     /** Under an id of its own, or the recipient's side would drop it as one that it has. */
@@ -122,7 +130,8 @@ public record Notice(
                 byStaff,
                 items,
                 refusalCode,
-                request.key());
+                request.key(),
+                refund);
     }
 
     public static NotificationId id(OrderId order, Topic topic) {

@@ -72,12 +72,17 @@ public final class NotificationDecider implements Decider<UserId, Recipient, Not
                         it.reason(),
                         Boolean.TRUE.equals(it.byStaff()),
                         refusalCode(headers));
-            case PaymentStep.PaymentSettling it -> news(it, Topic.Kind.PAYMENT_SETTLING, sequence);
-            case PaymentStep.RefundSucceeded it -> news(it, Topic.Kind.REFUND_SUCCEEDED, sequence);
-            case PaymentStep.RefundFailed it -> news(it, Topic.Kind.REFUND_FAILED, sequence);
+            case PaymentStep.PaymentSettling it -> news(it, Topic.Kind.PAYMENT_SETTLING, sequence, null);
+            case PaymentStep.RefundSucceeded it ->
+                news(it, Topic.Kind.REFUND_SUCCEEDED, sequence, it.providerReference());
+            case PaymentStep.RefundFailed it -> news(it, Topic.Kind.REFUND_FAILED, sequence, it.providerReference());
             case PaymentStep.RefundCancelled it ->
                 new RefundCancelled(
-                        it.orderId(), it.userId(), new Topic(Topic.Kind.REFUND_FAILED, sequence, 0), it.amount());
+                        it.orderId(),
+                        it.userId(),
+                        new Topic(Topic.Kind.REFUND_FAILED, sequence, 0),
+                        it.amount(),
+                        it.providerReference());
             default ->
                 throw new IllegalArgumentException("notification-service does not consume "
                         + event.getClass().getSimpleName()
@@ -93,8 +98,8 @@ public final class NotificationDecider implements Decider<UserId, Recipient, Not
         return code != null && code.matches(ApprovalEvent.NAME) ? code : null;
     }
 
-    private static NotificationInput news(PaymentStep it, Topic.Kind kind, long sequence) {
-        return new PaymentNews(it.orderId(), it.userId(), new Topic(kind, sequence, 0), it.amount());
+    private static NotificationInput news(PaymentStep it, Topic.Kind kind, long sequence, @Nullable String refund) {
+        return new PaymentNews(it.orderId(), it.userId(), new Topic(kind, sequence, 0), it.amount(), refund);
     }
 
     @Override

@@ -54,10 +54,17 @@ public sealed interface NotificationInput {
     /** A further mail is wanted. */
     sealed interface Further extends AboutMail {}
 
-    record PaymentNews(OrderId orderId, UserId userId, Topic topic, Money amount) implements Further {}
+    /** @param refund as {@link Notice#refund} */
+    record PaymentNews(
+            OrderId orderId,
+            UserId userId,
+            Topic topic,
+            Money amount,
+            @Nullable String refund) implements Further {}
 
     /** The shop has cancelled a refund. It is recorded as a failed refund whose email is skipped. */
-    record RefundCancelled(OrderId orderId, UserId userId, Topic topic, Money amount) implements Further {}
+    record RefundCancelled(OrderId orderId, UserId userId, Topic topic, Money amount, String refund)
+            implements Further {}
 
     /**
      * Creates a copy of an email.

@@ -51,11 +51,12 @@ public record Recipient(UserId userId, Contact contact, Map<NotificationId, Noti
         };
     }
 
-    /** A failure does not name its refund, so it may be that of any earlier refund of the same amount. */
+    /** A refund that was stored without its reference may be the subject of any later failure of its amount. */
     private static boolean undoes(Notice other, Notice refund) {
         return other.topic().kind() == Topic.Kind.REFUND_FAILED
                 && other.orderId().equals(refund.orderId())
                 && other.total().equals(refund.total())
+                && (refund.refund() == null || refund.refund().equals(other.refund()))
                 && other.topic().step() > refund.topic().step();
     }
 

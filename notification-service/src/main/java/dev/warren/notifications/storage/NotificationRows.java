@@ -56,6 +56,7 @@ final class NotificationRows {
                     fixed("items", "text", it -> StoredItems.write(it.notice().items())),
                     fixed("refusal_code", "text", it -> it.notice().refusalCode()),
                     fixed("resend_key", "uuid", it -> it.notice().resendKey()),
+                    fixed("refund_reference", "text", it -> it.notice().refund()),
                     column("status", "text", NotificationStatus::of),
                     column("failure", "text", it -> it instanceof Failed failed ? failed.reason() : null),
                     column("attempts", "int", it -> it instanceof Sending sending ? sending.attempts() : null),
@@ -152,6 +153,7 @@ final class NotificationRows {
                 row.flag("cancelled_by_staff"),
                 StoredItems.read(row.text("items")),
                 row.text("refusal_code"),
-                row.id("resend_key"));
+                row.id("resend_key"),
+                row.text("refund_reference"));
     }
 }

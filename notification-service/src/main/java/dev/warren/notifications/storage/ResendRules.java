@@ -37,7 +37,8 @@ final class ResendRules {
                                 ('PAYMENT_SETTLING', 'ORDER_CANCELLED'),
                                 ('PAYMENT_SETTLING', 'ORDER_CONFIRMED'))
                             or (email.template, other.template) = ('REFUND_SUCCEEDED', 'REFUND_FAILED')
-                                and other.total_minor = email.total_minor and other.serial > email.serial)
+                                and other.total_minor = email.total_minor and other.serial > email.serial
+                                and (email.refund_reference is null or email.refund_reference = other.refund_reference))
                     -- Keeps this an index lookup for each email, and no join with the whole table.
                     offset 0)
                 """.formatted(condition);

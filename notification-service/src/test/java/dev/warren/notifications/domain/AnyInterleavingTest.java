@@ -25,7 +25,8 @@ class AnyInterleavingTest {
 
     /** {@link NotificationWorld} checks each mail when it is asked for; here is what must be true at the end. */
     @Property
-    void every_outcome_is_told_once_or_known_not_to_be(@ForAll Channel channel, @ForAll("steps") List<Step> steps) {
+    void every_outcome_is_told_once_or_known_not_to_be(
+            @ForAll("channels") Channel channel, @ForAll("steps") List<Step> steps) {
         var world = new NotificationWorld(channel);
         steps.forEach(world::happens);
         world.calmsDown();
@@ -55,6 +56,12 @@ class AnyInterleavingTest {
             case WaitingForAddress it -> throw new AssertionError("still waiting for an address");
             case Sending it -> throw new AssertionError("still on its way");
         }
+    }
+
+    /** The channels that the settings allow. */
+    @Provide
+    static Arbitrary<Channel> channels() {
+        return Arbitraries.of(Channel.EMAIL, Channel.RECORD);
     }
 
     @Provide

@@ -26,7 +26,7 @@ class EmailsOfOneOrderTest {
     private static final PaymentId PAYMENT = new PaymentId(ORDER.value());
     private static final Money TEN = Money.parse("EUR 10");
     private static final Object SUCCEEDED = new PaymentStep.RefundSucceeded(PAYMENT, ORDER, ADA, TEN, "re_1");
-    private static final Object FAILED = new PaymentStep.RefundFailed(PAYMENT, ORDER, ADA, TEN);
+    private static final Object FAILED = new PaymentStep.RefundFailed(PAYMENT, ORDER, ADA, TEN, "re_1");
     private static final Object CANCELLED = new PaymentStep.RefundCancelled(PAYMENT, ORDER, ADA, TEN, "re_1");
 
     private final NotificationDecider decider = new NotificationDecider(Channel.EMAIL, Fixtures.ADDRESS_DEADLINE);
@@ -62,6 +62,15 @@ class EmailsOfOneOrderTest {
         receive(SUCCEEDED, 4);
 
         assertThat(kinds()).containsExactly(Kind.REFUND_FAILED, Kind.REFUND_SUCCEEDED, Kind.REFUND_SUCCEEDED);
+    }
+
+    @Test
+    void a_refund_is_announced_although_others_of_the_same_amount_have_failed() {
+        receive(new PaymentStep.RefundFailed(PAYMENT, ORDER, ADA, TEN, "re_2"), 3);
+        receive(new PaymentStep.RefundFailed(PAYMENT, ORDER, ADA, TEN), 4);
+        receive(SUCCEEDED, 2);
+
+        assertThat(kinds()).containsExactly(Kind.REFUND_FAILED, Kind.REFUND_FAILED, Kind.REFUND_SUCCEEDED);
     }
 
     @Test

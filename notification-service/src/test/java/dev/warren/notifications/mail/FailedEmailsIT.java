@@ -138,15 +138,17 @@ class FailedEmailsIT {
         NotificationId refunded = Notice.id(order, new Topic(Topic.Kind.REFUND_SUCCEEDED, 2, 0));
         surroundings.publish(new RefundSucceeded(payment, order, ada, TOTAL, "re_1"), 2);
         awaitStatus("FAILED", 1);
+        surroundings.publish(new RefundCancelled(payment, order, ada, TOTAL, "re_other"), 3);
+        awaitStatus("SKIPPED", 1);
         assertThat(resendable(order)).containsExactly(refunded.toString());
         server.answersKindly();
 
         surroundings.publish(
                 isCancelled
                         ? new RefundCancelled(payment, order, ada, TOTAL, "re_1")
-                        : new RefundFailed(payment, order, ada, TOTAL),
-                3);
-        awaitStatus(isCancelled ? "SKIPPED" : "SENT", 1);
+                        : new RefundFailed(payment, order, ada, TOTAL, "re_1"),
+                4);
+        awaitStatus(isCancelled ? "SKIPPED" : "SENT", isCancelled ? 2 : 1);
 
         assertThat(resendable(order)).doesNotContain(refunded.toString());
         assertThat(resend(refunded, "key")).isEqualTo(409);

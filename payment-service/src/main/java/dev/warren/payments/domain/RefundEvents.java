@@ -39,7 +39,9 @@ final class RefundEvents {
                                 bill.userId(),
                                 it.amount(),
                                 Objects.requireNonNull(it.reference()));
-            case FAILED -> new PaymentStep.RefundFailed(bill.paymentId(), bill.orderId(), bill.userId(), it.amount());
+            case FAILED ->
+                new PaymentStep.RefundFailed(
+                        bill.paymentId(), bill.orderId(), bill.userId(), it.amount(), it.reference());
             case CANCELLED ->
                 new PaymentStep.RefundCancelled(
                         bill.paymentId(),

@@ -149,6 +149,14 @@ class ChangesAtProviderTest {
     }
 
     @Test
+    void a_failure_names_its_refund() {
+        given(after(aCapturedPayment(), shown(part(RefundStatus.SUCCEEDED))))
+                .when(shown(part(RefundStatus.FAILED)))
+                .expectEvents(new PaymentStep.RefundFailed(
+                        Fixtures.aBill().paymentId(), ORDER, Fixtures.USER, PART, "re_part"));
+    }
+
+    @Test
     void a_failed_refund_that_was_repaid_another_way_is_never_sent_again() {
         var repaid = after(
                 aCapturedPayment(),
