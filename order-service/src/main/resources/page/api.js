@@ -23,12 +23,12 @@ export const stopUsingToken = () => (isTokenRefused = true);
 
 /**
  * A failed call. The status is 0 if there was no response, `retryAfter` is in seconds, and `body` is the response's JSON.
- * `hasChallenge` is whether the response asks for credentials.
+ * `hasChallenge` is whether the response asks for credentials, and `isForwarded` whether it comes from behind the gateway.
  */
 export class Problem extends Error {
-  constructor(message, {status = 0, retryAfter = null, hasChallenge = false, body = {}} = {}) {
+  constructor(message, {status = 0, retryAfter = null, hasChallenge = false, isForwarded = false, body = {}} = {}) {
     super(message);
-    Object.assign(this, {name: "Problem", status, retryAfter, hasChallenge, body});
+    Object.assign(this, {name: "Problem", status, retryAfter, hasChallenge, isForwarded, body});
   }
 }
 
@@ -52,8 +52,10 @@ export async function request(method, path, {body, headers, signal, isAnonymous}
   if (response.ok) return response;
   const {status} = response;
   const problem = await response.json().catch(() => ({}));
-  throw new Problem(inPageWords(problem) ?? `The request failed with HTTP status ${status}.`,
-    {status, retryAfter: Number(response.headers.get("Retry-After")) || null, hasChallenge: response.headers.has("WWW-Authenticate"), body: problem});
+  throw new Problem(inPageWords(problem) ?? `The request failed with HTTP status ${status}.`, {
+    status, retryAfter: Number(response.headers.get("Retry-After")) || null, body: problem,
+    hasChallenge: response.headers.has("WWW-Authenticate"), isForwarded: response.headers.has("X-Warren-Route"),
+  });
 }
 
 async function call(method, path, options) {

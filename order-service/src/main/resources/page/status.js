@@ -85,12 +85,17 @@ export function watchStatus({isStaff, isOperator, secured}, onChange) {
   return {read, latest: () => latest, known: async () => (await first, latest)};
 }
 
-/** An operator's token opens everything, so it goes only to an instance that refuses a call without one. */
+/**
+ * An operator's token opens everything, so an added instance gets it only if it refuses a call without one. If the gateway
+ * refuses that call instead, the instance checks no tokens, and its health cannot be read without giving it one.
+ */
 async function needsToken(instance) {
-  const {id} = instance;
+  const {id, name} = instance;
+  if (SERVICES.includes(name)) return true;
   if (token() && !verifiesTokens.has(id)) {
     const {problem} = await atInstance(instance, "/dead-letters?limit=1", (path) => tryGet(path, {isAnonymous: true}));
-    const asksForToken = problem?.status === 401 || (problem?.status === 429 && problem.hasChallenge);
+    const asksForToken = problem?.isForwarded && (problem.status === 401 || (problem.status === 429 && problem.hasChallenge));
+    if (problem?.status === 401 && !problem.isForwarded) withoutHealth.add(id);
     if (!problem || asksForToken || [403, 404].includes(problem.status)) verifiesTokens.set(id, asksForToken);
   }
   return verifiesTokens.get(id) ?? false;
@@ -101,6 +106,7 @@ async function withHealth(instance) {
   const byHeartbeat = {...instance, health: instance.ready ? WELL : "not ready"};
   if (instance.foreign || instance.documents?.console || withoutHealth.has(instance.id)) return byHeartbeat;
   const isAnonymous = !await needsToken(instance);
+  if (withoutHealth.has(instance.id)) return byHeartbeat;
   const {data, problem} = await atInstance(instance, "/health", (path) => tryGet(path, {isAnonymous}));
   // An unhealthy instance sends its details with status 503.
   const health = problem ? problem.body?.details && problem.body : data;

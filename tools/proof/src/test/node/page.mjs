@@ -291,10 +291,10 @@ test("an order says what became of its payment, and is on hold while the shop do
     ["Cancelled", "Cancelled, refund failed", "Cancelled, charged back"]);
 });
 
-test("an unknown hold counts only while payment-service does not answer the page either", async () => {
+test("an unknown hold ends once payment-service reports no reversal to the page", async () => {
   const order = { id: "a", status: "CONFIRMED", total: { amount: "1.00" }, shippingHold: "UNKNOWN" };
   const isHeld = async (result) => isOnHold((await withReversals([order], async () => result))[0]);
-  assert.deepEqual(await Promise.all([{ problem: {} }, { data: { a: "REFUNDED" } }, { data: {} }].map(isHeld)), [true, true, false]);
+  assert.deepEqual(await Promise.all([{ problem: {} }, { data: { a: "REFUND_FAILED" } }, { data: {} }].map(isHeld)), [true, true, false]);
 });
 
 test("a customer can cancel a confirmed order only within its window, and is shown the deadline", () => {

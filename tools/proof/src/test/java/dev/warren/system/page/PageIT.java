@@ -559,6 +559,8 @@ class PageIT {
             operator.sees("order-timeline", "loyalty retries it");
             operator.sees("order-timeline", "Failures and spans of parcels are not shown");
             assertThat(operator.page().locator(".keys")).containsText("loyalty");
+            operator.open("#/services");
+            assertThat(operator.page().locator("[data-key=parcels] .badge")).hasText("Up");
             assertThat(loyalty.tokens).isEmpty();
             assertThat(parcels.tokens).isEmpty();
             String spans = "http://127.0.0.1:%s/warren/api/spans?trace=%s".formatted(loyalty.port(), "a".repeat(32));
