@@ -25,9 +25,9 @@ public final class PriceImport {
     }
 
     /** All prices of one article, before and after the import. */
-    public record Change(List<Price> before, List<Price> after) {
+    record Change(List<Price> before, List<Price> after) {
         /** Returns a line for each price that is removed or added. */
-        public List<String> lines() {
+        List<String> lines() {
             return Stream.concat(
                             difference(before, after).map(it -> "Removed: " + it),
                             difference(after, before).map(it -> "Added:   " + it))
@@ -47,7 +47,7 @@ public final class PriceImport {
      *
      * @throws LocalException {@code PRICES_MISSING} if a price would be lost and the user has not chosen
      */
-    public static List<Change> changes(List<Price> listed, List<Price> file, Missing missing, Instant now) {
+    static List<Change> changes(List<Price> listed, List<Price> file, Missing missing, Instant now) {
         Map<String, List<Price>> current = bySku(listed);
         var changes = new ArrayList<Change>();
         var lost = new ArrayList<Price>();
@@ -71,7 +71,7 @@ public final class PriceImport {
         return changes;
     }
 
-    public static Map<String, List<Price>> bySku(List<Price> prices) {
+    static Map<String, List<Price>> bySku(List<Price> prices) {
         return prices.stream().collect(Collectors.groupingBy(Price::sku, LinkedHashMap::new, Collectors.toList()));
     }
 

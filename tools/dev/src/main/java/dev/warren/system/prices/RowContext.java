@@ -43,18 +43,21 @@ record RowContext(Columns columns, Currencies currencies) {
     List<String> datedHeadings(List<Row> rows, List<Totals.Kind> kinds) {
         var errors = new ArrayList<String>();
         String error = "";
+        String heading = "";
         for (int i = 0; i < rows.size(); i++) {
             Row row = rows.get(i);
             if (kinds.get(i) == Totals.Kind.LAYOUT) {
                 boolean startsSection = i > 0 && kinds.get(i - 1) != Totals.Kind.LAYOUT;
-                error = columns.considered(row).stream()
-                        .filter(it -> Terms.hasDate(it.plain()) || Terms.statesPeriod(it.plain()))
-                        .findFirst()
-                        .map(it -> ("line %s: \"%.200s\" has a date that may limit the prices below it."
+                Optional<String> dated = columns.considered(row).stream()
+                        .map(Cell::plain)
+                        .filter(it -> Terms.hasDate(it) || Terms.statesPeriod(it))
+                        .findFirst();
+                heading = dated.orElse(heading);
+                error = dated.map(it -> ("line %s: \"%.200s\" has a date that may limit the prices below it."
                                         + " Give those rows their period in the columns from and until, and remove this date.")
-                                .formatted(row.number(), it.plain()))
+                                .formatted(row.number(), it))
                         .orElse(startsSection ? "" : error);
-            } else if (!error.isEmpty() && kinds.get(i).isArticle() && hasNoEnd(row)) {
+            } else if (!error.isEmpty() && kinds.get(i).isArticle() && drops(heading, List.of(row))) {
                 errors.add(error);
                 error = "";
             }
@@ -65,9 +68,8 @@ record RowContext(Columns columns, Currencies currencies) {
     /** Nothing tells how far a condition in a title or a note reaches, so each applies to all articles. */
     List<String> unappliedTerms(Table table, List<Row> articles) {
         var errors = new ArrayList<String>();
-        boolean lacksEnd = articles.stream().anyMatch(this::hasNoEnd);
         for (Row row : table.above()) {
-            check(row.number(), row.text(), lacksEnd && Terms.titleStatesPeriod(row.text()), errors);
+            check(row.number(), row.text(), Terms.titleStatesPeriod(row.text()) && drops(row.text(), articles), errors);
         }
         long last = articles.isEmpty() ? 0 : articles.getLast().number();
         Set<Long> priced = articles.stream().map(Row::number).collect(Collectors.toSet());
@@ -78,13 +80,17 @@ record RowContext(Columns columns, Currencies currencies) {
                         .map(Cell::plain)
                         .collect(Collectors.joining(" | "));
                 // The period in a heading applies only to its section.
-                check(row.number(), text, lacksEnd && row.number() > last && Terms.statesPeriod(text), errors);
+                check(
+                        row.number(),
+                        text,
+                        row.number() > last && Terms.statesPeriod(text) && drops(text, articles),
+                        errors);
             }
         }
-        if (lacksEnd && Terms.statesPeriod(table.sheet())) {
+        if (Terms.statesPeriod(table.sheet()) && drops(table.sheet(), articles)) {
             errors.add("the name of the sheet, \"%s\", %s".formatted(table.sheet(), LIMITS_PRICES));
         }
-        if (lacksEnd && Terms.statesPeriod(columns.amountHeading())) {
+        if (Terms.statesPeriod(columns.amountHeading()) && drops(columns.amountHeading(), articles)) {
             errors.add("the heading \"%s\" %s".formatted(columns.amountHeading(), LIMITS_PRICES));
         }
         return errors;
@@ -96,8 +102,14 @@ record RowContext(Columns columns, Currencies currencies) {
                 .ifPresent(it -> errors.add("line %s: \"%.200s\" %s".formatted(line, text, it)));
     }
 
-    private boolean hasNoEnd(Row row) {
-        return columns.cell(row, Field.UNTIL).text().chars().noneMatch(Character::isDigit);
+    /** Returns whether the price of an article could apply before or after a period that is stated elsewhere. */
+    private boolean drops(String period, List<Row> articles) {
+        boolean hasStart = !Terms.statesOnlyEnd(period);
+        return articles.stream().anyMatch(it -> lacksDate(it, Field.UNTIL) || (hasStart && lacksDate(it, Field.FROM)));
+    }
+
+    private boolean lacksDate(Row row, Field field) {
+        return columns.cell(row, field).text().chars().noneMatch(Character::isDigit);
     }
 
     /** A blank cell can mean "as above" as well as the currency of the option. */

@@ -1,6 +1,7 @@
 package dev.warren.system.prices;
 
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Recognizes conditions in titles, headings and footnotes. The import cannot apply them, so it refuses the file. */
@@ -14,19 +15,32 @@ final class Terms {
                     "|",
                     "20\\d\\d[-/.]\\d\\d?[-/.]\\d\\d?",
                     "\\d\\d?[-/]\\d\\d?[-/]20\\d\\d",
+                    "[0-3]?\\d/[0-3]?\\d/[23]\\d",
                     "\\d\\d?\\.\\d\\d?\\.(?:20\\d\\d|\\d\\d)?",
                     "\\d\\d?(?:\\.|st|nd|rd|th)?[- ]?" + MONTH,
                     MONTH + "\\.? \\d\\d?")
             + ")(?!\\d)");
 
+    /** These can also be sizes or the edition of a list, so they count only beside a word for a sale. */
+    private static final Pattern PART_OF_A_DATE =
+            Pattern.compile("(?iu)(?<![\\p{L}\\d])(?:\\d\\d/\\d\\d?|\\d/\\d\\d|" + MONTH + "\\.? 20\\d\\d)(?!\\d)");
+
+    private static final String SALE = "(?:sale|offers?|promo(?:tion)?|aktion|angebote?|soldes)";
+    private static final Pattern NAMES_A_SALE = words(SALE);
     private static final Pattern TIME_OF_WRITING = words(
             "as (?:of|at)|export(?:ed)?|printed|created|generated|updated|issued|dated?|stand|datum|erstellt|gedruckt|édité");
     private static final Pattern LIMITS_A_DATE =
-            words("valid|effective|from|to|through|ends?|sale|offers?|promo(?:tion)?"
-                    + "|gültig|ab|bis|aktion|angebote?|valables?|soldes");
+            words("valid|effective|from|to|through|ends?|gültig|ab|bis|valables?|" + SALE);
     private static final Pattern PERIOD = words(
             "(?:until|till)(?! further| stocks?| sold)|valid (?:from|through|thru|to|in(?! 20\\d\\d)|during)|expires?"
-                    + "|(?:today|weekend|week|month) only|gültig (?:ab|bis|vom|im)(?! auf)|valables? (?:du|jusqu)");
+                    + "|(?:today|weekend|week|month) only|gültig (?:ab|bis|vom|im)(?! auf)|valables? (?:du|jusqu)|"
+                    + SALE + " (?:starts?|begins?|ends?|endet)");
+
+    private static final Pattern END = words("until|till|through|thru|to|expires?|ends?|endet|bis|jusqu");
+    private static final Pattern START = words("from|starts?|starting|begins?|effective|ab|vom?|du");
+
+    /** A day or a month before the word for the end, as in "1 until 2 March", is the start. */
+    private static final Pattern DAY_OR_MONTH = Pattern.compile("(?iu)(?:\\d\\.?|\\dth|day|tag|" + MONTH + ") ?$");
 
     private static final String TAX = "(?:vat|gst|tax(?:es)?|mwst|ust|mehrwertsteuer|umsatzsteuer|tva|iva|btw)";
     private static final Pattern WITHOUT_TAX = words(String.join(
@@ -50,7 +64,18 @@ final class Terms {
     /** Returns whether a text limits the time in which prices apply. */
     static boolean statesPeriod(String text) {
         return PERIOD.matcher(text).find()
-                || (hasDate(text) && LIMITS_A_DATE.matcher(text).find());
+                || (hasDate(text) && LIMITS_A_DATE.matcher(text).find())
+                || (PART_OF_A_DATE.matcher(text).find()
+                        && NAMES_A_SALE.matcher(text).find());
+    }
+
+    /** Returns whether a period has no start, so that its prices apply at once. */
+    static boolean statesOnlyEnd(String period) {
+        Matcher end = END.matcher(period);
+        return end.find()
+                && !START.matcher(period).find()
+                && !DAY_OR_MONTH.matcher(period).region(0, end.start()).find()
+                && DATE.matcher(period).results().count() <= 1;
     }
 
     /** In a title, any date may be that of a sale, unless it is marked as the day on which the file was written. */

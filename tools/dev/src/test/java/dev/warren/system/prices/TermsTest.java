@@ -16,6 +16,10 @@ class TermsTest extends PriceFileFixture {
     @CsvSource(delimiter = '|', textBlock = """
             Valid from 1 March 2027 to 2 March 2027 | from and until
             Angebot gültig bis 02.03.2027           | from and until
+            Sale 11/26/27                           | from and until
+            Sale 26/11 - 27/11                      | from and until
+            Special offers March 2027               | from and until
+            Offer ends Sunday                       | from and until
             Only until Easter                       | from and until
             All prices exclude VAT                  | tax is not included
             Prices do not include sales tax         | tax is not included
@@ -35,11 +39,23 @@ class TermsTest extends PriceFileFixture {
                 .hasMessageContainingAll("line 1", terms, cause);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"Black Friday 26.11.2027", "Valid from 26 Nov", "Sale 25 to 26 Nov", "Aktion 25. bis 26.11."})
+    void a_period_is_refused_unless_every_price_has_a_start_and_an_end(String period) throws IOException {
+        for (String layout : new String[] {"%s\nSKU;Price (EUR);From;Until\n", "SKU;Price (EUR);From;Until\n%s\n"}) {
+            String above = layout.formatted(period);
+            for (String dates : new String[] {";", "2027-11-26;", ";2027-11-26"}) {
+                assertThatThrownBy(() -> read(above + "TEA;12.50;" + dates)).hasMessageContaining("from and until");
+            }
+            assertThat(read(above + "TEA;12.50;2027-11-26;2027-11-26"))
+                    .containsExactly("TEA at EUR 12.50 from 2027-11-26T00:00:00Z until 2027-11-27T00:00:00Z");
+        }
+    }
+
     @Test
-    void a_title_with_a_date_is_refused_unless_every_price_has_an_end() throws IOException {
-        assertThatThrownBy(() -> read("Black Friday 26.11.2027\nSKU;Price (EUR)\nTEA;12.50"))
-                .hasMessageContaining("from and until");
-        assertThat(read("Black Friday 26.11.2027\nSKU;Price (EUR);Until\nTEA;12.50;2027-11-26"))
+    void a_period_without_a_start_needs_only_its_end() throws IOException {
+        assertThat(read("Valid until 26 Nov 2027\nSKU;Price (EUR);Until\nTEA;12.50;2027-11-26"))
                 .containsExactly("TEA at EUR 12.50 until 2027-11-27T00:00:00Z");
     }
 
@@ -47,6 +63,8 @@ class TermsTest extends PriceFileFixture {
     @ValueSource(
             strings = {
                 "Price list 2027",
+                "Price list January 2027",
+                "Pipes from 1/2 to 5/16",
                 "Exported 2027-01-05",
                 "Stand: 05.01.2027",
                 "All prices include VAT",

@@ -1,0 +1,96 @@
+package dev.warren.system.prices;
+
+import static dev.warren.system.prices.PriceImport.Missing.KEEP;
+import static dev.warren.system.prices.PriceImport.Missing.REFUSE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.warren.system.load.Edge;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Imports into a fake shop that records the requests that would change its list. */
+class ShopPricesTest extends PriceFileFixture {
+    private static final String LISTED = """
+            {"nextCursor": null, "items": [
+              {"sku": "TEA", "price": {"amount": "10.00", "currency": "EUR"}, "until": "2999-01-01T00:00:00Z"},
+              {"sku": "JAM", "price": {"amount": "4.00", "currency": "EUR"}},
+              {"sku": "MUG", "price": {"amount": "7.00", "currency": "EUR"}}]}""";
+
+    private final List<String> changes = new CopyOnWriteArrayList<>();
+    private final List<String> report = new ArrayList<>();
+    private HttpServer server;
+    private ShopPrices prices;
+
+    @BeforeEach
+    void start_the_shop() throws IOException {
+        server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server.createContext("/prices", exchange -> {
+            if (exchange.getRequestMethod().equals("GET")) {
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody().write(LISTED.getBytes(UTF_8));
+            } else {
+                String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+                changes.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " " + body);
+                exchange.sendResponseHeaders(204, -1);
+            }
+            exchange.close();
+        });
+        server.start();
+        var shop = new Edge(URI.create("http://127.0.0.1:" + server.getAddress().getPort()));
+        prices = new ShopPrices(shop, report::add, notes::add);
+    }
+
+    @AfterEach
+    void stop_the_shop() {
+        server.stop(0);
+    }
+
+    @Test
+    void a_refused_import_neither_adds_nor_removes_anything() throws IOException {
+        read("sku,currency,amount\nPOT,USD,30.00\nTEA,USD,12.00");
+
+        assertThatThrownBy(() -> prices.importFrom(contents, REFUSE, true)).hasMessageContaining("PRICES_MISSING");
+
+        assertThat(changes).isEmpty();
+    }
+
+    @Test
+    void a_kept_price_is_sent_again_with_its_dates() throws IOException {
+        read("sku,currency,amount\nTEA,USD,12.00");
+
+        prices.importFrom(contents, KEEP, false);
+
+        assertThat(changes).singleElement().asString().contains("POST", "12.00", "10.00", "\"until\":\"2999-01-01T");
+        assertThat(report)
+                .containsExactly(
+                        "Added:   TEA at USD 12.00", "Prices imported: 1. SKUs in the file: 1. Other SKUs kept: 2.");
+    }
+
+    @Test
+    void other_articles_are_removed_on_request_unless_the_file_mentions_them() throws IOException {
+        read("sku,currency,amount\nMUG\nJAM,EUR,4.00");
+
+        prices.importFrom(contents, REFUSE, true);
+
+        assertThat(changes)
+                .filteredOn(it -> it.contains("sku"))
+                .singleElement()
+                .asString()
+                .contains("DELETE", "TEA");
+        assertThat(notes).anyMatch(it -> it.startsWith("Kept the prices of MUG"));
+        assertThat(report)
+                .containsExactly(
+                        "Removed: TEA at EUR 10.00 until 2999-01-01T00:00:00Z",
+                        "Prices imported: 1. SKUs in the file: 1. Other SKUs removed: 1.");
+    }
+}
