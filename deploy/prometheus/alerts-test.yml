@@ -341,6 +341,8 @@ tests:
         values: '0+0x10 1+1x60'
       - series: 'warren_orders_cancelled_total{reason="BY_CUSTOMER",application="order-service",instance="127.0.0.1:8080",job="warren"}'
         values: '0+5x70'
+      - series: 'warren_orders_cancelled_total{reason="APPROVAL_TIMEOUT",application="order-service",instance="127.0.0.1:8080",job="warren"}'
+        values: '0+5x70'
     alert_rule_test:
       - { eval_time: 5m, alertname: WarrenOrdersGivenUp, exp_alerts: [] }
       - eval_time: 20m

@@ -165,7 +165,8 @@ groups:
           runbook: docs/operations/runbooks.md#deadlines-are-overdue
 
       - alert: WarrenOrdersGivenUp
-        expr: sum by (reason) (increase(warren_orders_cancelled_total{reason=~".+_TIMEOUT"}[10m])) > 0
+        # APPROVAL_TIMEOUT has its own alert and runbook.
+        expr: sum by (reason) (increase(warren_orders_cancelled_total{reason=~"(CREDIT|PAYMENT)_TIMEOUT"}[10m])) > 0
         labels: { severity: warning }
         annotations:
           summary: "Orders are being cancelled with {{ $labels.reason }}"
