@@ -7,6 +7,9 @@ spec:
   # The tested release series. RabbitMQ cannot be downgraded, so name the image of your cluster here if it is newer.
   image: rabbitmq:4.2-management
   replicas: 1
+  rabbitmq:
+    # The default of containerd 2 can be as low as 1,024, and each connection and stream file takes one.
+    envConfig: RABBITMQ_MAX_OPEN_FILES=65536
   persistence:
     # The journal, a stream of published events, uses up to 5 GB. The broker blocks publishers when less than 2 GB is
     # free.

@@ -3,10 +3,12 @@ package dev.warren.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
 
+import dev.warren.messaging.settings.Misspellings;
 import dev.warren.system.production.DotEnvCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -46,6 +48,21 @@ class ComposeFileTest {
         assertThat(services().get("mailpit"))
                 .extractingByKey("environment", MAP)
                 .containsEntry("MP_SMTP_DISABLE_RDNS", "true");
+    }
+
+    @Test
+    void the_test_mailbox_needs_no_tls_and_no_variable_is_taken_for_a_misspelling() throws IOException {
+        var variables = new HashMap<String, String>();
+        ((Map<?, ?>) services().get("notification-service").get("environment"))
+                .forEach((name, value) -> variables.put(name.toString(), value.toString()));
+
+        assertThat(variables).containsEntry("NOTIFICATIONS_SMTP_TLS", "none");
+        assertThat(Misspellings.in(variables)).isEmpty();
+    }
+
+    @Test
+    void the_broker_may_open_many_files() throws IOException {
+        assertThat(services().get("rabbitmq")).extractingByKey("ulimits", MAP).containsEntry("nofile", 65_536);
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -19,7 +20,8 @@ public final class DotEnvCheck {
     /** The folder with the names of the variables that are passed on. */
     public static final Path LISTS = Path.of("deploy/docker/environment");
 
-    private static final Pattern ASSIGNMENT = Pattern.compile("(?m)^[^\\w#\\n]*(?:export +)?(\\w+) *[=:] *(.*)");
+    private static final Pattern ASSIGNMENT =
+            Pattern.compile("(?m)^[^\\w#\\n]*(?:export\\h+)?(\\w[\\w.-]*)\\h*[=:]\\h*(.*)");
     private static final Pattern OF_ANOTHER_PROGRAM =
             Pattern.compile("(?!RABBITMQ_(HOST|PORT|URI))[A-Z]+_(URL|URI|HOST|PORT|NAME)");
     private static final Pattern PASSES_THE_FILE = Pattern.compile("(?m)^[^#\\n]*(?<!\\w)\\.env\\b");
@@ -38,10 +40,8 @@ public final class DotEnvCheck {
     /** Returns a sentence for each such setting, without its value. */
     static List<String> problems(Path checkout) throws IOException {
         String passed = read(checkout.resolve(LISTS), "*.env") + read(checkout, "compose.yaml");
-        String overrides = read(checkout, "compose.*.{yaml,yml}");
-        if (PASSES_THE_FILE.matcher(overrides).find()) {
-            return List.of();
-        }
+        String overrides = read(checkout, "*compose.*.{yaml,yml}");
+        boolean passesAll = PASSES_THE_FILE.matcher(overrides).find();
         var unused = new TreeMap<String, String>();
         ASSIGNMENT.matcher(read(checkout, ".env")).results().forEach(it -> unused.put(it.group(1), it.group(2)));
         unused.keySet()
@@ -50,9 +50,12 @@ public final class DotEnvCheck {
         var problems = new ArrayList<String>();
         unused.forEach((name, value) -> {
             List<String> misspelt = Misspellings.in(Map.of(name, value));
+            String variable = name.toUpperCase(Locale.ROOT).replaceAll("[.-]", "_");
             if (!misspelt.isEmpty()) {
                 problems.add(misspelt.getFirst() + ".");
-            } else if (looksLikeSetting(name)) {
+            } else if (!variable.equals(name) && isUsed(variable, passed)) {
+                problems.add("%s must be written as %s.".formatted(name, variable));
+            } else if (!passesAll && looksLikeSetting(name)) {
                 problems.add(("%s would reach no service. Check its spelling in %s, remove it, or list it under a"
                                 + " service's environment in compose.override.yaml.")
                         .formatted(name, LISTS));
@@ -63,7 +66,7 @@ public final class DotEnvCheck {
 
     /** Compose takes a variable's value if a file substitutes it, or lists its name alone. */
     private static boolean isUsed(String name, String files) {
-        return Pattern.compile("(?m)\\$\\{?%1$s\\b|(^|[{\\[,])[ -]*%1$s:? *($|[]},#])".formatted(name))
+        return Pattern.compile("(?m)\\$\\{?%1$s\\b|(^|[{\\[,])[ -]*%1$s:? *($|[]},#])".formatted(Pattern.quote(name)))
                 .matcher(files)
                 .find();
     }

@@ -17,7 +17,8 @@ record ServiceVariables(SettingsFile settings, Passwords passwords) {
 
     static final String SHARE_SECRET = "SHOP_SHARE_SIGNING_SECRET";
 
-    private static final Set<String> OF_THE_JVM = Set.of("JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS", "TZ");
+    private static final Set<String> OF_THE_JVM =
+            Set.of("JAVA_HEAP_PERCENT", "JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS", "TZ");
 
     /** What an added service needs to verify tokens. None of it is secret. */
     private static final Pattern OF_THE_ISSUER = Pattern.compile("EDGE_SECURITY_(JWKS_URL|ISSUER|AUDIENCE|CLAIMS_.+)");

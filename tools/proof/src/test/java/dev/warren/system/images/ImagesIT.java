@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.warren.local.Command;
+import dev.warren.local.Jvm;
 import dev.warren.local.Ports;
 import dev.warren.local.Secrets;
 import dev.warren.system.images.Dockerfile.Image;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.load.Edge;
+import dev.warren.system.production.DotEnvCheck;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.SharedRig;
 import dev.warren.system.topology.SystemTopology;
@@ -105,6 +108,19 @@ class ImagesIT {
     void the_setup_has_the_brokers_definitions() {
         assertThat(new Home(system.workingFolder()).definitions())
                 .hasSameTextualContentAs(new Home(PROJECT).definitions());
+    }
+
+    @Test
+    void the_check_of_the_env_file_knows_the_settings_of_the_services(@TempDir Path checkout) throws IOException {
+        Files.createDirectories(checkout.resolve(DotEnvCheck.LISTS));
+        Files.writeString(checkout.resolve(".env"), "PAYMENT_PROVIDER=stripe\nUSER_CREDIT_LIMITS=false\n");
+        String jar = system.workingFolder().resolve("app.jar").toString();
+
+        var check = Command.of(Jvm.JAVA, "-cp", jar, DotEnvCheck.class.getName(), checkout.toString())
+                .run();
+
+        assertThat(check.succeeded()).isFalse();
+        assertThat(check.tail()).contains("from PAYMENTS_PROVIDER", "from USERS_CREDIT_LIMITS");
     }
 
     @Test

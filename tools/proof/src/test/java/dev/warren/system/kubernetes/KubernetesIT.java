@@ -8,6 +8,7 @@ import dev.warren.local.Command;
 import dev.warren.local.Jvm;
 import dev.warren.local.TestDatabase;
 import dev.warren.messaging.Participant;
+import dev.warren.messaging.settings.Misspellings;
 import dev.warren.system.kubernetes.Operators.PostgresCluster;
 import dev.warren.system.kubernetes.Operators.RabbitmqCluster;
 import dev.warren.system.rig.NeedsNoSystem;
@@ -104,6 +105,8 @@ class KubernetesIT {
 
         assertThat(settings).containsEntry("SHOP_STAGE", stage).doesNotContainKey("PAYMENTS_PROVIDER");
         assertThat(settings.containsKey("NOTIFICATIONS_SMTP_HOST")).isEqualTo(stage.equals("trial"));
+        assertThat(settings.get("NOTIFICATIONS_SMTP_TLS")).isEqualTo(stage.equals("trial") ? "none" : null);
+        assertThat(Misspellings.in(settings)).isEmpty();
     }
 
     private static List<String> names(List<? extends HasMetadata> objects) {
@@ -209,6 +212,13 @@ class KubernetesIT {
         assertThat(PROJECT.resolve("compose.yaml"))
                 .content()
                 .contains(":-" + broker.spec().image() + "}");
+    }
+
+    @Test
+    void the_broker_may_open_many_files() {
+        var broker = production.all(RabbitmqCluster.class).getFirst();
+
+        assertThat(broker.spec().rabbitmq().envConfig()).isEqualTo("RABBITMQ_MAX_OPEN_FILES=65536");
     }
 
     @Test

@@ -22,7 +22,7 @@ final class Operators {
             ResourceRequirements resources,
             BrokerSettings rabbitmq) {}
 
-    record BrokerSettings(String additionalConfig) {}
+    record BrokerSettings(String additionalConfig, String envConfig) {}
 
     record Persistence(Quantity storage, String storageClassName) {}
 

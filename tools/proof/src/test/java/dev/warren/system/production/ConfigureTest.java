@@ -116,6 +116,12 @@ class ConfigureTest {
     }
 
     @Test
+    void the_share_of_the_heap_can_be_set_for_the_whole_shop() throws IOException {
+        assertThat(having("JAVA_HEAP_PERCENT", folder.configure(REQUIRED + "JAVA_HEAP_PERCENT=50")))
+                .isEqualTo(SHOP);
+    }
+
+    @Test
     void a_refusal_shows_no_secret() {
         assertThatThrownBy(() -> folder.configure(
                         REQUIRED + "PAYMENTS_STRIPE_KEY=hunter2\nPAYMENTS_STRIPE_KEY=hunter2\npassword: hunter2"))

@@ -42,13 +42,15 @@ class DotEnvCheckTest {
     @ValueSource(
             strings = {
                 "PAYMENT_PROVIDER",
+                "payments_provider",
+                "orders.cancellation-window",
                 "ORDERS_APPROVERS",
                 "NOTIFICATIONS_SMTP_HOST",
                 "EDGE_SECURITY_SECRET",
                 "RABBITMQ_HOST"
             })
     void a_setting_that_would_be_ignored_is_refused_without_its_value(String name) throws IOException {
-        assertThat(problems("\uFEFFexport %s=hunter2\r\n".formatted(name)))
+        assertThat(problems("\uFEFFexport\t%s\t=hunter2\r\n".formatted(name)))
                 .singleElement()
                 .asString()
                 .startsWith(name)
@@ -65,6 +67,7 @@ class DotEnvCheckTest {
         Files.writeString(checkout.resolve("compose.override.yaml"), "services:\n  order-service:\n    " + entry);
 
         assertThat(DotEnvCheck.problems(checkout)).isEmpty();
+        assertThat(problems("ORDER_APPROVALS=stock")).hasSize(1);
     }
 
     private List<String> problems(String dotEnv) throws IOException {

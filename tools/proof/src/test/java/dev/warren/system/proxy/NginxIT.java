@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpServer;
 import dev.warren.system.load.Orders;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.ServiceProcess;
@@ -13,6 +15,7 @@ import dev.warren.system.rig.SharedRig;
 import dev.warren.system.rig.Site.Extras;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -24,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -46,6 +50,7 @@ class NginxIT {
 
     private static Rig system;
     private static ServiceProcess trusting;
+    private static String location;
     private static Nginx documented;
 
     private final HttpClient http = HttpClient.newHttpClient();
@@ -56,7 +61,8 @@ class NginxIT {
         Matcher example = Pattern.compile("(?s)```nginx\n(.*?)```").matcher(Files.readString(DOCUMENTATION));
         assertThat(example.find()).isTrue();
         trusting = rig.add("order-service");
-        documented = new Nginx(example.group(1), trusting.port());
+        location = example.group(1);
+        documented = new Nginx(location, trusting.port());
         trusting.launch(new Extras(List.of(), Map.of("EDGE_PROXIES_TRUSTED", "127.0.0.1")));
         trusting.awaitReady();
     }
@@ -102,6 +108,29 @@ class NginxIT {
         assertThat(read.statusCode()).isEqualTo(200);
         String version = read.headers().firstValue("ETag").orElseThrow();
         assertThat(ask("GET", order, "", "If-None-Match", version).statusCode()).isEqualTo(304);
+    }
+
+    @Test
+    void a_client_cannot_choose_the_forwarded_host_or_port() throws Exception {
+        var received = new CompletableFuture<Headers>();
+        HttpServer service = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        service.createContext("/", exchange -> {
+            received.complete(exchange.getRequestHeaders());
+            exchange.sendResponseHeaders(204, -1);
+            exchange.close();
+        });
+        service.start();
+        try (var nginx = new Nginx(location, service.getAddress().getPort())) {
+            URI orders = URI.create(nginx.uri() + "/warren/orders");
+
+            ask("GET", orders, "", "X-Forwarded-Host", "other.example", "X-Forwarded-Port", "1");
+        } finally {
+            service.stop(0);
+        }
+
+        assertThat(received.getNow(new Headers()).keySet())
+                .filteredOn(it -> it.startsWith("X-forwarded-"))
+                .containsExactlyInAnyOrder("X-forwarded-for", "X-forwarded-proto", "X-forwarded-prefix");
     }
 
     @Test
