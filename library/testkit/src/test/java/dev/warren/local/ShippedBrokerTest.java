@@ -35,7 +35,7 @@ class ShippedBrokerTest {
     Path data;
 
     @ParameterizedTest
-    @ValueSource(strings = {"compose.yaml", "deploy/kubernetes/base/broker.yaml", LAUNCHER})
+    @ValueSource(strings = {"compose.yaml", "deploy/kubernetes/base/broker.yaml", PRODUCTION, LAUNCHER})
     void the_tested_image_is_named(String file) {
         assertThat(PROJECT.resolve(file)).content().contains(RabbitRelease.CURRENT.image());
     }
@@ -60,14 +60,7 @@ class ShippedBrokerTest {
             }
         });
 
-        assertThat(others).isSubsetOf(LAUNCHER, "docs/operations/upgrades.md", "CHANGELOG.md", PRODUCTION);
-    }
-
-    @Test
-    void the_production_deployment_fixes_a_release_of_the_tested_series() throws IOException {
-        assertThat(IMAGE.matcher(Files.readString(PROJECT.resolve(PRODUCTION))).results())
-                .map(it -> it.group().replaceFirst("\\.\\d+-", "-"))
-                .containsExactly(RabbitRelease.CURRENT.image());
+        assertThat(others).isSubsetOf(LAUNCHER, "docs/operations/upgrades.md", "CHANGELOG.md");
     }
 
     @Test
