@@ -78,6 +78,8 @@ class CheckerIT {
             for (var service : rig.services()) {
                 await().until(() -> !Double.isNaN(service.metric("warren_queue_messages[{].*")));
             }
+            // payment-service opens its channel for replies when it is first asked for an order's shipping hold.
+            rig.edge("order-service").read("/orders?status=CONFIRMED&fulfilled=false");
             baseline = Usage.of(system);
             client.place(rich, "12.50", "pm_card_visa");
             client.place(rich, "20.00", "pm_card_declined");

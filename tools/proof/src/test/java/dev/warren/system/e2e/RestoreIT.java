@@ -27,6 +27,7 @@ import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.ServiceProcess;
 import dev.warren.system.rig.SharedRig;
 import dev.warren.system.rig.Site;
+import dev.warren.users.UserService;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -136,6 +137,12 @@ class RestoreIT {
                 Selection.between(start, backedUp),
                 new Target(NotificationService.PARTICIPANT, true));
         mails.tell(told -> {});
+        var confirmations = new Replay(
+                administrator,
+                new JournalSource(administrator, start),
+                new Selection(start, backedUp, Set.of("order.confirmed.v1"), Optional.empty()),
+                new Target(UserService.PARTICIPANT, true));
+        assertThat(confirmations.tell(told -> {}).told()).isPositive();
         assertThat(wrong()).isEmpty();
 
         // Without the statement of step 4, the lost orders wait for an operator and are not charged.
