@@ -26,6 +26,7 @@ public record Books(
      * @param sequence of the last event it said
      * @param awaiting the approvers that have yet to answer, separated by commas, or null
      * @param refusedBy the approver that refused it, those that missed the deadline, or null
+     * @param confirmedAt null if it was never confirmed, or only earlier releases have changed it since
      */
     public record Order(
             UUID id,
@@ -39,7 +40,8 @@ public record Books(
             @Nullable Instant deadline,
             @Nullable String awaiting,
             @Nullable String refusedBy,
-            @Nullable String refusalCode) {
+            @Nullable String refusalCode,
+            @Nullable Instant confirmedAt) {
 
         /** An order that neither awaits approval nor was refused. */
         public Order(
@@ -52,7 +54,7 @@ public record Books(
                 @Nullable String outstanding,
                 long sequence,
                 @Nullable Instant deadline) {
-            this(id, userId, total, key, status, reason, outstanding, sequence, deadline, null, null, null);
+            this(id, userId, total, key, status, reason, outstanding, sequence, deadline, null, null, null, null);
         }
 
         /** An earlier release keeps the approvers' names when it cancels the order. */
@@ -127,7 +129,13 @@ public record Books(
             @Nullable String reference,
             Amount amount,
             @Nullable String captureReference,
-            Instant at) {}
+            Instant at) {
+
+        /** A lost dispute is entered as a refund, under the dispute's id. */
+        boolean isChargeback() {
+            return kind.equals("REFUND") && reference != null && reference.startsWith("du_");
+        }
+    }
 
     /** @param email null if it was never heard, or is erased */
     public record Recipient(UUID userId, @Nullable String email, boolean isErased) {}

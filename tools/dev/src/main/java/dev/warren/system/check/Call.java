@@ -20,6 +20,8 @@ public record Call(long number, String client, Instant askedAt, Request request,
     @JsonSubTypes({
         @Type(value = Place.class, name = "place"),
         @Type(value = Cancel.class, name = "cancel"),
+        @Type(value = CancelOwn.class, name = "cancel-own"),
+        @Type(value = Fulfill.class, name = "fulfill"),
         @Type(value = Look.class, name = "look"),
         @Type(value = Resend.class, name = "resend")
     })
@@ -28,8 +30,14 @@ public record Call(long number, String client, Instant askedAt, Request request,
     /** {@code POST /orders}; @param key the Idempotency-Key, or null */
     public record Place(UUID userId, @Nullable String key, Amount total) implements Request {}
 
-    /** {@code POST /orders/{id}/cancel}. */
+    /** {@code POST /orders/{id}/cancel}, by staff or in an unsecured shop. */
     public record Cancel(UUID orderId) implements Request {}
+
+    /** {@code POST /orders/{id}/cancel}, with the customer's token. */
+    public record CancelOwn(UUID orderId) implements Request {}
+
+    /** {@code POST /orders/{id}/fulfill}. */
+    public record Fulfill(UUID orderId) implements Request {}
 
     /** {@code GET /orders/{id}}. */
     public record Look(UUID orderId) implements Request {}

@@ -76,7 +76,12 @@ public final class Checker {
             new Rule(Invariant.I13, Set.of(SYSTEM), MAILROOM, Mails::arrived),
             new Rule(Invariant.I14, Set.of(SYSTEM), CALLS, Clients::neverBackwards),
             new Rule(Invariant.I15, Set.of(SYSTEM), INSTANCES, Processes::registry),
-            new Rule(Invariant.I16, Set.of(SYSTEM), RESOURCES, Processes::resources));
+            new Rule(Invariant.I16, Set.of(SYSTEM), RESOURCES, Processes::resources),
+            new Rule(Invariant.I17, Set.of(ORDER), EVENTS, Cancellations::truthful),
+            new Rule(Invariant.I18, Set.of(ORDER), EVENTS, Fulfillments::paidFor),
+            new Rule(Invariant.I19, Set.of(ORDER), EVENTS, RefundClaims::ofEvents),
+            new Rule(Invariant.I19, Set.of(ORDER), EVENTS, RefundClaims::ofEmails),
+            new Rule(Invariant.I20, Set.of(ORDER), NOTHING_MORE, FreeOrders::withoutMoney));
 
     private Checker() {}
 

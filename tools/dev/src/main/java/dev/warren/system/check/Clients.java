@@ -61,6 +61,10 @@ final class Clients {
             }
             case Cancel cancel ->
                 found.equal("status after an accepted cancellation of order", order.id(), "CANCELLED", order.status());
+            case Call.CancelOwn cancel ->
+                found.equal("status after an accepted cancellation of order", order.id(), "CANCELLED", order.status());
+            case Call.Fulfill fulfill ->
+                found.equal("id in the fulfill response for order", fulfill.orderId(), fulfill.orderId(), order.id());
             case Look look -> found.equal("id in the response for order", look.orderId(), look.orderId(), order.id());
             case Resend resend ->
                 found.equal("id in the resend response for order", resend.orderId(), resend.orderId(), order.id());

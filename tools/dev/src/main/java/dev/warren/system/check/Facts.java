@@ -3,6 +3,7 @@ package dev.warren.system.check;
 import dev.warren.system.check.Books.Order;
 import dev.warren.system.check.Traffic.Event;
 import dev.warren.system.check.Traffic.Poison;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -13,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,6 +37,11 @@ final class Facts {
     /** What each aggregate has said, by sequence, in the types and reasons of this release. */
     final Map<Aggregate, List<Event>> lives = new HashMap<>();
 
+    private final Map<UUID, List<Event>> payments = new HashMap<>();
+
+    /** When each request was first made without being refused. */
+    private final Map<Call.Request, Instant> requested = new HashMap<>();
+
     /** Orders whose operators had them say their request again. */
     private final Set<UUID> resent = new HashSet<>();
 
@@ -52,6 +59,9 @@ final class Facts {
         evidence.books().orders().forEach(order -> orders.put(order.id(), order));
         for (Event event : events) {
             byId.put(event.id(), event);
+            if (event.order() != null && noun(event).equals("payment")) {
+                payments.computeIfAbsent(event.order(), it -> new ArrayList<>()).add(event);
+            }
             var aggregate = new Aggregate(noun(event), event.subject());
             boolean mayBeEarlier =
                     !evidence.limits().isOneRelease() && aggregate.noun().equals("order");
@@ -62,8 +72,12 @@ final class Facts {
             if (call.request() instanceof Call.Resend resend) {
                 resent.add(resend.orderId());
             }
+            if (!(call.outcome() instanceof Call.Fail)) {
+                requested.merge(call.request(), call.askedAt(), BinaryOperator.minBy(Comparator.naturalOrder()));
+            }
         });
         lives.values().forEach(life -> life.sort(Comparator.comparingLong(Event::sequence)));
+        payments.values().forEach(life -> life.sort(Comparator.comparingLong(Event::sequence)));
     }
 
     static String noun(Event event) {
@@ -95,6 +109,24 @@ final class Facts {
     /** When, or whether, the order said so. */
     Optional<Event> said(UUID order, String type) {
         return lifeOf(order).stream().filter(event -> event.kind().equals(type)).findFirst();
+    }
+
+    /** Returns the events of an order's payment, by sequence. */
+    List<Event> paymentOf(UUID order) {
+        return payments.getOrDefault(order, List.of());
+    }
+
+    /** Returns when a client first made this request without being refused; empty if none did or nobody recorded it. */
+    Optional<Instant> requestedAt(Call.Request request) {
+        return Optional.ofNullable(requested.get(request));
+    }
+
+    /**
+     * Whether the rules about money that goes back apply to an order. Earlier releases stored no time of confirmation,
+     * and order-service is upgraded last.
+     */
+    boolean isOfThisRelease(Order order) {
+        return evidence.limits().isOneRelease() || order.confirmedAt() != null;
     }
 
     /** Everything that was said about the credit of an order. */

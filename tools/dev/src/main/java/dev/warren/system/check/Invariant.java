@@ -27,6 +27,11 @@ public enum Invariant {
     I15("the service registry lists exactly the running instances; a paused instance is removed and"
             + " returns when it resumes"),
     I16("the numbers of connections, channels, threads and idle transactions return to their initial values"),
+    I17("every cancellation states its real reason, and a customer cancels a confirmed order only within the"
+            + " cancellation window"),
+    I18("no order is fulfilled while its whole payment has gone back or is disputed"),
+    I19("no event or email claims a refund or a chargeback that did not happen"),
+    I20("a free order has no credit check and no payment"),
     QUIET("the system becomes idle");
 
     private final String text;

@@ -131,7 +131,14 @@ final class Mails {
         }
     }
 
-    private static String template(Event event) {
+    /** Returns the template of the email of which this one is a copy, or the same. It must have a serial. */
+    static String original(String template) {
+        int start = template.indexOf('#') + 1;
+        long serial = Long.parseLong(template.substring(start));
+        return template.substring(0, start) + (serial - serial % SERIALS_OF_A_STEP);
+    }
+
+    static String template(Event event) {
         return switch (event.kind()) {
             case "order.confirmed" -> "ORDER_CONFIRMED";
             case "order.cancelled" -> "ORDER_CANCELLED";

@@ -197,7 +197,7 @@ final class Money {
                         Payment::orderId, it -> Objects.requireNonNull(it.kept()), (one, other) -> one));
     }
 
-    private static Map<UUID, List<Entry>> byOrder(Facts facts) {
+    static Map<UUID, List<Entry>> byOrder(Facts facts) {
         return facts.evidence.books().ledger().stream()
                 .filter(entry -> entry.orderId() != null)
                 .collect(Collectors.groupingBy(Entry::orderId));

@@ -29,7 +29,8 @@ public record Traffic(
      * @param order the correlation id, or null
      * @param cause the id of the message that caused it; null if a command, a deadline or the result of a call did
      * @param amount total, amount or limit, or null
-     * @param reason of a refusal, a decline, a cancellation or a failure; otherwise null
+     * @param reason of a refusal, a decline, a cancellation or a failure, the action that a payment requires, or the
+     *     outcome of a dispute; otherwise null
      * @param approver of an answer to an approval request; otherwise null
      * @param byStaff of a cancellation
      * @param abandoned of a declined payment

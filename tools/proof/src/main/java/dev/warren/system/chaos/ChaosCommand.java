@@ -8,6 +8,7 @@ import dev.warren.system.launcher.Guests;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.Site;
+import dev.warren.system.simulation.Situation;
 import dev.warren.system.text.Progress;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -88,20 +89,20 @@ public final class ChaosCommand extends WritingCommand {
                 plan.lasts().toSeconds(),
                 home.project().relativize(folder.path()));
         Outcome outcome;
-        ShopRefunds refunds;
+        ChaosRun run;
         try (var bar = Progress.of("chaos", plan.orders()).build();
                 var rig = rig(new Site(home.project(), folder.rig(), home.programs(), ChaosRun.ENVIRONMENT, guests)
                         .withStripe(stripe))) {
             bar.setExtraMessage("starting");
-            var run = new ChaosRun(plan, rig.start(), folder, bar);
+            run = new ChaosRun(plan, rig.start(), folder, bar);
             outcome = run.run();
-            refunds = run.refunds();
         }
         folder.write(outcome);
         new Report(outcome).timeline().forEach(out::println);
         if (stripe) {
-            out.println(refunds);
+            out.println(run.refunds());
         }
+        out.println(Situation.line(run.situations()) + ", held back from shipping " + run.held());
         outcome.violations().forEach(out::println);
         out.println("report: " + home.project().relativize(folder.report()));
         out.println(outcome);

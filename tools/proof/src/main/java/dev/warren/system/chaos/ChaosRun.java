@@ -16,6 +16,7 @@ import dev.warren.system.load.Customers;
 import dev.warren.system.load.Customers.Wish;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.ServiceProcess;
+import dev.warren.system.simulation.Situation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,6 +39,7 @@ final class ChaosRun {
     private static final int RICH = 30;
 
     private static final int POOR = 3;
+    private static final int WITHOUT_LIMIT = 5;
     private static final int GUESTS_DIE_EVERY = 4;
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final Duration TRY_AGAIN = Duration.ofSeconds(90);
@@ -57,6 +59,8 @@ final class ChaosRun {
     private final ShopRefunds refunds;
     private final List<Done> done = new ArrayList<>();
     private final List<String> violations = new ArrayList<>();
+    private Map<Situation, Long> situations = Map.of();
+    private int held;
 
     /** @param rig whose services run, with no orders yet */
     ChaosRun(Plan plan, Rig rig, RunFolder folder, ProgressBar progress) {
@@ -72,18 +76,31 @@ final class ChaosRun {
     Outcome run() throws IOException, InterruptedException {
         try (var history = ClientHistory.create(folder.history());
                 var banks = Executors.newSingleThreadScheduledExecutor();
-                var staff = Executors.newSingleThreadScheduledExecutor()) {
+                var staff = Executors.newScheduledThreadPool(2)) {
             banks.scheduleWithFixedDelay(this::decide, 0, 7, TimeUnit.SECONDS);
-            var users = Customers.register(rig.edge("user-service"), RICH, POOR);
+            var users = register();
             var customers = new Customers(
                     rig.edge("order-service").within(PATIENCE), history, users, n -> wish(n, users), Duration.ZERO);
             var baseline = plan.warmUp() == 0 ? Optional.<Usage>empty() : Optional.of(baseline(customers));
             staff.scheduleWithFixedDelay(refunds::act, 0, 1, TimeUnit.SECONDS);
+            var warehouse = new Warehouse(
+                    rig.edge("order-service").within(PATIENCE),
+                    rig.edge("payment-service").within(PATIENCE),
+                    history,
+                    users.getFirst());
+            staff.scheduleWithFixedDelay(warehouse::act, 0, 1, TimeUnit.SECONDS);
             List<Sampler.Sample> samples = hurt(customers);
+            warehouse.finish();
+            held = warehouse.held();
             progress.setExtraMessage("waiting until everything has settled");
             rig.awaitReady();
             customers.askAgain(TRY_AGAIN);
             progress.stepTo(customers.accepted());
+            if (rig.paysWithStripe()) {
+                // A system is quiet despite an open dispute, which must not be decided during the check.
+                new Quiescence(rig.live(), plan.calm()).await(REST).forEach(this::add);
+                decide();
+            }
             if (!refunds.finish(REST)) {
                 violations.add("The webhooks of the fake Stripe server were not all accepted within " + REST);
             }
@@ -100,9 +117,32 @@ final class ChaosRun {
         return refunds;
     }
 
-    /** At Stripe one in five waits for its customer or its bank. */
+    /** Returns how many orders were in each situation. */
+    Map<Situation, Long> situations() {
+        return situations;
+    }
+
+    /** Returns how many fulfillments were refused because of a refund or a dispute. */
+    int held() {
+        return held;
+    }
+
+    private List<String> register() throws IOException {
+        var edge = rig.edge("user-service");
+        var users = new ArrayList<>(Customers.register(edge, RICH, POOR));
+        for (int i = 0; i < WITHOUT_LIMIT; i++) {
+            var user = Map.of("name", "Customer without a limit", "email", "unlimited" + i + "@example.com");
+            users.add(edge.post("/users", user).expect(201).get("id").asText());
+        }
+        return users;
+    }
+
+    /** At Stripe one in five waits for its customer or its bank, and one in ten is disputed, half of them cancelled. */
     private Wish wish(int n, List<String> users) {
         Wish usual = Wish.of(plan.seed(), n, users.size());
+        if (rig.paysWithStripe() && n % 10 == 1) {
+            return new Wish(usual.user(), usual.quantity(), "pm_card_createDispute", n % 20 == 1 ? 2_000 : -1);
+        }
         return rig.paysWithStripe() && n % 5 == 0
                 ? new Wish(
                         usual.user(),
@@ -190,12 +230,13 @@ final class ChaosRun {
         var evidence = new Collector(system, limits(), interference)
                 .collect(Optional.of(ClientHistory.read(folder.history())), baseline);
         folder.write(evidence);
+        situations = Situation.count(evidence.traffic().events());
         Checker.check(evidence).forEach(this::add);
     }
 
     private Limits limits() {
         var outages = done.stream().map(Done::took).reduce(Duration.ZERO, Duration::plus);
-        var limits = Limits.DEFAULT.withOutages(outages);
+        var limits = Limits.DEFAULT.ofOneRelease(Duration.ZERO).withOutages(outages);
         boolean clocksWereOff =
                 done.stream().anyMatch(fault -> fault.planned().kind().isClock());
         return clocksWereOff ? limits.withClocks(limits.clocks().plus(Faults.CLOCK_OFFSET)) : limits;

@@ -99,7 +99,7 @@ record Outcome(Plan plan, List<Done> faults, List<Sampler.Sample> samples, int a
         }
     }
 
-    /** Counts the orders twice a second, past everything that is in trouble. While the database does not answer, nothing ends. */
+    /** Counts the orders that are not free twice a second, past everything that is in trouble. While the database does not answer, nothing ends. */
     static final class Sampler implements AutoCloseable {
         private static final Logger log = LoggerFactory.getLogger(Sampler.class);
         private static final Duration INTERVAL = Duration.ofMillis(500);
@@ -139,7 +139,7 @@ record Outcome(Plan plan, List<Done> faults, List<Sampler.Sample> samples, int a
                 }
                 try (var sql = connection.createStatement();
                         var count = sql.executeQuery(
-                                "select count(*) from orders where status in ('CONFIRMED', 'CANCELLED')")) {
+                                "select count(*) from orders where status in ('CONFIRMED', 'CANCELLED') and total_minor > 0")) {
                     count.next();
                     ended = count.getLong(1);
                 }

@@ -83,7 +83,10 @@ final class ShopRefunds {
                     .asText();
             var money = Map.of("amount", BigDecimal.valueOf(amount, 2).toPlainString(), "currency", capture.currency());
             return !id.isEmpty()
-                    && payments.post("/payments/" + id + "/refunds", Map.of("amount", money))
+                    && payments.post(
+                                            "/payments/" + id + "/refunds",
+                                            Map.of("amount", money),
+                                            Map.of("Idempotency-Key", "part-of-" + id))
                                     .status()
                             == 202;
         } catch (IOException unavailable) {

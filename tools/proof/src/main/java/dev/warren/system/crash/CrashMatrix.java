@@ -46,7 +46,8 @@ final class CrashMatrix {
             "ORDERS_PAYMENT_DEADLINE", PAYMENT_DEADLINE.toMillis() + "ms",
             "ORDERS_CREDIT_DEADLINE", CREDIT_DEADLINE.toMillis() + "ms");
 
-    private static final Limits LIMITS = Limits.DEFAULT.withDeadlines(CREDIT_DEADLINE, PAYMENT_DEADLINE);
+    private static final Limits LIMITS =
+            Limits.DEFAULT.ofOneRelease(Duration.ZERO).withDeadlines(CREDIT_DEADLINE, PAYMENT_DEADLINE);
 
     /** As many as notification-service has under way at a time: each crash may find all of them accepted and not recorded. */
     private static final int MAILS_AT_A_TIME = 64;

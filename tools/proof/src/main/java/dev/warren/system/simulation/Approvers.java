@@ -29,7 +29,7 @@ import java.util.UUID;
 final class Approvers {
 
     private static final List<String> ALL = List.of("stock", "fraud", "on-trial");
-    private static final Set<String> NEED_APPROVAL = Set.of("order.payment-requested", "order.free-confirmed");
+    private static final Set<String> NEED_APPROVAL = Set.of("order.payment-requested", "order.confirmed");
 
     private record Answer(String approver, ApprovalEvent event, UUID request, Instant due) {}
 

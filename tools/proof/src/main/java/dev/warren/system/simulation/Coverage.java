@@ -21,20 +21,26 @@ import dev.warren.users.domain.Reservation;
 import dev.warren.users.domain.UserInput;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Which cells of the four tables were decided, and which faults happened. For one thread; add it up afterwards. */
+/** Which cells of the four tables were decided, and which faults and situations happened. For one thread; add it up afterwards. */
 final class Coverage {
 
     private final long[] faults = new long[Fault.values().length];
+    final Map<Situation, Long> situations = new EnumMap<>(Situation.class);
     private final CellTable saga = new CellTable("saga", Order.class, OrderInput.class);
     private final CellTable payments = new CellTable("payment", Payment.class, PaymentInput.class);
     private final CellTable credit = new CellTable("credit", Reservation.class, UserInput.OrderInput.class);
     private final CellTable notifications = new CellTable("notification", Notification.class, NotificationInput.class);
+
+    void hit(Map<Situation, Long> counts) {
+        counts.forEach((situation, orders) -> situations.merge(situation, orders, Long::sum));
+    }
 
     void hit(Fault fault) {
         faults[fault.ordinal()]++;
@@ -78,6 +84,7 @@ final class Coverage {
     }
 
     synchronized void add(Coverage other) {
+        hit(other.situations);
         for (int i = 0; i < faults.length; i++) {
             faults[i] += other.faults[i];
         }
@@ -86,7 +93,7 @@ final class Coverage {
         }
     }
 
-    /** One line for each table and one for the faults: how much was reached, and what was not. */
+    /** One line for each table, the faults and the situations: how much was reached, and what was not. */
     List<String> lines() {
         var lines = new ArrayList<String>();
         tables().forEach(table -> lines.add(table.line()));
@@ -104,6 +111,7 @@ final class Coverage {
                         faults.length,
                         all,
                         never.isEmpty() ? "" : "; not injected: " + never));
+        lines.add(Situation.line(situations));
         return lines;
     }
 

@@ -72,14 +72,14 @@ final class Customers {
         for (int i = 0; i < world.setting.users(); i++) {
             var user = new UserId(world.newId());
             users.add(user);
-            var limit = Money.ofMinor(EURO, 1000L * (1 + world.chance.below(30)));
+            var limit = rarely(5) ? null : Money.ofMinor(EURO, 1000L * (1 + world.chance.below(30)));
             registrations.add(new Registration(
                     new RegisterUser(user, new Profile("User " + i, "user" + i + "@example.org"), limit)));
         }
         var stranger = new UserId(world.newId());
         for (int i = 0; i < world.setting.orders(); i++) {
             var user = world.chance.below(12) == 11 ? stranger : users.get(world.chance.below(users.size()));
-            boolean isFree = !user.equals(stranger) && withApproversOneIn(4);
+            boolean isFree = !user.equals(stranger) && (withApproversOneIn(4) || rarely(12));
             var items =
                     List.of(new OrderItem("sku-" + i, 1 + world.chance.below(3), isFree ? Money.zero(EURO) : price()));
             shoppers.add(new Shopper("shopper-" + i, user, world.chance.below(4) > 0, items));
@@ -91,7 +91,12 @@ final class Customers {
         return Money.ofMinor(currency, 100L * (1 + world.chance.below(50)));
     }
 
-    /** Only worlds with approvers have free orders and resends, so that the seeds of other worlds stay valid. */
+    /** False for the first choice, which is the only one that an enumerated world makes while it is built. */
+    private boolean rarely(int cases) {
+        return world.chance.below(cases) == cases - 1;
+    }
+
+    /** Only worlds with approvers have resends. */
     private boolean withApproversOneIn(int cases) {
         return world.approvers.filter(it -> it.oneIn(cases)).isPresent();
     }
@@ -115,7 +120,7 @@ final class Customers {
 
     /** Adds what they may do next. */
     void offer(List<Runnable> steps, Services services) {
-        var users = free(services.users);
+        var users = Services.free(services.users);
         boolean allRegistered = true;
         for (var registration : registrations) {
             allRegistered &= registration.done;
@@ -123,22 +128,12 @@ final class Customers {
                 steps.add(() -> registration.ask(users));
             }
         }
-        var orders = allRegistered ? free(services.orders) : null;
+        var orders = allRegistered ? Services.free(services.orders) : null;
         for (var shopper : shoppers) {
             if (orders != null && shopper.canAct()) {
                 steps.add(() -> shopper.act(orders));
             }
         }
-    }
-
-    /** The last that takes commands, or null. */
-    private static <P extends Process<?, ?, ?, ?>> @Nullable P free(List<P> edges) {
-        for (P edge : edges.reversed()) {
-            if (edge.isFree()) {
-                return edge;
-            }
-        }
-        return null;
     }
 
     /** Somebody who orders once, asks again under the same key when in doubt, looks, and perhaps thinks better of it. */
@@ -148,6 +143,14 @@ final class Customers {
         private final @Nullable String key;
         private final List<OrderItem> items;
         private final PaymentMethod method;
+
+        /** Whether it waits for the order's outcome before it does anything else. */
+        private final boolean isPatient = rarely(2);
+
+        /** Whether it cancels with its own token, and not through the staff. */
+        private final boolean isOwn = rarely(2);
+
+        private int fulfillments = isPatient && rarely(3) ? 1 : 0;
         private int cancels;
         private int looks;
         private int repeats;
@@ -162,26 +165,33 @@ final class Customers {
             this.key = keyed ? name : null;
             this.items = items;
             this.method = PaymentMethod.spelled(world.provider.method(user));
-            this.cancels = world.chance.below(3) == 0 ? 1 + world.chance.below(2) : 0;
+            this.cancels = world.chance.below(isPatient ? 2 : 3) == 0 ? 1 + world.chance.below(2) : 0;
             this.looks = world.chance.below(3);
             this.repeats = keyed ? world.chance.below(2) : 0;
         }
 
         /** How far it is. */
         int history() {
-            return Objects.hash(cancels, looks, repeats, resends, placed, asking, givenUp);
+            return Objects.hash(fulfillments, cancels, looks, repeats, resends, placed, asking, givenUp);
         }
 
         boolean isDone() {
-            return !asking && (givenUp || placed != null && cancels == 0 && looks == 0 && repeats == 0 && resends == 0);
+            return !asking && (givenUp || placed != null && wishes() == 0);
         }
 
         boolean canAct() {
-            return !asking && !isDone();
+            boolean waits = isPatient
+                    && placed != null
+                    && world.order(placed).filter(it -> it.status().isOpen()).isPresent();
+            return !asking && !isDone() && !waits;
+        }
+
+        private int wishes() {
+            return cancels + looks + repeats + resends + fulfillments;
         }
 
         void act(Process<OrderId, Order, OrderInput, Void> edge) {
-            int which = placed == null ? 0 : world.chance.below(cancels + looks + repeats + resends);
+            int which = placed == null ? 0 : world.chance.below(wishes());
             if (placed == null) {
                 order(edge);
             } else if (which < cancels) {
@@ -193,6 +203,9 @@ final class Customers {
             } else if (which < cancels + looks + repeats) {
                 repeats--;
                 order(edge);
+            } else if (which < cancels + looks + repeats + fulfillments) {
+                fulfillments--;
+                fulfill(edge, placed);
             } else {
                 resends--;
                 ask(
@@ -225,9 +238,24 @@ final class Customers {
         private void cancel(Process<OrderId, Order, OrderInput, Void> edge, OrderId order) {
             ask(
                     edge,
-                    new Call.Cancel(order.value()),
-                    edge.commands().submit(new CancelOrder(order)),
+                    isOwn ? new Call.CancelOwn(order.value()) : new Call.Cancel(order.value()),
+                    edge.commands()
+                            .submit(
+                                    isOwn
+                                            ? new OrderInput.CancelOwnOrder(order, world.cancellationWindow)
+                                            : new CancelOrder(order)),
                     Function.identity());
+        }
+
+        /** The shipping hold is checked in the HTTP layer, which a world lacks. The chaos run covers it. */
+        private void fulfill(Process<OrderId, Order, OrderInput, Void> edge, OrderId order) {
+            if (!world.provider.hasReturns(order)) {
+                ask(
+                        edge,
+                        new Call.Fulfill(order.value()),
+                        edge.commands().submit(new OrderInput.FulfillOrder(order)),
+                        Function.identity());
+            }
         }
 
         /** A read of what is committed. */

@@ -41,6 +41,7 @@ record Life(long seed, int orders, List<Long> ways, List<Violation> violations) 
                     new Violation(Invariant.QUIET, "run with seed", Long.toString(seed), "idle", world.unrest()));
         }
         var evidence = new Witness(world).evidence();
+        coverage.hit(Situation.count(evidence.traffic().events()));
         violations.addAll(Checker.check(evidence));
         approvers.ifPresent(
                 it -> violations.addAll(it.missingGrants(evidence.traffic().events())));

@@ -1,6 +1,7 @@
 package dev.warren.system.simulation;
 
 import dev.warren.events.NotificationId;
+import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
 import dev.warren.messaging.States;
 import dev.warren.messaging.States.Change;
@@ -51,6 +52,7 @@ final class RecipientTable implements States<UserId, Recipient, NotificationInpu
             var theirs = asked.computeIfAbsent(input.userId(), user -> new HashMap<>());
             switch (input) {
                 case UserNews news -> addWaiting(news.userId(), theirs);
+                case AboutOrder order when order.touchesRefunds() -> addAll(order.orderId(), theirs);
                 case AboutOrder order -> {
                     for (var id : order.touches().toList()) {
                         var notification = notifications.get(id);
@@ -68,6 +70,14 @@ final class RecipientTable implements States<UserId, Recipient, NotificationInpu
             }
         });
         return recipients;
+    }
+
+    private void addAll(OrderId order, Map<NotificationId, Notification> theirs) {
+        for (var notification : notifications.values()) {
+            if (notification.notice().orderId().equals(order)) {
+                theirs.put(notification.id(), notification);
+            }
+        }
     }
 
     private void addWaiting(UserId user, Map<NotificationId, Notification> theirs) {

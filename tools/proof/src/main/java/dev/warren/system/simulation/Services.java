@@ -13,6 +13,9 @@ import dev.warren.orders.saga.Order;
 import dev.warren.orders.saga.OrderInput;
 import dev.warren.payments.PaymentService;
 import dev.warren.payments.ProviderCalls;
+import dev.warren.payments.domain.Payment;
+import dev.warren.payments.domain.PaymentInput;
+import dev.warren.payments.domain.ProviderCall;
 import dev.warren.simulation.internal.Chance;
 import dev.warren.simulation.internal.Fault;
 import dev.warren.simulation.internal.Process;
@@ -45,6 +48,7 @@ final class Services {
 
     final List<Process<UserId, Account, UserInput, Void>> users;
     final List<Process<OrderId, Order, OrderInput, Void>> orders;
+    final List<Process<OrderId, Payment, PaymentInput, ProviderCall>> payments;
 
     Services(Shop world, Coverage coverage) {
         this.world = world;
@@ -63,7 +67,7 @@ final class Services {
                         .orElseGet(() -> parts.orders(setting.deadlines()))),
                 tables.orders,
                 Optional.<Effects<OrderInput, Void>>empty());
-        start(
+        payments = start(
                 PaymentService.PARTICIPANT,
                 coverage.ofPayments(parts.payments()),
                 tables.payments,
@@ -73,6 +77,16 @@ final class Services {
                 coverage.ofNotifications(world.mail.noting(parts.notifications(setting.addressDeadline()))),
                 tables.recipients,
                 Optional.of(parts.mail(world.mail)));
+    }
+
+    /** The last that takes commands, or null. */
+    static <P extends Process<?, ?, ?, ?>> @Nullable P free(List<P> edges) {
+        for (P edge : edges.reversed()) {
+            if (edge.isFree()) {
+                return edge;
+            }
+        }
+        return null;
     }
 
     private <K extends Comparable<K>, S, I, F> List<Process<K, S, I, F>> start(

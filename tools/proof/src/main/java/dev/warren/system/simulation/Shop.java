@@ -11,6 +11,7 @@ import dev.warren.simulation.internal.World;
 import dev.warren.system.check.Call;
 import dev.warren.system.simulation.Life.Setting;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,7 @@ final class Shop extends World {
     final WorldEvents events = new WorldEvents();
     final List<Contract<?>> contracts =
             List.of(events.contract(), events.contract().publishing(List.of("order.placed.v1")));
+    final Duration cancellationWindow;
     final Tables tables;
     final Acquirer provider;
     final SimulatedMail mail;
@@ -46,6 +48,11 @@ final class Shop extends World {
         this.setting = setting;
         this.parts = parts;
         this.approvers = approvers;
+        this.cancellationWindow = switch (chance.below(3)) {
+            case 0 -> Duration.ZERO;
+            case 1 -> Duration.ofMillis(1 + chance.millis(50));
+            default -> Duration.ofHours(1);
+        };
         this.tables = new Tables(this);
         this.provider = parts.acquirer(chance, clock);
         this.mail = new SimulatedMail(chance, tables.recipients, parts::messageId);
@@ -58,6 +65,7 @@ final class Shop extends World {
         if (provider.isLate()) {
             steps.add(provider::catchUp);
         }
+        provider.offer(this, services, steps);
         customers.offer(steps, services);
         approvers.ifPresent(it -> it.offer(this, steps));
     }
@@ -70,6 +78,7 @@ final class Shop extends World {
     @Override
     protected boolean isSettled() {
         return !provider.isLate()
+                && provider.isDone()
                 && approvers.map(Approvers::areDone).orElse(true)
                 && tables.orders.rows.values().stream().allMatch(Order::isSettled);
     }

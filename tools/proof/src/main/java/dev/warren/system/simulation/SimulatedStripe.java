@@ -1,10 +1,12 @@
 package dev.warren.system.simulation;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.stripe.exception.ApiConnectionException;
 import com.stripe.net.HttpClient;
 import com.stripe.net.HttpHeaders;
 import com.stripe.net.StripeRequest;
 import com.stripe.net.StripeResponse;
+import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
 import dev.warren.local.stripe.StripeBooks;
 import dev.warren.local.stripe.StripeGate;
@@ -20,27 +22,64 @@ import dev.warren.system.check.collect.StripeLedger;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
-/** Production's client for Stripe before the stand-in, with chance in place of a network. No webhook ever comes. */
+/** Production's client for Stripe before the stand-in, with chance in place of a network. Only refunds and disputes have webhooks. */
 final class SimulatedStripe extends HttpClient implements Acquirer {
-    static final Parts PARTS = new Parts() {
+    static final Parts PARTS = new WithStripe();
+
+    /** Production's parts, paid through Stripe. */
+    static class WithStripe extends Parts {
         @Override
         Acquirer acquirer(Chance chance, Clock clock) {
             return new SimulatedStripe(chance, clock);
         }
-    };
+    }
 
     private static final String NOWHERE = "http://127.0.0.1";
 
     private final Chance chance;
     private final StripeBooks books;
     private final StripeGate gate;
+    private final StripeSignals signals;
+    private final RefundingStaff staff;
+
+    /** The intents whose customers never complete their authentication. */
+    private final Set<String> abandoned = new HashSet<>();
 
     private SimulatedStripe(Chance chance, Clock clock) {
         this.chance = chance;
-        this.books = new StripeBooks(clock, NOWHERE, event -> {});
+        this.signals = new StripeSignals(clock);
+        this.books = new StripeBooks(clock, NOWHERE, this::notice);
+        this.staff = new RefundingStaff(chance, books);
         this.gate = new StripeGate(books, clock);
+    }
+
+    private void notice(JsonNode event) {
+        JsonNode it = event.at("/data/object");
+        if (it.path("status").asText().equals("requires_action") && chance.below(3) == 0) {
+            abandoned.add(it.path("id").asText());
+        }
+        signals.notice(it);
+        staff.notice(it);
+    }
+
+    @Override
+    public void offer(Shop world, Services services, List<Runnable> steps) {
+        signals.offer(world, services, steps);
+        staff.offer(steps);
+    }
+
+    @Override
+    public boolean isDone() {
+        return signals.areDone() && staff.areDone();
+    }
+
+    @Override
+    public boolean hasReturns(OrderId order) {
+        return signals.concerned(order);
     }
 
     @Override
@@ -77,21 +116,31 @@ final class SimulatedStripe extends HttpClient implements Acquirer {
 
     @Override
     public String method(UserId user) {
-        return List.of("pm_card_visa", "pm_card_visa", "pm_card_threeDSecure2Required", StripeBooks.debit(user))
-                .get(chance.below(4));
+        return List.of(
+                        "pm_card_visa",
+                        "pm_card_visa",
+                        "pm_card_threeDSecure2Required",
+                        StripeBooks.debit(user),
+                        "pm_card_createDispute")
+                .get(chance.below(5));
     }
 
     @Override
     public boolean isLate() {
-        return gate.isLate() || !books.undecided().isEmpty();
+        return gate.isLate() || !undecided().isEmpty();
+    }
+
+    private List<String> undecided() {
+        return books.undecided().stream()
+                .map(it -> it.get("id").asText())
+                .filter(id -> !abandoned.contains(id))
+                .toList();
     }
 
     @Override
     public void catchUp() {
         gate.catchUp();
-        books.undecided().stream()
-                .filter(it -> chance.below(8) == 0)
-                .forEach(it -> books.decide(it.get("id").asText(), chance.below(3) > 0));
+        undecided().stream().filter(it -> chance.below(8) == 0).forEach(it -> books.decide(it, chance.below(3) > 0));
     }
 
     @Override

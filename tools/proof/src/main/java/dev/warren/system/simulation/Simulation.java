@@ -6,6 +6,7 @@ import io.netty.util.collection.LongObjectMap;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
@@ -54,7 +55,8 @@ public final class Simulation {
             long interleavings,
             long violations,
             List<Failure> failures,
-            List<String> coverage) {}
+            List<String> coverage,
+            Map<Situation, Long> situations) {}
 
     /** Lives worlds until they have placed so many orders, once; the last one may place more. */
     public Outcome run(long atLeast, long seed, int threads, LongConsumer progress) {
@@ -66,7 +68,7 @@ public final class Simulation {
                         life.seed(),
                         life.violations().stream().map(Object::toString).toList()))
                 .toList();
-        return new Outcome(orders, worlds, ways.size(), violations, failures, coverage.lines());
+        return new Outcome(orders, worlds, ways.size(), violations, failures, coverage.lines(), coverage.situations);
     }
 
     private void live(long atLeast, long seed, LongConsumer progress) {

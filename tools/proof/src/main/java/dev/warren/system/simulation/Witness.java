@@ -4,6 +4,7 @@ import dev.warren.events.ApprovalEvent;
 import dev.warren.events.NotificationEvent;
 import dev.warren.events.OrderEvent;
 import dev.warren.events.PaymentEvent;
+import dev.warren.events.PaymentStep;
 import dev.warren.events.ShopEvents;
 import dev.warren.events.UserEvent;
 import dev.warren.messaging.events.Message;
@@ -12,6 +13,7 @@ import dev.warren.notifications.domain.Notification;
 import dev.warren.orders.saga.Order;
 import dev.warren.payments.domain.Payment;
 import dev.warren.payments.domain.PaymentStatus;
+import dev.warren.payments.provider.Refund;
 import dev.warren.system.check.Amount;
 import dev.warren.system.check.Books;
 import dev.warren.system.check.Evidence;
@@ -58,7 +60,7 @@ final class Witness {
                 lifetime,
                 Duration.ofMinutes(1),
                 Duration.ZERO,
-                null,
+                world.cancellationWindow,
                 true);
         return new Evidence(
                 world.clock.instant(),
@@ -104,7 +106,8 @@ final class Witness {
                 order instanceof Order.Open it ? it.deadline() : null,
                 order instanceof Order.AwaitingApproval it ? String.join(",", it.pending()) : null,
                 refusal == null ? null : String.join(",", refusal.approvers()),
-                refusal == null ? null : refusal.code());
+                refusal == null ? null : refusal.code(),
+                order.confirmedAt());
     }
 
     private static Books.Account account(User user) {
@@ -145,8 +148,22 @@ final class Witness {
                     default -> null;
                 },
                 payment instanceof Payment.Captured it ? it.receipt().refund() : null,
-                null,
+                payment instanceof Payment.Captured it ? returned(it) : null,
+                // The staff pay again what they cancel of a cancellation's refund, so nothing may be kept.
                 null);
+    }
+
+    /** Null unless more has happened than the one whole refund of a cancellation. */
+    private static @Nullable Long returned(Payment.Captured it) {
+        Money total = it.bill().amount();
+        var whole = new Refund(
+                it.bill().refundKey(),
+                total,
+                Refund.RefundStatus.SUCCEEDED,
+                it.receipt().refund());
+        boolean isUsual = it.returns().disputes().isEmpty()
+                && it.returns().refunds().stream().allMatch(whole::equals);
+        return isUsual ? null : total.minus(it.left()).getAmountMinorLong();
     }
 
     private static Books.Recipient recipient(UUID user, Contact contact) {
@@ -248,6 +265,8 @@ final class Witness {
         return switch (event) {
             case OrderEvent.OrderCancelled it -> it.reason().name();
             case PaymentEvent.PaymentDeclined it -> it.reason().name();
+            case PaymentStep.ActionRequired it -> it.action().name();
+            case PaymentStep.DisputeClosed it -> it.outcome().name();
             case UserEvent.CreditRefused it -> it.reason().name();
             case NotificationEvent.NotificationFailed it -> it.reason().name();
             default -> null;

@@ -9,6 +9,7 @@ import dev.warren.system.launcher.Guests;
 import dev.warren.system.rig.BesideTheSharedRig;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.Site;
+import dev.warren.system.simulation.Situation;
 import dev.warren.system.text.Progress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,13 +37,17 @@ class ChaosIT {
         folder.write(plan);
         try (var rig = Rig.at(site);
                 var bar = Progress.of("chaos", plan.orders()).build()) {
-            Outcome outcome = new ChaosRun(plan, rig.start(), folder, bar).run();
+            var run = new ChaosRun(plan, rig.start(), folder, bar);
+            Outcome outcome = run.run();
             folder.write(outcome);
             System.out.println(new Report(outcome).timeline().collect(Collectors.joining("\n")) + "\n" + outcome);
 
             assertThat(outcome.violations()).as("seed %s", SEED).isEmpty();
             assertThat(outcome.accepted()).isEqualTo(plan.orders());
             assertThat(outcome.kinds()).isEqualTo(FAULTS);
+            assertThat(run.held()).as("refused fulfillments of refunded orders").isPositive();
+            assertThat(run.situations())
+                    .containsKeys(Situation.FULFILLED, Situation.FREE_AND_CONFIRMED, Situation.NO_CREDIT_LIMIT);
         }
     }
 
@@ -52,8 +57,7 @@ class ChaosIT {
             return site;
         }
         var guests = Guests.in(List.of(
-                site.project().resolve("examples/plain-java"),
-                site.project().resolve("examples/loyalty")));
+                site.project().resolve("examples/plain-java"), site.project().resolve("examples/loyalty")));
         return new Site(site.project(), site.folder(), site.programs(), site.environment(), guests);
     }
 }

@@ -124,7 +124,7 @@ class ApprovalChecksTest {
     private List<String> violations(String status, String awaiting, String refusedBy, String code) {
         run.orders.clear();
         run.orders.add(new Books.Order(
-                ORDER, USER, total, null, status, reason, "NOTHING", sequence, null, awaiting, refusedBy, code));
+                ORDER, USER, total, null, status, reason, "NOTHING", sequence, null, awaiting, refusedBy, code, null));
         run.notifications.clear();
         run.notifications.add(new Books.Notification(UUID.randomUUID(), ORDER, USER, "ORDER_" + status, "SENT", null));
         return Checker.check(Tampered.with(run.evidence().withoutMailroom(), "calls", Optional.empty())).stream()

@@ -8,7 +8,11 @@ import static dev.warren.system.check.Invariant.I13;
 import static dev.warren.system.check.Invariant.I14;
 import static dev.warren.system.check.Invariant.I15;
 import static dev.warren.system.check.Invariant.I16;
+import static dev.warren.system.check.Invariant.I17;
+import static dev.warren.system.check.Invariant.I18;
+import static dev.warren.system.check.Invariant.I19;
 import static dev.warren.system.check.Invariant.I2;
+import static dev.warren.system.check.Invariant.I20;
 import static dev.warren.system.check.Invariant.I3;
 import static dev.warren.system.check.Invariant.I4;
 import static dev.warren.system.check.Invariant.I5;
@@ -101,6 +105,19 @@ public enum Break {
                     account -> account.userId().equals(confirmed(it).userId()),
                     account -> with(account, "reserved", more(account.reserved()))),
             I7),
+    A_PAID_ORDER_HOLDS_CREDIT(
+            it -> {
+                var order = confirmed(it);
+                change(
+                        it.reservations,
+                        row -> row.orderId().equals(order.id()),
+                        row -> with(row, "status", "RESERVED"));
+                change(
+                        it.accounts,
+                        row -> row.userId().equals(order.userId()),
+                        row -> with(row, "reserved", order.total()));
+            },
+            I7),
     CREDIT_IS_GRANTED_ABOVE_THE_LIMIT(
             it -> change(
                     it.events,
@@ -131,7 +148,7 @@ public enum Break {
                         it.events,
                         event -> event.type().equals("order.cancelled.v1")
                                 && event.subject().equals(order.id()),
-                        event -> with(event, "reason", timeout(order, it)));
+                        event -> with(with(event, "byStaff", false), "reason", timeout(order, it)));
             },
             I9),
     AN_INBOX_ROW_IS_LOST(it -> it.inboxes.get("order-service").remove(heardByOrders(it)), I10),
@@ -173,7 +190,26 @@ public enum Break {
             it -> it.pauses.add(new Instances.Pause(
                     "user-service@1", Instant.now(), null, Instant.now(), Instant.now(), Instant.now())),
             I15),
-    A_CHANNEL_IS_LEFT_OPEN(it -> it.resources.add(new Resource("channels", 3, 4, 0)), I16);
+    A_CHANNEL_IS_LEFT_OPEN(it -> it.resources.add(new Resource("channels", 3, 4, 0)), I16),
+    A_CANCELLATION_BY_STAFF_LACKS_ITS_FLAG(
+            it -> change(it.events, Traffic.Event::byStaff, event -> with(event, "byStaff", false)), I17),
+    A_DISPUTED_ORDER_IS_FULFILLED(
+            it -> {
+                it.publish("payment.disputed.v1", confirmed(it), confirmed(it).total(), null);
+                it.publish("order.fulfilled.v1", confirmed(it), null, null);
+            },
+            I18),
+    AN_EVENT_CLAIMS_A_REFUND(
+            it -> {
+                var event = it.publish("payment.refund-succeeded.v1", confirmed(it), cents(1), null);
+                it.notify(confirmed(it), Mails.template(event));
+            },
+            I19),
+    AN_EMAIL_CLAIMS_A_REFUND(it -> it.notify(confirmed(it), "REFUND_SUCCEEDED#32"), I19),
+    A_FREE_ORDER_HAS_A_PAYMENT(
+            it -> it.payments.add(
+                    new Books.Payment(null, it.addFreeOrder().id(), null, "TOMBSTONE", null, null, null, null, null)),
+            I20);
 
     private final Consumer<Tampered> change;
     private final Set<Invariant> told;

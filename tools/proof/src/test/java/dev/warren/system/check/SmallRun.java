@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
-/** A run written down by hand: Ada registers, has one order confirmed, cancels another while its payment is under way, and has a third one refused. */
+/** A run written down by hand: Ada registers, has one order confirmed, has staff cancel another while its payment is under way, and has a third one refused. */
 public final class SmallRun {
 
     private static final Map<String, Set<String>> HEARS = Map.of(
@@ -79,12 +79,15 @@ public final class SmallRun {
         Event placed = say("order.placed.v2", order, 1, order, null, euros(30), null);
         Event reserved = say("user.credit-reserved.v1", order, 1, order, placed, euros(30), null);
         say("order.payment-requested.v1", order, 2, order, reserved, euros(30), null);
-        Event cancelled = say("order.cancelled.v1", order, 3, order, null, euros(30), "BY_CUSTOMER");
+        Event cancelled = say("order.cancelled.v1", order, 3, order, null, euros(30), "BY_STAFF");
         say("user.credit-released.v1", order, 2, order, cancelled, euros(30), null);
         say("payment.captured.v1", payment, 1, order, null, euros(30), null);
         Instant at = now;
         say("payment.refunded.v1", payment, 2, order, null, euros(30), null);
-        row(order, euros(30), "CANCELLED", "BY_CUSTOMER", "NOTHING", 3);
+        var cancel = new Call.Cancel(order);
+        run.calls.add(
+                new Call(run.calls.size() + 1, "staff", now, cancel, new Call.Ok(now, order, "CANCELLED", false)));
+        row(order, euros(30), "CANCELLED", "BY_STAFF", "NOTHING", 3);
         run.reservations.add(new Reservation(order, ADA, "RELEASED", euros(30)));
         run.payments.add(new Payment(payment, order, euros(30), "REFUNDED", null, "cap-2", "ref-2", null, null));
         run.ledger.add(new Entry("capture-" + order, "CAPTURE", order, "cap-2", euros(30), null, at));
@@ -124,7 +127,19 @@ public final class SmallRun {
     private Event say(String type, UUID subject, long sequence, UUID order, Event cause, Amount amount, String reason) {
         now = now.plusSeconds(5);
         UUID causeId = cause == null ? null : cause.id();
-        var event = new Event(UUID.randomUUID(), type, subject, sequence, now, order, causeId, amount, reason);
+        var event = new Event(
+                UUID.randomUUID(),
+                type,
+                subject,
+                sequence,
+                now,
+                order,
+                causeId,
+                amount,
+                reason,
+                null,
+                "BY_STAFF".equals(reason),
+                false);
         run.events.add(event);
         boolean said = type.startsWith("order.");
         if (said || HEARS.get("order-service").contains(type)) {
@@ -135,7 +150,9 @@ public final class SmallRun {
 
     private void row(UUID id, Amount total, String status, String reason, String outstanding, long sequence) {
         String key = "key of " + id;
-        run.orders.add(new Order(id, ADA, total, key, status, reason, outstanding, sequence, null));
+        Instant confirmedAt = status.equals("CONFIRMED") ? now : null;
+        run.orders.add(new Order(
+                id, ADA, total, key, status, reason, outstanding, sequence, null, null, null, null, confirmedAt));
         run.calls.add(new Call(
                 run.calls.size() + 1,
                 "client",

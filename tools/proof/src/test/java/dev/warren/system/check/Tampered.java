@@ -18,6 +18,7 @@ import dev.warren.system.check.Traffic.Parked;
 import dev.warren.system.check.Traffic.Poison;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -100,6 +101,64 @@ public final class Tampered {
                 Optional.of(resources));
     }
 
+    /** Adds the next event of an order or its payment, 90 seconds after their last one, and lets its consumers handle it. */
+    Event publish(String type, Order order, Amount amount, String reason) {
+        boolean isOwn = type.startsWith("order.");
+        var earlier =
+                events.stream().filter(it -> order.id().equals(it.order())).toList();
+        var last = earlier.stream()
+                .filter(it -> it.type().startsWith(isOwn ? "order." : "payment."))
+                .max(Comparator.comparingLong(Event::sequence));
+        Instant at =
+                earlier.stream().map(Event::at).max(Comparator.naturalOrder()).orElseGet(Instant::now);
+        var event = new Event(
+                UUID.randomUUID(),
+                type,
+                last.map(Event::subject).orElse(order.id()),
+                last.map(Event::sequence).orElse(0L) + 1,
+                at.plusSeconds(90),
+                order.id(),
+                null,
+                amount,
+                reason);
+        events.add(event);
+        hears.forEach((service, types) -> {
+            if (types.contains(type)) {
+                inboxes.get(service).add(event.id());
+            }
+        });
+        if (isOwn || hears.get("order-service").contains(type)) {
+            timelines.add(new Line(order.id(), event.id(), isOwn));
+        }
+        if (isOwn) {
+            change(orders, it -> it.id().equals(order.id()), it -> with(it, "sequence", event.sequence()));
+        }
+        return event;
+    }
+
+    /** Adds a confirmed free order. */
+    Order addFreeOrder() {
+        UUID user = confirmed(this).userId();
+        var order = new Order(UUID.randomUUID(), user, cents(0), null, "CONFIRMED", null, null, 0, null);
+        orders.add(order);
+        calls.add(call(
+                "client",
+                new Call.Place(user, null, cents(0)),
+                new Call.Ok(Instant.now(), order.id(), "CONFIRMED", true)));
+        publish("order.confirmed.v1", order, order.total(), null);
+        notify(order, "ORDER_CONFIRMED");
+        return order;
+    }
+
+    /** Adds an email that was sent. */
+    void notify(Order order, String template) {
+        UUID id = UUID.randomUUID();
+        notifications.add(new Notification(id, order.id(), order.userId(), template, "SENT", null));
+        String address =
+                first(recipients, it -> it.userId().equals(order.userId())).email();
+        mails.add(new Mail(id + "@notifications.warren", address, order.id(), template));
+    }
+
     /** The first that is so. */
     static <T> T first(List<T> rows, Predicate<T> is) {
         return rows.stream().filter(is).findFirst().orElseThrow();
@@ -165,9 +224,9 @@ public final class Tampered {
         return first(it.orders, Tampered::isCancelled);
     }
 
-    /** By the customer, and before it was confirmed: a deadline might have done it. */
+    /** By staff, and before it was confirmed: a deadline might have done it. */
     static boolean isCancelledOnTheWay(Order order, Tampered it) {
-        return "BY_CUSTOMER".equals(order.reason())
+        return "BY_STAFF".equals(order.reason())
                 && it.events.stream()
                         .noneMatch(event -> event.type().equals("order.confirmed.v1")
                                 && event.subject().equals(order.id()));

@@ -2,6 +2,7 @@ package dev.warren.system.simulation;
 
 import dev.warren.events.CreditRefusal;
 import dev.warren.events.OrderId;
+import dev.warren.events.PaymentEvent;
 import dev.warren.events.PaymentRefusal;
 import dev.warren.events.UserId;
 import dev.warren.messaging.Decider;
@@ -37,6 +38,7 @@ import dev.warren.simulation.internal.Chance;
 import dev.warren.simulation.internal.MemoryDatabase;
 import dev.warren.simulation.internal.SimulatedBroker;
 import dev.warren.simulation.internal.SimulatedRelay;
+import dev.warren.system.check.Tampered;
 import dev.warren.users.domain.Account;
 import dev.warren.users.domain.Credit;
 import dev.warren.users.domain.Reservation;
@@ -190,6 +192,70 @@ enum Mutant {
         }
     }),
 
+    BLAMES_THE_CUSTOMER_FOR_A_CANCELLATION_BY_STAFF(orders((decider, state, input, now) -> decider.decide(
+            state,
+            input instanceof OrderInput.CancelOrder && state instanceof Order.Open
+                    ? new OrderInput.CancelOwnOrder(input.orderId(), Duration.ZERO)
+                    : input,
+            now))),
+    DOUBLES_THE_CANCELLATION_WINDOW(orders((decider, state, input, now) -> decider.decide(
+            state,
+            input instanceof OrderInput.CancelOwnOrder it
+                    ? new OrderInput.CancelOwnOrder(it.orderId(), it.window().multipliedBy(2))
+                    : input,
+            now))),
+    REPORTS_AN_ABANDONED_PAYMENT_AS_DECLINED(new SimulatedStripe.WithStripe() {
+        @Override
+        Decider<OrderId, Order, OrderInput, Void> orders(Deadlines deadlines) {
+            return changed(
+                    super.orders(deadlines),
+                    (decider, state, input, now) -> decider.decide(
+                            state,
+                            input instanceof OrderInput.PaymentDeclined it
+                                    ? Tampered.with(it, "isAbandoned", false)
+                                    : input,
+                            now));
+        }
+    }),
+    NEVER_SETTLES_AFTER_A_LOST_DISPUTE(new SimulatedStripe.WithStripe() {
+        @Override
+        Decider<OrderId, Order, OrderInput, Void> orders(Deadlines deadlines) {
+            return changed(
+                    super.orders(deadlines),
+                    (decider, state, input, now) -> input instanceof OrderInput.PaymentChargedBack
+                            ? Decision.ignore()
+                            : decider.decide(state, input, now));
+        }
+    }),
+    CALLS_A_CHARGEBACK_A_REFUND(paymentsAtStripe((decider, state, input, now) ->
+            decider.decide(state, input, now) instanceof Decided<Payment, ProviderCall> decided
+                    ? Decided.of(
+                            decided.state(),
+                            decided.published().stream().map(Mutant::asRefund).toList(),
+                            decided.effects())
+                    : decider.decide(state, input, now))),
+    WITHHOLDS_WHAT_STAFF_HAVE_REFUNDED_AGAIN(paymentsAtStripe((decider, state, input, now) ->
+            decider.decide(state, input, now) instanceof Decided<Payment, ProviderCall> decided
+                            && decided.state() instanceof Payment.Captured it
+                            && it.returns().refunds(Refund.RefundStatus.CANCELLED).stream()
+                                    .anyMatch(refund ->
+                                            refund.key().equals(it.bill().refundKey()))
+                    ? Decided.of(withoutAskedRefunds(it), decided.published(), List.of())
+                    : decider.decide(state, input, now))),
+    KEEPS_A_PAYMENT_FOR_A_FREE_ORDER(
+            payments((decider, state, input, now) -> state == null && input instanceof PaymentInput.OrderCancelled
+                    ? Decision.become(new Payment.Tombstone(input.orderId(), now))
+                    : decider.decide(state, input, now))),
+    KEEPS_THE_CREDIT_OF_A_PAID_ORDER(credit((decider, state, input, now) ->
+            input instanceof UserInput.OrderConfirmed ? Decision.ignore() : decider.decide(state, input, now))),
+    RELEASES_A_PAID_ORDER_AGAIN(credit((decider, state, input, now) -> state != null
+                    && input instanceof UserInput.OrderCancelled order
+                    && state.reservations().get(order.orderId()) instanceof Reservation.Paid paid
+                    && paid.amount().isPositive()
+                    && !state.user().credit().reserved().isLessThan(paid.amount())
+                    && decider.decide(state, input, now) instanceof Decided<Account, Void> decided
+            ? Decided.of(reserving(decided.state(), paid.amount().negated()), decided.published(), List.of())
+            : decider.decide(state, input, now))),
     IGNORES_A_LATE_CAPTURE(payments((decider, state, input, now) -> state instanceof Payment.Capturing it
                     && it.isCancelled()
                     && input instanceof PaymentInput.CaptureAnswered result
@@ -290,6 +356,11 @@ enum Mutant {
         return parts;
     }
 
+    /** The same system without it. */
+    Parts control() {
+        return parts instanceof SimulatedStripe.WithStripe ? SimulatedStripe.PARTS : new Parts();
+    }
+
     private interface Mistake<K extends Comparable<K>, S, I, F> {
         Decision<S, F> decide(Decider<K, S, I, F> right, S state, I input, Instant now);
     }
@@ -346,6 +417,33 @@ enum Mutant {
                 return changed(super.payments(), mistake);
             }
         };
+    }
+
+    private static Parts paymentsAtStripe(Mistake<OrderId, Payment, PaymentInput, ProviderCall> mistake) {
+        return new SimulatedStripe.WithStripe() {
+            @Override
+            Decider<OrderId, Payment, PaymentInput, ProviderCall> payments() {
+                return changed(super.payments(), mistake);
+            }
+        };
+    }
+
+    private static PublishedEvent asRefund(PublishedEvent published) {
+        return published.event() instanceof PaymentEvent.PaymentChargedBack it
+                ? Tampered.with(
+                        published,
+                        "event",
+                        new PaymentEvent.PaymentRefunded(
+                                it.paymentId(), it.orderId(), it.userId(), it.amount(), it.providerReference()))
+                : published;
+    }
+
+    private static Payment withoutAskedRefunds(Payment.Captured it) {
+        var made = it.returns().refunds().stream()
+                .filter(refund -> refund.status() != Refund.RefundStatus.ASKED)
+                .toList();
+        return Tampered.with(
+                it.asking(null), "returns", new Returns(made, it.returns().disputes()));
     }
 
     private static Parts credit(Mistake<UserId, Account, UserInput, Void> mistake) {

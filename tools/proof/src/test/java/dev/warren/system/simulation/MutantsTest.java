@@ -30,7 +30,7 @@ class MutantsTest {
             if (!life.violations().isEmpty()) {
                 var invariants = new TreeSet<>(
                         life.violations().stream().map(it -> it.invariant()).toList());
-                assertThat(Life.of(seed, new Parts(), coverage).violations())
+                assertThat(Life.of(seed, mutant.control(), coverage).violations())
                         .as("violations of the same world without the mistake")
                         .isEmpty();
                 System.out.printf("%s: caught by %s in world %s%n", mutant, invariants, world + 1);

@@ -49,11 +49,10 @@ class SimulationTest {
 
     @Test
     void nor_do_orders_that_are_paid_at_stripe() {
-        assertThat(new Simulation(SimulatedStripe.PARTS)
-                        .run(SampleSize.of(1_000), SEED, 1, done -> {})
-                        .failures())
-                .as("seed %s", SEED)
-                .isEmpty();
+        var outcome = new Simulation(SimulatedStripe.PARTS).run(SampleSize.of(2_400), SEED, 1, done -> {});
+
+        assertThat(outcome.failures()).as("seed %s", SEED).isEmpty();
+        assertThat(outcome.situations()).as("seed %s", SEED).containsOnlyKeys(Situation.values());
     }
 
     @Test

@@ -109,13 +109,22 @@ final class Journal {
                     order == null ? null : UUID.fromString(order),
                     cause.isEmpty() ? null : UUID.fromString(cause),
                     data.path("waived").asBoolean() ? null : amount(data),
-                    data.hasNonNull("reason") ? data.get("reason").asText().intern() : null,
+                    reason(data),
                     null,
                     data.path("byStaff").asBoolean(),
                     data.path("abandoned").asBoolean()));
         } catch (IOException | IllegalArgumentException | DateTimeException | ArithmeticException e) {
             return Optional.empty();
         }
+    }
+
+    private static @Nullable String reason(JsonNode data) {
+        for (String field : List.of("reason", "action", "outcome")) {
+            if (data.hasNonNull(field)) {
+                return data.get(field).asText().intern();
+            }
+        }
+        return null;
     }
 
     private static @Nullable Amount amount(JsonNode data) {

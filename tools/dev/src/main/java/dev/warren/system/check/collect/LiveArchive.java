@@ -64,7 +64,8 @@ final class LiveArchive implements Archive {
             "refused_by", "null",
             "refusal_code", "null::text",
             "cancelled_by_staff", "false",
-            "payment_abandoned", "false");
+            "payment_abandoned", "false",
+            "confirmed_at", "null::timestamptz");
 
     /** Until the upgrade, a paid order keeps its reservation. This reads the rows as the upgrade will leave them. */
     private static final String RESERVATIONS_BEFORE_UPGRADE =
@@ -96,7 +97,7 @@ final class LiveArchive implements Archive {
                             when cancelled_by_staff then 'BY_STAFF'
                             when payment_abandoned then 'PAYMENT_ABANDONED'
                             else reason end,
-                        outstanding, sequence, deadline, awaiting, refused_by, refusal_code
+                        outstanding, sequence, deadline, awaiting, refused_by, refusal_code, confirmed_at
                     from orders""", "id"),
             Line.class,
             new Table("order-service", "select order_id, event_id, said from order_events", "order_id, position"),

@@ -1,0 +1,76 @@
+package dev.warren.system.check;
+
+import dev.warren.system.check.Books.Order;
+import dev.warren.system.check.Traffic.Event;
+import dev.warren.system.check.Violation.Findings;
+import java.time.Instant;
+
+/** Checks that goods never left for money that had gone back: I18. */
+final class Fulfillments {
+
+    private Fulfillments() {}
+
+    static void paidFor(Facts facts, Findings found) {
+        for (Order order : facts.evidence.books().orders()) {
+            if (facts.isOfThisRelease(order)) {
+                facts.said(order.id(), "order.fulfilled").ifPresent(event -> check(order, event, facts, found));
+            }
+        }
+    }
+
+    /** A refund or a dispute can arrive while the request is handled, so only a hold that lasted throughout counts. */
+    private static void check(Order order, Event fulfilled, Facts facts, Findings found) {
+        Limits limits = facts.evidence.limits();
+        Instant from = facts.requestedAt(new Call.Fulfill(order.id()))
+                .orElse(fulfilled.at().minus(limits.slack()))
+                .minus(limits.clocks());
+        Instant until = fulfilled.at().plus(limits.clocks());
+        var returned = new Returned(order.total().minor());
+        boolean wasHeld = false;
+        for (Event event : facts.paymentOf(order.id())) {
+            if (event.at().isAfter(until)) {
+                break;
+            }
+            returned.add(event);
+            wasHeld = returned.isHeld() && (wasHeld || event.at().isBefore(from));
+        }
+        if (wasHeld) {
+            found.add(
+                    "fulfillment of order",
+                    order.id(),
+                    "refused",
+                    "accepted at %s, when its payment %s"
+                            .formatted(fulfilled.at(), returned.isDisputed ? "was disputed" : "had gone back"));
+        }
+    }
+
+    /** What the events of a payment prove. They name no dispute and no pending refund, so it may be too little. */
+    private static final class Returned {
+
+        private final long total;
+        private long refunded;
+        private long lost;
+        private boolean isDisputed;
+
+        Returned(long total) {
+            this.total = total;
+        }
+
+        void add(Event event) {
+            long amount = Amount.orZero(event.amount());
+            switch (event.kind()) {
+                case "payment.refund-succeeded" -> refunded += amount;
+                case "payment.refund-failed", "payment.refund-cancelled" -> refunded -= amount;
+                case "payment.disputed", "payment.dispute-closed" -> {
+                    isDisputed = event.kind().equals("payment.disputed");
+                    lost = "LOST".equals(event.reason()) ? amount : 0;
+                }
+                default -> {}
+            }
+        }
+
+        boolean isHeld() {
+            return isDisputed || refunded + lost >= total;
+        }
+    }
+}
