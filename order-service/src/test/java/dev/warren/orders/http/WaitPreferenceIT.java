@@ -84,7 +84,8 @@ class WaitPreferenceIT {
                 PaymentStep.Action.AUTHENTICATE,
                 Instant.now().plusSeconds(900).truncatedTo(ChronoUnit.SECONDS)));
 
-        assertThat(waiting.thenApply(it -> OrderView.of(it, Duration.ZERO, null, true).waitingFor()))
+        assertThat(waiting.thenApply(
+                        it -> OrderView.of(it, Duration.ZERO, null, true).waitingFor()))
                 .succeedsWithin(Await.LIMIT)
                 .isEqualTo("customer");
 

@@ -45,13 +45,10 @@ final class Announcement implements ApplicationEventListener<ServerStartupEvent>
     @Override
     public void onApplicationEvent(ServerStartupEvent event) {
         EmbeddedServer server = event.getSource();
-        messaging
-                .find(null)
-                .flatMap(Messaging::registry)
-                .ifPresent(registry -> {
-                    registry.checksTokens(checksTokens);
-                    registry.announce(address(server.getHost()), server.getPort(), version, routes(), documents);
-                });
+        messaging.find(null).flatMap(Messaging::registry).ifPresent(registry -> {
+            registry.checksTokens(checksTokens);
+            registry.announce(address(server.getHost()), server.getPort(), version, routes(), documents);
+        });
     }
 
     private List<String> routes() {

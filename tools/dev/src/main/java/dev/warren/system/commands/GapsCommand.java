@@ -62,7 +62,8 @@ public final class GapsCommand extends WritingCommand {
             description = "Let the service deliver the missing events from the journal. Its handlers run as for new"
                     + " events, so they may repeat a side effect.")
     int recover(@Parameters(paramLabel = "ID", description = ID) UUID id) {
-        out().println(decide(true, id) + " delivers the missing events at its next check. To follow it, run gaps list.");
+        out().println(decide(true, id)
+                + " delivers the missing events at its next check. To follow it, run gaps list.");
         return 0;
     }
 

@@ -120,7 +120,8 @@ class DescribedServiceTest {
 
     @Test
     void a_queue_of_a_free_type_needs_the_ordinary_type() {
-        String service = "name: gifts\nnoun: gift\nrun: ./gifts\nconsumes: [order.confirmed.v1]\nhandlers:\n  wrap: [%s]\n";
+        String service =
+                "name: gifts\nnoun: gift\nrun: ./gifts\nconsumes: [order.confirmed.v1]\nhandlers:\n  wrap: [%s]\n";
         write("service.yml", service.formatted("order.free-confirmed.v1"));
         assertThatThrownBy(() -> DescribedService.in(folder))
                 .hasMessageStartingWith("RETIRED_EVENT: the queue gifts.handler.wrap.events")

@@ -120,7 +120,8 @@ class ReleasedDataIT {
                 .allSatisfy(id -> awaitConfirmed(id.asText()));
         assertThat(expected.get("ended").properties())
                 .isNotEmpty()
-                .allSatisfy(order -> assertContains(orders.read("/orders/" + order.getKey()), order.getValue()));
+                .allSatisfy(order -> assertContains(
+                        orders.read("/orders/" + order.getKey()), withRealReason(order.getValue(), format)));
         orders.get("/users/" + expected.at("/users/ada").asText()).expect(200);
         orders.get("/users/" + expected.at("/users/erased").asText()).expect(410);
         assertThat(placeAgain(expected.at("/users/ada").asText()))
@@ -135,6 +136,47 @@ class ReleasedDataIT {
                     .anyMatch(line -> line.contains(setting.getKey())
                             && line.contains(setting.getValue().asText()));
         }
+        assertRefundIsRepeated(expected.at("/answers that still hold all this/payment-service"));
+        assertCreditIsReleasedOnce(expected);
+    }
+
+    /** {@code BY_CUSTOMER} also stood for the approval deadline, and for staff, which is recorded since format 8. */
+    private static JsonNode withRealReason(JsonNode order, Path format) {
+        if (!order.path("reason").asText().equals("BY_CUSTOMER")
+                || Integer.parseInt(format.getFileName().toString()) < 8) {
+            return order;
+        }
+        ObjectNode copy = order.deepCopy();
+        return copy.put("reason", order.has("refusalCode") ? "APPROVAL_TIMEOUT" : "BY_STAFF");
+    }
+
+    /** Format 1 had no partial refunds. */
+    private void assertRefundIsRepeated(JsonNode payment) throws IOException {
+        if (!payment.isMissingNode()) {
+            JsonNode repeated = orders.post(
+                            payment.get("path").asText() + "/refunds",
+                            Map.of("amount", payment.at("/answer/refunds/0/amount")),
+                            Map.of("Idempotency-Key", "released-refund"))
+                    .expect(202);
+            assertContains(repeated.get("refunds"), payment.at("/answer/refunds"));
+        }
+    }
+
+    private void assertCreditIsReleasedOnce(JsonNode expected) throws IOException {
+        String user = "/users/" + expected.at("/users/ada").asText();
+        String paid = "/orders/"
+                + expected.at("/idempotency keys that still answer the same/released-order")
+                        .asText();
+        await().untilAsserted(() -> assertThat(reserved(user)).isEqualTo("0.00"));
+
+        orders.post(paid + "/cancel").expect(202);
+
+        await().until(() -> orders.read(paid).get("settled").asBoolean());
+        assertThat(reserved(user)).isEqualTo("0.00");
+    }
+
+    private String reserved(String user) {
+        return orders.read(user).at("/credit/reserved/amount").asText();
     }
 
     private static void restoreQueues(Path format, RabbitAdmin broker, String vhost) throws IOException {
