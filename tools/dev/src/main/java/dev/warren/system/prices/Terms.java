@@ -25,10 +25,16 @@ final class Terms {
     private static final Pattern PART_OF_A_DATE =
             Pattern.compile("(?iu)(?<![\\p{L}\\d])(?:\\d\\d/\\d\\d?|\\d/\\d\\d|" + MONTH + "\\.? 20\\d\\d)(?!\\d)");
 
-    private static final String SALE = "(?:sale|offers?|promo(?:tion)?|aktion|angebote?|soldes)";
+    private static final String SALE =
+            "(?:sale|offers?|promo(?:tion)?|black friday|cyber monday|aktion|angebote?|soldes)";
     private static final Pattern NAMES_A_SALE = words(SALE);
-    private static final Pattern TIME_OF_WRITING = words(
+    private static final Pattern WRITING = words(
             "as (?:of|at)|export(?:ed)?|printed|created|generated|updated|issued|dated?|stand|datum|erstellt|gedruckt|édité");
+
+    /** The word marks only the date that follows it, so that it cannot excuse a sale's date in the same line. */
+    private static final Pattern DAY_OF_WRITING =
+            Pattern.compile(WRITING.pattern() + "(?:\\D{0,40}? (?:on|am|vom|le))?[ :;,|\\t]*" + DATE.pattern());
+
     private static final Pattern LIMITS_A_DATE =
             words("valid|effective|from|to|through|ends?|gültig|ab|bis|valables?|" + SALE);
     private static final Pattern PERIOD = words(
@@ -64,6 +70,7 @@ final class Terms {
     /** Returns whether a text limits the time in which prices apply. */
     static boolean statesPeriod(String text) {
         return PERIOD.matcher(text).find()
+                || countOtherDates(text) > 1
                 || (hasDate(text) && LIMITS_A_DATE.matcher(text).find())
                 || (PART_OF_A_DATE.matcher(text).find()
                         && NAMES_A_SALE.matcher(text).find());
@@ -80,8 +87,14 @@ final class Terms {
 
     /** In a title, any date may be that of a sale, unless it is marked as the day on which the file was written. */
     static boolean titleStatesPeriod(String text) {
-        return statesPeriod(text)
-                || (hasDate(text) && !TIME_OF_WRITING.matcher(text).find());
+        return statesPeriod(text) || countOtherDates(text) > 0;
+    }
+
+    /** Counts the dates that are not marked as the day of writing. */
+    private static long countOtherDates(String text) {
+        return DATE.matcher(DAY_OF_WRITING.matcher(text).replaceAll(" "))
+                .results()
+                .count();
     }
 
     /** Returns what is wrong and what to do, if a text says that the amounts are not what a customer pays. */

@@ -18,6 +18,8 @@ class TermsTest extends PriceFileFixture {
             Angebot gültig bis 02.03.2027           | from and until
             Sale 11/26/27                           | from and until
             Sale 26/11 - 27/11                      | from and until
+            Black Friday 26.11.2027                 | from and until
+            Tea days 26.11.2027 - 29.11.2027        | from and until
             Special offers March 2027               | from and until
             Offer ends Sunday                       | from and until
             Only until Easter                       | from and until
@@ -53,6 +55,17 @@ class TermsTest extends PriceFileFixture {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Tea day 26.11.2027;Exported 2027-01-05",
+                "Updated prices for tea day 26.11.2027",
+                "Tea day 26.11.2027 (updated)"
+            })
+    void a_word_such_as_exported_excuses_no_other_date_in_a_title(String title) {
+        assertThatThrownBy(() -> read(title + "\nSKU;Price (EUR)\nTEA;12.50")).hasMessageContaining("from and until");
+    }
+
     @Test
     void a_period_without_a_start_needs_only_its_end() throws IOException {
         assertThat(read("Valid until 26 Nov 2027\nSKU;Price (EUR);Until\nTEA;12.50;2027-11-26"))
@@ -67,6 +80,7 @@ class TermsTest extends PriceFileFixture {
                 "Pipes from 1/2 to 5/16",
                 "Exported 2027-01-05",
                 "Stand: 05.01.2027",
+                "Created 2026-03-01, updated by sales on 2027-01-05",
                 "All prices include VAT",
                 "Valid until further notice",
                 "Prices per piece"
