@@ -58,6 +58,8 @@ public final class PricesCommand extends WritingCommand {
                             description =
                                     "Remove an article's prices in the currencies and periods that the file lacks.")
                     boolean removeMissing,
+            @Option(names = "--allow-free", description = "Accept new prices of zero, which make an article free.")
+                    boolean allowFree,
             @Option(
                             names = "--ignore-column",
                             paramLabel = "HEADING",
@@ -101,7 +103,7 @@ public final class PricesCommand extends WritingCommand {
             return 0;
         }
         Missing missing = keepMissing ? Missing.KEEP : removeMissing ? Missing.REMOVE : Missing.REFUSE;
-        prices(which).importFrom(contents, missing, alone);
+        prices(which).importFrom(contents, missing, alone, allowFree);
         return 0;
     }
 

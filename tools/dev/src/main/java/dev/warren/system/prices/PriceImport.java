@@ -66,9 +66,32 @@ public final class PriceImport {
             }
         });
         if (missing == Missing.REFUSE && !lost.isEmpty()) {
-            throw refusal(lost);
+            throw refusal(
+                    "PRICES_MISSING",
+                    "The file has no price for the currency or the period of these prices",
+                    lost,
+                    "Add --keep-missing to keep them, or --remove-missing to remove them.");
         }
         return changes;
+    }
+
+    /**
+     * Exports of other systems write zero for a price that nobody has entered, and a free order is confirmed at once.
+     *
+     * @throws LocalException {@code PRICES_FREE} if the file has a price of zero that the list does not have yet
+     */
+    static void requireNothingNewIsFree(List<Price> listed, List<Price> file) {
+        Set<Price> known = Set.copyOf(listed);
+        List<Price> free = file.stream()
+                .filter(it -> it.price().isZero() && !known.contains(it))
+                .toList();
+        if (!free.isEmpty()) {
+            throw refusal(
+                    "PRICES_FREE",
+                    "These prices are zero, so customers would get the articles without paying",
+                    free,
+                    "Correct or delete their rows, or add --allow-free.");
+        }
     }
 
     static Map<String, List<Price>> bySku(List<Price> prices) {
@@ -113,17 +136,18 @@ public final class PriceImport {
         return Objects.requireNonNullElse(price.until(), Instant.MAX);
     }
 
-    private static LocalException refusal(List<Price> lost) {
-        int more = lost.size() - MAX_REPORTED;
+    private static LocalException refusal(String code, String problem, List<Price> prices, String remedy) {
+        int more = prices.size() - MAX_REPORTED;
         return new LocalException(
-                "PRICES_MISSING",
-                ("nothing was imported. The file has no price for the currency or the period of these prices:%n  %s%s%n"
-                                + "Add --keep-missing to keep them, or --remove-missing to remove them.")
+                code,
+                "nothing was imported. %s:%n  %s%s%n%s"
                         .formatted(
-                                lost.stream()
+                                problem,
+                                prices.stream()
                                         .limit(MAX_REPORTED)
                                         .map(Price::toString)
                                         .collect(Collectors.joining("\n  ")),
-                                more > 0 ? "\n  and %s more".formatted(more) : ""));
+                                more > 0 ? "\n  and %s more".formatted(more) : "",
+                                remedy));
     }
 }

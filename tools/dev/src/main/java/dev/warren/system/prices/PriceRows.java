@@ -192,10 +192,6 @@ final class PriceRows {
             note("Reading %s as %s, as it is shown. It holds %s."
                     .formatted(columns.position(row, Field.AMOUNT), money.getAmount(), amount.stored()));
         }
-        if (money.isZero()) {
-            note("The price in %s is zero, so this article is free: %s."
-                    .formatted(columns.position(row, Field.AMOUNT), price));
-        }
         return price;
     }
 

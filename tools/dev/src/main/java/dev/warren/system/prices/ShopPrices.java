@@ -49,10 +49,14 @@ public record ShopPrices(Edge shop, Consumer<String> report, Consumer<String> no
 
     /**
      * @param removesOthers whether to remove the articles that are not in the file
-     * @throws dev.warren.local.LocalException {@code PRICES_MISSING}, before any change
+     * @param allowsFree whether the file may add a price of zero
+     * @throws dev.warren.local.LocalException {@code PRICES_MISSING} or {@code PRICES_FREE}, before any change
      */
-    public void importFrom(Contents file, Missing missing, boolean removesOthers) {
+    public void importFrom(Contents file, Missing missing, boolean removesOthers, boolean allowsFree) {
         List<Price> listed = all();
+        if (!allowsFree) {
+            PriceImport.requireNothingNewIsFree(listed, file.prices());
+        }
         apply(PriceImport.changes(listed, file.prices(), missing, Instant.now()));
         var articles = PriceImport.bySku(file.prices()).keySet();
         var others = PriceImport.bySku(listed);

@@ -75,16 +75,9 @@ class MissingPricesTest extends PriceFileFixture {
     }
 
     @Test
-    void every_price_of_zero_is_listed() throws IOException {
-        read(mugAt(number(0.004, "0.00")));
-        assertThat(notes).contains("The price in cell C3 is zero, so this article is free: MUG at EUR 0.00.");
-
-        notes.clear();
-        read("sku;price in €\n" + rows("0,00"));
-        assertThat(notes)
-                .filteredOn(it -> it.contains("is free"))
-                .hasSize(30)
-                .contains("The price in line 31 is zero, so this article is free: A29 at EUR 0.00.");
+    void a_price_that_is_shown_as_zero_is_read_as_zero() throws IOException {
+        assertThat(read(mugAt(number(0.004, "0.00")))).contains("MUG at EUR 0.00");
+        assertThat(read("sku;price in €\n" + rows("0,00"))).hasSize(30).contains("A29 at EUR 0.00");
     }
 
     @Test

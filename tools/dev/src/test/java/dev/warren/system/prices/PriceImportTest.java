@@ -4,6 +4,7 @@ import static dev.warren.system.prices.PriceImport.Missing.KEEP;
 import static dev.warren.system.prices.PriceImport.Missing.REFUSE;
 import static dev.warren.system.prices.PriceImport.Missing.REMOVE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.orders.prices.Price;
@@ -50,6 +51,15 @@ class PriceImportTest {
         Price raised = tea("EUR 11.00", JANUARY, null);
 
         assertThat(after(EUROS, raised, REFUSE)).containsExactly(raised);
+    }
+
+    @Test
+    void a_listed_free_price_can_be_imported_again_but_not_extended() {
+        List<Price> giveaway = List.of(tea("EUR 0.00", MARCH, APRIL));
+
+        assertThatNoException().isThrownBy(() -> PriceImport.requireNothingNewIsFree(giveaway, giveaway));
+        assertThatThrownBy(() -> PriceImport.requireNothingNewIsFree(giveaway, List.of(tea("EUR 0.00", MARCH, null))))
+                .hasMessageContaining("PRICES_FREE");
     }
 
     @Test

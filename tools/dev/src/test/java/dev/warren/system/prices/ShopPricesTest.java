@@ -59,16 +59,30 @@ class ShopPricesTest extends PriceFileFixture {
     void a_refused_import_neither_adds_nor_removes_anything() throws IOException {
         read("sku,currency,amount\nPOT,USD,30.00\nTEA,USD,12.00");
 
-        assertThatThrownBy(() -> prices.importFrom(contents, REFUSE, true)).hasMessageContaining("PRICES_MISSING");
+        assertThatThrownBy(() -> prices.importFrom(contents, REFUSE, true, false))
+                .hasMessageContaining("PRICES_MISSING");
 
         assertThat(changes).isEmpty();
+    }
+
+    @Test
+    void a_new_price_of_zero_is_imported_only_on_request() throws IOException {
+        read("sku,currency,amount\nPOT,EUR,30.00\nMUG,EUR,0");
+
+        assertThatThrownBy(() -> prices.importFrom(contents, REFUSE, true, false))
+                .hasMessageContainingAll("PRICES_FREE", "MUG at EUR 0.00", "--allow-free")
+                .hasMessageNotContaining("POT");
+        assertThat(changes).isEmpty();
+
+        prices.importFrom(contents, REFUSE, false, true);
+        assertThat(report).contains("Added:   MUG at EUR 0.00");
     }
 
     @Test
     void a_kept_price_is_sent_again_with_its_dates() throws IOException {
         read("sku,currency,amount\nTEA,USD,12.00");
 
-        prices.importFrom(contents, KEEP, false);
+        prices.importFrom(contents, KEEP, false, false);
 
         assertThat(changes).singleElement().asString().contains("POST", "12.00", "10.00", "\"until\":\"2999-01-01T");
         assertThat(report)
@@ -80,7 +94,7 @@ class ShopPricesTest extends PriceFileFixture {
     void other_articles_are_removed_on_request_unless_the_file_mentions_them() throws IOException {
         read("sku,currency,amount\nMUG\nJAM,EUR,4.00");
 
-        prices.importFrom(contents, REFUSE, true);
+        prices.importFrom(contents, REFUSE, true, false);
 
         assertThat(changes)
                 .filteredOn(it -> it.contains("sku"))

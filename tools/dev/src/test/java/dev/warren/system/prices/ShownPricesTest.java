@@ -32,7 +32,6 @@ class ShownPricesTest {
 
     private enum Outcome {
         IMPORTED_AS_SHOWN,
-        LISTED_AS_FREE,
         REPORTED_WITHOUT_PRICE,
         REFUSED_AS_SHOWN,
         REFUSED_FORMAT,
@@ -122,9 +121,6 @@ class ShownPricesTest {
                         .replace(",", ""))
                 .noneMatch(it -> it.matches("\\d*\\.?\\d*") && new BigDecimal(it).compareTo(price.get()) == 0)) {
             return Outcome.WRONG;
-        }
-        if (price.get().signum() == 0) {
-            return notes.contains("is free") ? Outcome.LISTED_AS_FREE : Outcome.WRONG;
         }
         return Outcome.IMPORTED_AS_SHOWN;
     }
