@@ -1,4 +1,4 @@
--- A secured shop has no article whose units are only those of V002. Setting or delivering units clears the mark.
+-- A secured shop does not sell the units of V002. Only setting an article's units replaces them, and clears the mark.
 alter table articles add column sample boolean not null default false;
 
 update articles set sample = true

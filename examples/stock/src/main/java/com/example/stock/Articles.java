@@ -57,8 +57,7 @@ class Articles {
     long deliver(String sku, String key, long quantity) throws SQLException {
         String add = """
                 with added as (insert into deliveries values (?, ?, ?) on conflict do nothing returning *)
-                update articles set on_hand = on_hand + quantity, sample = false
-                from added where added.sku = articles.sku""";
+                update articles set on_hand = on_hand + quantity from added where added.sku = articles.sku""";
         Sql.update(transaction, add, sku, key, quantity);
         String sql = "select quantity from deliveries where sku = ? and key = ?";
         return Sql.select(transaction, sql, row -> row.number("quantity"), sku, key).getFirst();

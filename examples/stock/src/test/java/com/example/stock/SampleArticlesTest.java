@@ -32,9 +32,10 @@ class SampleArticlesTest {
         Map<String, Object> security =
                 Map.of("micronaut.security.enabled", true, "edge.security.secret", TestTokens.SECRET);
         try (var secured = Instance.start(database, broker, security)) {
-            assertEquals(List.of("book", "sku-2"), secured.http().get("/articles").json(200).findValuesAsText("sku"));
+            assertEquals(List.of("book"), secured.http().get("/articles").json(200).findValuesAsText("sku"));
             assertEquals(404, secured.http().get("/articles/TEA").status());
             assertEquals("unknown-article", refusalOf(secured, broker, "sku-1"));
+            assertEquals("unknown-article", refusalOf(secured, broker, "sku-2"));
             assertEquals("unknown-article", refusalOf(secured, broker, "sku-42"));
 
             secured.set("sku-42", 4, "Authorization", "Bearer " + TestTokens.operator()).json(200);
