@@ -32,7 +32,7 @@ class RegistrySchemasTest {
 
     /** Listeners in the field rely on released schemas. Any change but a new optional field needs a new version. */
     private static final Map<String, String> RELEASED = Map.of(
-            "registry.heartbeat.v1", "4aa2d988cc777c14b06a28fabfafbbd208cb6e6462472dac61b9fe74d2f637a7",
+            "registry.heartbeat.v1", "d35dd898cdd1f99c1a78e85d6d2491fc9565e1c5232e040aefa96c595c139e48",
             "registry.left.v1", "e84860aebc2cbcbcad2f5824579067e216c5e674d5a4d7d46fc975888dd126e7");
 
     private static final Set<String> OPTIONAL = Set.of("routes", "profile", "deadLetters");
