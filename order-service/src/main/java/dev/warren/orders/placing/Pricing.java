@@ -163,7 +163,7 @@ public final class Pricing {
                             HttpStatus.CONFLICT,
                             "NO_PRICE",
                             today.isEmpty()
-                                    ? "%s has no current price in the order's currency; see GET /prices"
+                                    ? ("%s has no current price, or none in the order's currency. GET /prices lists the prices, and an operator adds them with ./warren prices import")
                                             .formatted(item.sku())
                                     : ("%s has prices in several currencies; set the unitPrice of one"
                                                     + " item to choose the currency")

@@ -88,6 +88,9 @@ record Refunds(ProviderTerms terms) {
         if (it.returns().has(RefundStatus.FAILED)) {
             return "an earlier refund has failed; retry the payment first, or mark it as repaid";
         }
+        if (!it.left().isPositive()) {
+            return "nothing remains of the payment, because all of it has gone back or is being refunded";
+        }
         if (!amount.isSameCurrency(it.left()) || !amount.isPositive() || amount.isGreaterThan(it.left())) {
             return "the refund must be positive, in the payment's currency, and at most the %s not yet refunded"
                     .formatted(it.left());

@@ -267,7 +267,7 @@ class PaymentController {
             throw new ProblemException(
                             HttpStatus.BAD_REQUEST,
                             Codes.MISSING_FIELD,
-                            "Idempotency-Key must be present for a refund with an amount, so that repeating the request does not refund twice. Send a new key for each refund")
+                            "Idempotency-Key must be present for a refund with an amount, so that repeating the request does not refund twice. Choose one key for each refund, and send the same key whenever you repeat its request")
                     .at("Idempotency-Key", null);
         }
         UUID once = key == null ? UUID.randomUUID() : UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8));

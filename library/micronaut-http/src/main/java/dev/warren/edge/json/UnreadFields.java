@@ -83,7 +83,7 @@ final class UnreadFields implements Ordered {
 
     private static void requireOnly(List<String> known, JsonNode body) {
         String remedy = known.isEmpty()
-                ? "The operation has no fields, so send no body or {}"
+                ? "No field can limit or change this operation. To run all of it, send no body or {}"
                 : "The known fields are " + known;
         if (!body.isObject() && !body.isMissingNode() && !body.isNull()) {
             throw UnreadableBodies.problem(Codes.WRONG_TYPE, "The body is not a JSON object. " + remedy);

@@ -19,8 +19,8 @@ import reactor.core.publisher.Mono;
 public final class ForwardedOperators {
 
     private static final String REFUSAL = "Only an operator may call %s by this path, because the service has not"
-            + " declared that it checks tokens. Send an operator's token, let the service declare checksTokens, or add"
-            + " a routing rule";
+            + " declared that it checks tokens. Send an operator's token, or let the service verify tokens and"
+            + " declare checksTokens";
 
     private final BearerTokenReader reader;
     private final BearerTokens tokens;

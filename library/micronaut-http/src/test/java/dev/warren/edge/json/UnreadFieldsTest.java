@@ -61,7 +61,7 @@ class UnreadFieldsTest {
         Answer answer = caller.send(method, path, "{\"items\":[{\"sku\":\"TEA\"}]}");
 
         assertThat(answer.problem(400, "UNKNOWN_FIELD").get("detail").asText())
-                .contains("items is not a field", "send no body or {}");
+                .contains("items is not a field", "To run all of it, send no body or {}");
         assertThat(crates.calls).hasValue(0);
     }
 
