@@ -2507,6 +2507,7 @@ components:
         - payload:
             orderIds:
               - 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+              - 019b2f52-41d7-7a03-9c6e-2e8b5d7f1a34
     payment.holds.v1.answer:
       name: payment.holds.v1.answer
       title: Payment holds reply
@@ -2524,7 +2525,8 @@ components:
         - payload:
             refunded:
               - 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
-            disputed: []
+            disputed:
+              - 019b2f52-41d7-7a03-9c6e-2e8b5d7f1a34
   schemas:
     cloudEvent:
       title: Attributes of a CloudEvent
