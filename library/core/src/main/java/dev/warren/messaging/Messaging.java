@@ -271,6 +271,12 @@ public final class Messaging implements AutoCloseable {
 
     /** @hidden */
     @API(status = API.Status.INTERNAL)
+    public Contract<?> contract() {
+        return engine.service().contract;
+    }
+
+    /** @hidden */
+    @API(status = API.Status.INTERNAL)
     public ProgressMonitor progress() {
         return engine.progress();
     }

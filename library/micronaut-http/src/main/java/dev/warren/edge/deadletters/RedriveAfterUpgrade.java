@@ -94,12 +94,7 @@ final class RedriveAfterUpgrade {
             return false;
         }
         try {
-            messaging
-                    .engine()
-                    .service()
-                    .contract
-                    .read()
-                    .apply(type, letter.readable().body());
+            messaging.contract().read().apply(type, letter.readable().body());
             return true;
         } catch (RuntimeException stillInvalid) {
             return false;

@@ -79,11 +79,18 @@ public final class WebhookEndpoint implements AutoCloseable {
         return attempt(id, json).delivery();
     }
 
-    /** @param isServerError whether the receiver answered this request with a 5xx status, which the body may have caused */
+    /**
+     * @param isServerError whether the receiver answered this request with a 5xx status, which the body may have caused
+     * @hidden
+     */
     @API(status = INTERNAL)
     public record Attempt(Delivery delivery, boolean isServerError) {}
 
-    /** Like {@link #send}, for a caller that counts outages. */
+    /**
+     * Like {@link #send}, for a caller that counts outages.
+     *
+     * @hidden
+     */
     @API(status = INTERNAL)
     public Attempt attempt(String id, String json) {
         if (rests()) {
