@@ -18,7 +18,7 @@ final class Borrowing {
 
     /** Other data sources may depend on the calling thread, as a routing one does. */
     private static final List<String> CLASSES =
-            List.of("org.apache.tomcat.jdbc.pool.", "org.apache.commons.dbcp2.BasicDataSource", "org.postgresql.ds.");
+            List.of("org.apache.tomcat.jdbc.pool.", Dbcp.CLASS, "org.postgresql.ds.");
 
     private static final int LONGEST_VALIDATION_SECONDS = 3;
     static final int LONGEST_CONNECT_SECONDS = 15;
@@ -27,10 +27,12 @@ final class Borrowing {
 
     /** @param isRepeatable whether the caller repeats its work after a failure, so that a validation may be ended early */
     static Connection from(DataSource database, boolean isRepeatable) throws SQLException {
-        if (CLASSES.stream().noneMatch(database.getClass().getName()::startsWith)) {
+        String type = database.getClass().getName();
+        if (CLASSES.stream().noneMatch(type::startsWith)) {
             return database.getConnection();
         }
-        var borrowed = new FutureTask<Connection>(database::getConnection);
+        var borrowed = new FutureTask<Connection>(
+                () -> type.equals(Dbcp.CLASS) ? Dbcp.borrow(database) : database.getConnection());
         Thread borrower = Thread.ofVirtual().name("database-borrow").start(borrowed);
         int secondsInDriver = 0;
         boolean isInterrupted = false;
