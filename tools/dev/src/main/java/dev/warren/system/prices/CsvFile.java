@@ -86,8 +86,13 @@ final class CsvFile {
             var rows = new ArrayList<Row>();
             for (CSVRecord record : records) {
                 Row row = row(above + record.getRecordNumber(), record);
-                if (record.size() > headings.size()) {
-                    requireAligned(row, headings, separator, named);
+                if (separator.equals(",")) {
+                    requireUnsplitAmount(row, headings, record.size() > headings.size(), named);
+                }
+                if (row.cells().keySet().stream().anyMatch(it -> it >= headings.size())) {
+                    throw new IOException(
+                            "line %s has more cells than the header. Put amounts that contain a comma in quotes."
+                                    .formatted(row.number()));
                 }
                 if (!row.cells().isEmpty()) {
                     rows.add(row);
@@ -129,18 +134,20 @@ final class CsvFile {
         return row;
     }
 
-    /** Surplus cells are harmless if they are empty, unless the comma in an amount has moved them there. */
-    private static void requireAligned(Row row, List<String> headings, String separator, NamedColumns named)
+    /** Digits after a whole amount may be its cents or its thousands, unless they fit a column of numbers. */
+    private static void requireUnsplitAmount(Row row, List<String> headings, boolean hasSurplus, NamedColumns named)
             throws IOException {
-        for (int column : row.cells().keySet()) {
-            if (column >= headings.size()
-                    || (separator.equals(",")
-                            && row.cell(column).text().matches("\\D*\\d+")
-                            && row.cell(column + 1).text().matches("\\d{1,3}(\\.\\d+)?\\D*")
-                            && named.names(headings.get(column), Heading.Field.AMOUNT))) {
+        for (int column = 0; column + 1 < headings.size(); column++) {
+            String amount = row.cell(column).text();
+            String rest = row.cell(column + 1).text();
+            String next = headings.get(column + 1);
+            if (amount.matches("\\D*\\d+")
+                    && rest.matches(hasSurplus ? "\\d{1,3}(\\.\\d+)?\\D*" : "(\\d{1,2}|\\d{3}(\\.\\d+)?) ?\\p{Sc}?")
+                    && named.names(headings.get(column), Heading.Field.AMOUNT)
+                    && (hasSurplus || !(named.names(next, Heading.Field.SKU) || Resemblance.namesNumbers(next)))) {
                 throw new IOException(
-                        "line %s has more cells than the header. Put amounts that contain a comma in quotes."
-                                .formatted(row.number()));
+                        ("line %s: \"%s,%s\" may be one amount. Put amounts that contain a comma in quotes. If these are two values, delete the column \"%s\", or save the file as .xlsx.")
+                                .formatted(row.number(), amount, rest, next));
             }
         }
     }

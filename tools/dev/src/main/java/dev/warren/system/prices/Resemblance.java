@@ -88,8 +88,7 @@ record Resemblance(Kind kind, Row row) {
                 .filter(it -> it.cell(column).text().length() < 200)
                 .toList();
         var heading = Heading.of(name);
-        boolean isMeasure = MEASURE_HEADING.matcher(Heading.words(name)).find()
-                || UNIT_OF_MEASURE.matcher(name).find();
+        boolean isMeasure = namesMeasure(name);
         boolean namesDates = heading.names(Field.FROM)
                 || heading.names(Field.UNTIL)
                 || DATE_HEADING.matcher(heading.letters()).find()
@@ -134,6 +133,18 @@ record Resemblance(Kind kind, Row row) {
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns whether a heading announces numbers, such as weights or other prices. */
+    static boolean namesNumbers(String name) {
+        return namesMeasure(name)
+                || PRICE_HEADING.matcher(Heading.of(name).letters()).find()
+                || VAGUE_PRICE_HEADING.matcher(Heading.of(name).letters()).find();
+    }
+
+    private static boolean namesMeasure(String name) {
+        return MEASURE_HEADING.matcher(Heading.words(name)).find()
+                || UNIT_OF_MEASURE.matcher(name).find();
     }
 
     /** Under an unknown heading, only its size tells another price of an article from an unrelated number. */

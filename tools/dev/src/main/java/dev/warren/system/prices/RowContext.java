@@ -50,11 +50,11 @@ record RowContext(Columns columns, Currencies currencies) {
                 boolean startsSection = i > 0 && kinds.get(i - 1) != Totals.Kind.LAYOUT;
                 Optional<String> dated = columns.considered(row).stream()
                         .map(Cell::plain)
-                        .filter(it -> Terms.hasDate(it) || Terms.statesPeriod(it))
+                        .filter(it -> Terms.hasDate(it) || Terms.namesSale(it) || Terms.statesPeriod(it))
                         .findFirst();
                 heading = dated.orElse(heading);
-                error = dated.map(it -> ("line %s: \"%.200s\" has a date that may limit the prices below it."
-                                        + " Give those rows their period in the columns from and until, and remove this date.")
+                error = dated.map(it -> ("line %s: \"%.200s\" has a date or a sale that may limit the prices below it."
+                                        + " Give those rows their period in the columns from and until, and remove this text.")
                                 .formatted(row.number(), it))
                         .orElse(startsSection ? "" : error);
             } else if (!error.isEmpty() && kinds.get(i).isArticle() && drops(heading, List.of(row))) {
@@ -87,7 +87,7 @@ record RowContext(Columns columns, Currencies currencies) {
                         errors);
             }
         }
-        if (Terms.statesPeriod(table.sheet()) && drops(table.sheet(), articles)) {
+        if ((Terms.namesSale(table.sheet()) || Terms.statesPeriod(table.sheet())) && drops(table.sheet(), articles)) {
             errors.add("the name of the sheet, \"%s\", %s".formatted(table.sheet(), LIMITS_PRICES));
         }
         if (Terms.statesPeriod(columns.amountHeading()) && drops(columns.amountHeading(), articles)) {

@@ -38,7 +38,7 @@ final class Terms {
     private static final Pattern LIMITS_A_DATE =
             words("valid|effective|from|to|through|ends?|gültig|ab|bis|valables?|" + SALE);
     private static final Pattern PERIOD = words(
-            "(?:until|till)(?! further| stocks?| sold)|valid (?:from|through|thru|to|in(?! 20\\d\\d)|during)|expires?"
+            "(?:until|till)(?! further| stocks?| sold)|valid (?:from|through|thru|to|(?:in|for)(?! 20\\d\\d)|during)|expires?"
                     + "|(?:today|weekend|week|month) only|gültig (?:ab|bis|vom|im)(?! auf)|valables? (?:du|jusqu)|"
                     + SALE + " (?:starts?|begins?|ends?|endet)");
 
@@ -85,9 +85,14 @@ final class Terms {
                 && DATE.matcher(period).results().count() <= 1;
     }
 
+    /** A sale ends, however its period is worded, so a text that names the prices below it as one needs no date. */
+    static boolean namesSale(String text) {
+        return NAMES_A_SALE.matcher(text).find();
+    }
+
     /** In a title, any date may be that of a sale, unless it is marked as the day on which the file was written. */
     static boolean titleStatesPeriod(String text) {
-        return statesPeriod(text) || countOtherDates(text) > 0;
+        return namesSale(text) || statesPeriod(text) || countOtherDates(text) > 0;
     }
 
     /** Counts the dates that are not marked as the day of writing. */

@@ -61,11 +61,11 @@ class ColumnsTest {
     void every_ignored_column_is_named_and_a_standard_heading_wins_over_a_synonym() throws IOException {
         assertThat(
                         read(
-                                "Spring sale\nItem code;sku;currency;amount;Stock;;Name;Empty\nJ-1;JAM;EUR;4;12;x;Marmalade 450 g"))
+                                "Spring list\nItem code;sku;currency;amount;Stock;;Name;Empty\nJ-1;JAM;EUR;4;12;x;Marmalade 450 g"))
                 .containsExactly(JAM);
         assertThat(notes)
                 .containsExactly(
-                        "Passed over line 1, which is above the header: \"Spring sale\".",
+                        "Passed over line 1, which is above the header: \"Spring list\".",
                         "Ignored columns: \"Item code\", \"Stock\", \"#6\", \"Name\", \"Empty\".");
     }
 

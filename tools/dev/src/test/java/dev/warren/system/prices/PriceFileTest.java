@@ -96,6 +96,24 @@ class PriceFileTest {
                 .hasMessageContaining("Put amounts that contain a comma in quotes");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"1,299.00", "1,299", "12,50", "12,5"})
+    void a_split_amount_that_fills_an_omitted_column_is_refused(String amount) {
+        assertThatThrownBy(() -> read("sku,currency,amount,name\nTEA,EUR," + amount, "UTF-8"))
+                .hasMessageContainingAll("line 2", amount, "in quotes")
+                .hasMessageNotContaining("--ignore-column");
+    }
+
+    @Test
+    void a_whole_amount_may_precede_a_column_of_numbers() throws IOException {
+        assertThat(read("currency,sku,amount,stock\nEUR,TEA,12,50", "UTF-8"))
+                .map(Price::toString)
+                .containsExactly("TEA at EUR 12.00");
+        assertThat(read("currency,amount,sku\nEUR,12,150", "UTF-8"))
+                .map(Price::toString)
+                .containsExactly("150 at EUR 12.00");
+    }
+
     @Test
     void every_sku_is_imported_as_it_was_exported() throws IOException {
         List<String> parts = List.of("", "a", " ", "'", "\"", ";", ",", "=", "07", "\uFEFF", "\u2028");

@@ -43,7 +43,16 @@ class TermsTest extends PriceFileFixture {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"Black Friday 26.11.2027", "Valid from 26 Nov", "Sale 25 to 26 Nov", "Aktion 25. bis 26.11."})
+            strings = {
+                "January sale",
+                "Flash sale 24 hours only",
+                "Weekend sale Sat 9 - Sun 10",
+                "Valid for January 2027",
+                "Black Friday 26.11.2027",
+                "Valid from 26 Nov",
+                "Sale 25 to 26 Nov",
+                "Aktion 25. bis 26.11."
+            })
     void a_period_is_refused_unless_every_price_has_a_start_and_an_end(String period) throws IOException {
         for (String layout : new String[] {"%s\nSKU;Price (EUR);From;Until\n", "SKU;Price (EUR);From;Until\n%s\n"}) {
             String above = layout.formatted(period);

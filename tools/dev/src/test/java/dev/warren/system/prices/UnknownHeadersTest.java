@@ -93,7 +93,7 @@ class UnknownHeadersTest extends PriceFileFixture {
         assertThatThrownBy(() -> read("SKU;Price (EUR)\nJAM;4"))
                 .hasMessageContainingAll("columns \"Code\" and \"Shelf\"", "line 1: \"SKU;Price (EUR)\"");
         assertThatThrownBy(() -> read("Code;Shelf;Shelf\nJAM;4 €;5 €")).hasMessageContaining("more than one column");
-        assertThatThrownBy(() -> read("Code,Shelf,Name\nJAM,4,50,")).hasMessageContaining("more cells than the header");
+        assertThatThrownBy(() -> read("Code,Shelf,Name\nJAM,4,50,")).hasMessageContaining("may be one amount");
 
         named = new NamedColumns("Code", "code");
         assertThatThrownBy(() -> read("Code;Price (EUR)\n17;4")).hasMessageContaining("two different columns");

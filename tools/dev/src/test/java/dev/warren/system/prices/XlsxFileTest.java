@@ -191,17 +191,17 @@ class XlsxFileTest {
     void the_user_chooses_among_several_sheets() {
         assertRefused(
                 sheet -> {
-                    Worksheet sale = sheet.getWorkbook().newWorksheet("Sale");
-                    fill(sale);
-                    sale.value(1, 0, "PIE");
+                    Worksheet shop = sheet.getWorkbook().newWorksheet("Shop");
+                    fill(shop);
+                    shop.value(1, 0, "PIE");
                 },
-                "[Prices, Sale] all contain prices. Choose one with --sheet");
+                "[Prices, Shop] all contain prices. Choose one with --sheet");
 
-        assertThat(new PriceFile(ZoneOffset.UTC, List.of(), "Sale", notes::add).read(file))
+        assertThat(new PriceFile(ZoneOffset.UTC, List.of(), "Shop", notes::add).read(file))
                 .extracting(Price::sku)
                 .contains("PIE");
-        assertThatThrownBy(() -> new PriceFile(ZoneOffset.UTC, List.of(), "sales", notes::add).read(file))
-                .hasMessageContaining("The sheets are [Cover, Prices, Sale]");
+        assertThatThrownBy(() -> new PriceFile(ZoneOffset.UTC, List.of(), "shops", notes::add).read(file))
+                .hasMessageContaining("The sheets are [Cover, Prices, Shop]");
     }
 
     @Test
