@@ -102,7 +102,7 @@ class RepeatedActionsIT {
 
         visit.inDialog("Mark as fulfilled").click();
 
-        assertThat(visit.dialog()).containsText("its whole payment is refunded. Do not ship it");
+        assertThat(visit.dialog()).containsText("refunded or is owed to the customer. Do not ship it");
         visit.press("Escape");
         visit.sees("order-state", "cannot be shipped");
     }
