@@ -81,13 +81,13 @@ final class ChaosRun {
             var users = register();
             var customers = new Customers(
                     rig.edge("order-service").within(PATIENCE), history, users, n -> wish(n, users), Duration.ZERO);
-            var baseline = plan.warmUp() == 0 ? Optional.<Usage>empty() : Optional.of(baseline(customers));
-            staff.scheduleWithFixedDelay(refunds::act, 0, 1, TimeUnit.SECONDS);
             var warehouse = new Warehouse(
                     rig.edge("order-service").within(PATIENCE),
                     rig.edge("payment-service").within(PATIENCE),
                     history,
                     users.getFirst());
+            var baseline = plan.warmUp() == 0 ? Optional.<Usage>empty() : Optional.of(baseline(customers, warehouse));
+            staff.scheduleWithFixedDelay(refunds::act, 0, 1, TimeUnit.SECONDS);
             staff.scheduleWithFixedDelay(warehouse::act, 0, 1, TimeUnit.SECONDS);
             List<Sampler.Sample> samples = hurt(customers);
             warehouse.finish();
@@ -161,9 +161,11 @@ final class ChaosRun {
     }
 
     /** What the services hold at rest, once everything was used. */
-    private Usage baseline(Customers customers) {
+    private Usage baseline(Customers customers, Warehouse warehouse) {
         progress.setExtraMessage("warming up");
         shop(customers, 0, plan.warmUp(), WARM_UP);
+        // Its requests make payment-service and user-service open their channels for replies.
+        warehouse.act();
         var system = rig.live();
         new Quiescence(system, plan.calm()).await(REST).forEach(this::add);
         return Usage.of(system);
