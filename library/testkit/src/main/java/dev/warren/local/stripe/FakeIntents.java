@@ -31,13 +31,16 @@ final class FakeIntents {
             return Reply.invalid("amount_too_small");
         }
         var intent = objects.made("pi", "payment_intent").put("amount", amount).put("currency", form.get("currency"));
+        intent.put("amount_received", 0);
         intent.put("client_secret", text(intent, "id") + "_secret_StandIn").put("status", "requires_payment_method");
         return update(intent, form, "payment_intent.created");
     }
 
     /** @param action the last segment of the path */
     Reply change(ObjectNode intent, String action, Map<String, String> form, boolean declines) {
-        if (!text(intent, "status").startsWith("requires_")) {
+        boolean setsOnlyMetadata = action.equals(text(intent, "id"))
+                && form.keySet().stream().allMatch(name -> name.startsWith("metadata["));
+        if (!text(intent, "status").startsWith("requires_") && !setsOnlyMetadata) {
             return unexpectedState(intent);
         }
         return switch (action) {
@@ -132,6 +135,7 @@ final class FakeIntents {
     }
 
     private Reply succeed(ObjectNode intent) {
+        intent.put("amount_received", intent.path("amount").asLong());
         Reply paid = objects.enter(intent.putNull("next_action"), "succeeded", "payment_intent.succeeded");
         onPaid.accept(intent);
         return paid;

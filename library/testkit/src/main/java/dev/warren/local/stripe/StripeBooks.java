@@ -42,6 +42,7 @@ public final class StripeBooks {
     private final InstantSource clock;
     private final FakeIntents intents;
     private final StripeObjects objects;
+    private final FakeSearch search;
 
     /**
      * Money that has moved, or finally has not.
@@ -60,6 +61,12 @@ public final class StripeBooks {
 
         this.objects = new StripeObjects(clock, listener);
         this.intents = new FakeIntents(objects, site, this::disputeIfDue);
+        this.search = new FakeSearch(objects, clock);
+    }
+
+    /** Sets how long a new or changed PaymentIntent stays unknown to a search. The default is one minute. */
+    public synchronized void searchDelay(Duration delay) {
+        search.delay(delay);
     }
 
     /** The bank account that a user has saved, with its mandate. */
@@ -70,7 +77,10 @@ public final class StripeBooks {
     /** @param path what follows {@code /v1/} */
     synchronized Reply read(List<String> path, Map<String, String> query) {
         if (path.size() == 1) {
-            return objects.list(path.getFirst().replaceFirst("s$", ""), query);
+            return new FakeLists(objects).list(path.getFirst().replaceFirst("s$", ""), query);
+        }
+        if (path.equals(List.of("payment_intents", "search"))) {
+            return search.search(query);
         }
         String id = path.get(1);
         FakeMethod method = FakeMethod.find(id);
@@ -194,11 +204,14 @@ public final class StripeBooks {
         }
     }
 
-    /** The truth, for whoever checks the books. */
+    /** The money that moved for orders. Payments without an {@code order_id} belong to other systems. */
     public synchronized List<Line> lines() {
         var lines = new ArrayList<Line>();
         for (String id : objects.intents()) {
             ObjectNode intent = objects.get(id);
+            if (!intent.path("metadata").has("order_id")) {
+                continue;
+            }
             if (text(intent, "status").equals("succeeded")) {
                 lines.add(line("CAPTURE", 1, intent, intent));
                 returned(intent).forEach(it -> lines.add(line("REFUND", -1, it, intent)));

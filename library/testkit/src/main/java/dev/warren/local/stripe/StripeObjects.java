@@ -5,12 +5,14 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -18,12 +20,17 @@ import org.jspecify.annotations.Nullable;
 
 /** What the books hold, as the API shows and lists it. For one thread at a time. */
 final class StripeObjects {
+    /** Orders the IDs of one kind, which end in a counter. */
+    static final Comparator<String> BY_AGE =
+            Comparator.comparingInt(String::length).thenComparing(id -> id);
+
     private final InstantSource clock;
     private final Consumer<JsonNode> listener;
     private final Map<String, ObjectNode> objects = new LinkedHashMap<>();
     /** By kind, and for refunds and disputes by their intent, too. */
     private final Map<String, List<String>> lists = new HashMap<>();
 
+    private final Map<String, List<JsonNode>> versions = new HashMap<>();
     private final Set<String> undecided = new LinkedHashSet<>();
 
     StripeObjects(InstantSource clock, Consumer<JsonNode> listener) {
@@ -41,36 +48,27 @@ final class StripeObjects {
     }
 
     List<String> intents() {
-        return lists.getOrDefault("payment_intent", List.of());
+        return ids("payment_intent");
     }
 
     Set<String> undecided() {
         return undecided;
     }
 
-    Reply list(String kind, Map<String, String> query) {
-        String intent = query.getOrDefault("payment_intent", "");
-        if (!intent.isEmpty() && !objects.containsKey(intent)) {
-            return Reply.invalid("resource_missing");
-        }
-        var ids = lists.getOrDefault(kind + intent, List.of());
-        int limit = Integer.parseInt(query.getOrDefault("limit", "10"));
-        var found = ids
-                .subList(0, query.containsKey("starting_after") ? ids.indexOf(query.get("starting_after")) : ids.size())
-                .reversed()
-                .stream()
-                .map(this::get)
-                .takeWhile(it -> it.path("created").asLong() >= Long.parseLong(query.getOrDefault("created[gte]", "0")))
-                .filter(it -> !query.containsKey("types[0]") || query.containsValue(text(it, "type")))
-                .limit(limit + 1L)
-                .toList();
-        var page = JsonNodeFactory.instance.objectNode().put("object", "list").put("has_more", found.size() > limit);
-        page.putArray("data").addAll(found.subList(0, Math.min(limit, found.size())));
-        return Reply.ok(page);
+    /** @param list a kind, or for the refunds or disputes of one intent, the kind followed by its ID */
+    List<String> ids(String list) {
+        return lists.getOrDefault(list, List.of());
+    }
+
+    /** The object as it was at that time; empty if it did not exist yet. */
+    Optional<JsonNode> asOf(String id, long millis) {
+        return versions.getOrDefault(id, List.of()).reversed().stream()
+                .filter(it -> it.path("changed").asLong() <= millis)
+                .findFirst();
     }
 
     Stream<ObjectNode> of(String kind, JsonNode intent) {
-        return lists.getOrDefault(kind + text(intent, "id"), List.of()).stream().map(this::get);
+        return ids(kind + text(intent, "id")).stream().map(this::get);
     }
 
     Reply enter(ObjectNode it, String status, String type) {
@@ -89,10 +87,13 @@ final class StripeObjects {
         ObjectNode changed = event.at("/data/object").deepCopy();
         for (ObjectNode it : List.of(changed, event)) {
             if (objects.put(text(it, "id"), it) == null) {
-                lists.computeIfAbsent(text(it, "object") + text(it, "payment_intent"), kind -> new ArrayList<>())
-                        .add(text(it, "id"));
+                Stream.of(text(it, "object"), text(it, "object") + text(it, "payment_intent"))
+                        .distinct()
+                        .forEach(list -> lists.computeIfAbsent(list, absent -> new ArrayList<>())
+                                .add(text(it, "id")));
             }
         }
+        versions.computeIfAbsent(text(changed, "id"), id -> new ArrayList<>()).add(event.at("/data/object"));
         undecided.remove(text(changed, "id"));
         if (changed.path("doomed").asBoolean()
                 || text(changed, "status").matches("requires_action|processing|pending|needs_response|under_review")) {
