@@ -29,6 +29,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -69,17 +70,16 @@ final class Calls {
     /**
      * Sends a request as it is. Its body stays readable, so that it can be sent again.
      *
-     * @param left how long the caller waits, which the instance is told
-     * @param patience how long this call may take until its answer begins
+     * @param left how long the caller waits for the answer to begin, which the instance is told
      * @return the answer, to be read or closed; otherwise a {@code TimeoutException}, or what the client throws
      */
     CompletableFuture<ByteBodyHttpResponse<?>> send(
-            ServerHttpRequest<?> request, Instance to, Target target, Duration left, Duration patience) {
+            ServerHttpRequest<?> request, Instance to, Target target, Duration left) {
         Span span = begin(request, to);
         Supplier<MutableHttpRequest<?>> copy = () -> copy(request, to, target, left, span);
         var answer = Tunnel.of(request)
-                .map(it -> it.open(to, copy.get(), patience))
-                .orElseGet(() -> exchange(request, copy, patience));
+                .map(it -> it.open(to, copy.get(), left))
+                .orElseGet(() -> exchange(request, copy, left));
         // Beside the answer: what follows from it would tell of failures in another form.
         answer.whenComplete((response, thrown) -> end(span, response, thrown));
         return answer;
@@ -148,6 +148,8 @@ final class Calls {
         if (thrown == null) {
             span.setAttribute("http.response.status_code", response.code());
             span.end();
+        } else if (thrown instanceof CancellationException) {
+            Tracing.fail(span, "cancelled");
         } else {
             Tracing.fail(span, Failure.of(thrown).name().toLowerCase(Locale.ROOT));
         }

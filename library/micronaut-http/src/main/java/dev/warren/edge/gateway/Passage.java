@@ -13,9 +13,11 @@ import io.micronaut.http.ServerHttpRequest;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -23,8 +25,14 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
-/** One request on its way: asks one instance after the other until one answers or the time is over. Never blocks. To be used once. */
+/**
+ * Forwards one request. It asks the next instance when an attempt fails or is slow, and uses the first response. Never
+ * blocks. To be used once.
+ */
 final class Passage {
 
     /** Tells the caller who has answered, and why that one. */
@@ -39,9 +47,14 @@ final class Passage {
     private final Deadline deadline;
     private final Set<UUID> tried = new HashSet<>();
     private final CompletableFuture<MutableHttpResponse<?>> answer = new CompletableFuture<>();
+    private final List<Attempt> pending = new ArrayList<>();
+
+    /** Attempts end on different threads, so every change of state is a step. A bug must not leave the caller waiting. */
+    private final Executor steps = new SerialExecutor(bug -> fail(Outcome.ABORTED, bug));
+
     private int tries;
-    private Map<String, String> added = Map.of();
     private boolean sent;
+    private boolean timedOut;
 
     /** Unless something else ends it. */
     private Outcome outcome = Outcome.ABORTED;
@@ -58,7 +71,8 @@ final class Passage {
 
     /** @return the answer, a {@code ProblemException}, or what kept the request from being read */
     CompletionStage<MutableHttpResponse<?>> begin() {
-        next().ifPresentOrElse(this::ask, () -> fail(Outcome.UNAVAILABLE, Answers.away(target.service())));
+        steps.execute(() ->
+                next().ifPresentOrElse(this::ask, () -> fail(Outcome.UNAVAILABLE, Answers.away(target.service()))));
         return answer;
     }
 
@@ -82,23 +96,32 @@ final class Passage {
 
     private void ask(Instance instance) {
         tries++;
-        boolean other = instances.of(target.service()).stream()
-                .anyMatch(it -> isLeft(it) && !it.id().equals(instance.id()));
+        tried.add(instance.id());
+        boolean other = instances.of(target.service()).stream().anyMatch(this::isLeft);
         Duration left = deadline.left();
-        Duration patience = Retrying.patience(repeatable, other, tries, settings.tryTimeout(), left);
-        added = added(instance);
-        Tunnel.of(request).ifPresent(it -> it.tell(added));
-        var call = calls.send(request, instance, target, left, patience);
+        Tunnel.of(request).ifPresent(it -> it.tell(added(instance)));
+        var call = calls.send(request, instance, target, left);
+        var attempt = new Attempt(tries, instance, left, call);
+        pending.add(attempt);
         instances.calling(instance, call);
-        call.handle((response, thrown) -> {
-                    heard(instance, patience, response, thrown);
-                    return null;
-                })
-                .exceptionally(bug -> {
-                    // Otherwise the caller would wait for ever.
-                    fail(Outcome.ABORTED, bug);
-                    return null;
-                });
+        call.whenComplete((response, thrown) -> steps.execute(() -> heard(attempt, response, thrown)));
+        Duration patience = Retrying.patience(repeatable, other, tries, settings.tryTimeout(), left);
+        if (patience.compareTo(left) < 0) {
+            call.copy()
+                    .completeOnTimeout(null, patience.toNanos(), TimeUnit.NANOSECONDS)
+                    .thenRun(() -> steps.execute(() -> askAnotherIfPending(attempt)));
+        }
+    }
+
+    /** The slow attempt stays open, because the other instances may be dead, frozen or gone by now. */
+    private void askAnotherIfPending(Attempt slow) {
+        if (slow.call().isDone() || answer.isDone()) {
+            return;
+        }
+        instances.failed(slow.instance(), Failure.TIMEOUT.words());
+        if (Retrying.goesOn(Failure.TIMEOUT, repeatable, tries, deadline.left())) {
+            next().ifPresent(this::ask);
+        }
     }
 
     /** The headers that this edge sets on an answer. */
@@ -114,53 +137,74 @@ final class Passage {
         return headers;
     }
 
-    private void heard(Instance from, Duration patience, ByteBodyHttpResponse<?> response, Throwable thrown) {
+    private void heard(Attempt attempt, ByteBodyHttpResponse<?> response, Throwable thrown) {
+        pending.remove(attempt);
+        Instance from = attempt.instance();
+        if (answer.isDone()) {
+            drop(response);
+            return;
+        }
         if (thrown == null && !Answers.isUnwell(response)) {
             instances.succeeded(from);
-            succeed(response);
+            succeed(from, response);
             return;
         }
         Failure failure = thrown == null ? Failure.UNWELL : Failure.of(thrown);
         // A caller that hardly waits must not make every instance look dead.
-        boolean impatient = failure == Failure.TIMEOUT && patience.compareTo(settings.tryTimeout()) < 0;
+        boolean impatient = failure == Failure.TIMEOUT && attempt.timeout().compareTo(settings.tryTimeout()) < 0;
         if (failure != Failure.NOT_ITS_OWN && !impatient) {
             instances.failed(from, UntrustedPeerException.wrong(thrown).orElseGet(failure::words));
         }
-        if (failure != Failure.BROKEN) {
+        if (failure == Failure.BROKEN) {
             // Broken may mean no more than a connection that had been idle for too long.
-            tried.add(from.id());
+            tried.remove(from.id());
         }
         sent |= failure != Failure.UNREACHABLE;
-        Optional<Instance> another =
-                Retrying.goesOn(failure, repeatable, tries, deadline.left()) ? next() : Optional.empty();
-        if (another.isPresent()) {
-            if (response != null) {
-                Upstream.drop(response);
-            }
-            ask(another.get());
+        timedOut |= failure == Failure.TIMEOUT && !impatient;
+        boolean isReplaced = pending.stream().anyMatch(it -> it.number() > attempt.number());
+        if (!isReplaced && Retrying.goesOn(failure, repeatable, tries, deadline.left())) {
+            next().ifPresent(this::ask);
+        }
+        if (!pending.isEmpty() && failure != Failure.NOT_ITS_OWN) {
+            drop(response);
             return;
         }
         switch (failure) {
-            case UNWELL -> succeed(response);
+            case UNWELL -> succeed(from, response);
             case NOT_ITS_OWN -> fail(Outcome.ABORTED, Answers.unread(thrown));
-            case TIMEOUT -> fail(impatient ? Outcome.IMPATIENT : Outcome.TIMEOUT, Answers.late(target.service()));
+            case TIMEOUT -> fail(timedOut ? Outcome.TIMEOUT : Outcome.IMPATIENT, Answers.late(target.service()));
             case BROKEN -> fail(Outcome.BROKEN, Answers.brokenOff(target.service()));
             case UNREACHABLE ->
                 fail(Outcome.UNAVAILABLE, sent ? Answers.brokenOff(target.service()) : Answers.away(target.service()));
         }
     }
 
-    private void succeed(ByteBodyHttpResponse<?> response) {
+    private static void drop(@Nullable ByteBodyHttpResponse<?> response) {
+        if (response != null) {
+            Upstream.drop(response);
+        }
+    }
+
+    private void succeed(Instance from, ByteBodyHttpResponse<?> response) {
         outcome = Outcome.ANSWERED;
         var passed = Answers.of(request, response);
-        added.forEach(passed.getHeaders()::set);
+        added(from).forEach(passed.getHeaders()::set);
+        cancelPending();
         answer.complete(passed);
     }
 
     private void fail(Outcome how, Throwable thrown) {
         outcome = how;
+        cancelPending();
         answer.completeExceptionally(thrown);
     }
+
+    private void cancelPending() {
+        pending.forEach(attempt -> attempt.call().cancel(false));
+    }
+
+    private record Attempt(
+            int number, Instance instance, Duration timeout, CompletableFuture<ByteBodyHttpResponse<?>> call) {}
 
     /** Whether a request that failed at one instance is tried at another. Pure. */
     static final class Retrying {
@@ -193,7 +237,7 @@ final class Passage {
         }
 
         /**
-         * How long one instance is waited for.
+         * How long an attempt runs before the next one starts.
          *
          * @param other whether there is another one that could be asked instead
          */

@@ -14,6 +14,7 @@ import jakarta.inject.Inject;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -30,6 +31,10 @@ class HostileOwnersTest {
 
     /** A service of its own for each, as one that was hostile is remembered. */
     private static final AtomicInteger SERVICES = new AtomicInteger();
+
+    private static final Posed.Manners OK = Posed.says("HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n");
+    private static final Posed.Manners FROZEN =
+            connection -> connection.getInputStream().readAllBytes();
 
     @Inject
     Announced announced;
@@ -119,6 +124,63 @@ class HostileOwnersTest {
                             .status())
                     .isEqualTo(200);
         }
+    }
+
+    @Test
+    void a_slow_instance_is_awaited_if_the_other_one_has_left_the_registry() {
+        twoInstances(
+                connection -> {
+                    announced.all().removeIf(it -> it.service().equals(service));
+                    await().until(() -> meters.find("warren.gateway.ejections")
+                                    .tag("service", service)
+                                    .counter()
+                            != null);
+                    OK.meet(connection);
+                },
+                FROZEN);
+
+        assertThat(caller.get(path).status()).isEqualTo(200);
+    }
+
+    @Test
+    void a_slow_instance_is_awaited_if_the_other_one_is_frozen_and_the_other_attempt_is_cancelled() {
+        var asked = new AtomicBoolean();
+        var cancelled = new AtomicBoolean();
+        twoInstances(respondsAfter(asked), connection -> {
+            asked.set(true);
+            FROZEN.meet(connection);
+            cancelled.set(true);
+        });
+
+        assertThat(caller.get(path).status()).isEqualTo(200);
+        await().untilTrue(cancelled);
+    }
+
+    @Test
+    void a_slow_instance_is_awaited_if_the_other_one_fails() {
+        var dropped = new AtomicBoolean();
+        twoInstances(respondsAfter(dropped), connection -> {
+            Posed.says("HTTP/1.1 503 Unavailable\r\nContent-Length: 9\r\n\r\n").meet(connection);
+            FROZEN.meet(connection);
+            dropped.set(true);
+        });
+
+        assertThat(caller.get(path).status()).isEqualTo(200);
+    }
+
+    /** The gateway chooses the order, so the instances take their roles as they are asked. */
+    private void twoInstances(Posed.Manners first, Posed.Manners second) {
+        var isFirst = new AtomicBoolean(true);
+        Posed.Manners either = connection -> (isFirst.getAndSet(false) ? first : second).meet(connection);
+        posed(either);
+        posed(either);
+    }
+
+    private static Posed.Manners respondsAfter(AtomicBoolean condition) {
+        return connection -> {
+            await().untilTrue(condition);
+            OK.meet(connection);
+        };
     }
 
     @Test
