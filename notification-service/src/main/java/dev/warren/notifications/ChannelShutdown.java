@@ -1,6 +1,6 @@
 package dev.warren.notifications;
 
-import dev.warren.notifications.domain.NotificationChannel;
+import dev.warren.notifications.users.Notifier;
 import io.micronaut.context.event.ApplicationEventListener;
 import io.micronaut.context.event.ShutdownEvent;
 import jakarta.inject.Singleton;
@@ -16,8 +16,8 @@ final class ChannelShutdown implements ApplicationEventListener<ShutdownEvent> {
     @Override
     public void onApplicationEvent(ShutdownEvent event) {
         // After a failed startup there may be no channel, and none must be created.
-        for (var channel : event.getSource().getActiveBeanRegistrations(NotificationChannel.class)) {
-            channel.getBean().stopQueue();
+        for (var notifier : event.getSource().getActiveBeanRegistrations(Notifier.class)) {
+            notifier.getBean().stop();
         }
     }
 }

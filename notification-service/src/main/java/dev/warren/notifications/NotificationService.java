@@ -8,12 +8,14 @@ import dev.warren.events.NotificationEvent;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.Participant;
-import dev.warren.notifications.domain.NotificationChannel;
+import dev.warren.messaging.requests.Formats;
 import dev.warren.notifications.domain.NotificationDecider;
 import dev.warren.notifications.domain.NotificationInput;
 import dev.warren.notifications.domain.NotificationSettings;
 import dev.warren.notifications.domain.Recipient;
 import dev.warren.notifications.storage.RecipientStates;
+import dev.warren.notifications.users.Notifier;
+import dev.warren.notifications.users.UserDirectory;
 import io.micronaut.context.annotation.Context;
 import io.micronaut.context.annotation.Factory;
 import io.micronaut.runtime.Micronaut;
@@ -49,10 +51,16 @@ public final class NotificationService {
 
     @Context
     Commands<NotificationInput, Recipient> commands(
-            Messaging messaging, RecipientStates states, NotificationChannel channel, NotificationSettings settings) {
-        return Warren.service(PARTICIPANT, EventContract.PERSONAL, messaging)
-                .start(new NotificationDecider(settings.channel(), settings.addressDeadline()), states, channel)
-                .commands();
+            Messaging messaging,
+            RecipientStates states,
+            Notifier notifier,
+            UserDirectory users,
+            NotificationSettings settings) {
+        var saga = Warren.service(PARTICIPANT, EventContract.PERSONAL, messaging)
+                .requestFormats(new Formats(ContractModule.forEvents()))
+                .start(new NotificationDecider(settings.channel(), settings.addressDeadline()), states, notifier);
+        users.use(saga.warren().requests());
+        return saga.commands();
     }
 
     /** Serializes money in HTTP bodies in the same format as in events. */

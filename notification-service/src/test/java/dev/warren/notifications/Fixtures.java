@@ -18,6 +18,7 @@ import dev.warren.notifications.domain.NotificationInput.DeadlinePassed;
 import dev.warren.notifications.domain.NotificationInput.OrderCancelled;
 import dev.warren.notifications.domain.NotificationInput.OrderConfirmed;
 import dev.warren.notifications.domain.NotificationInput.UserErased;
+import dev.warren.notifications.domain.Notify;
 import dev.warren.notifications.domain.Recipient;
 import dev.warren.notifications.domain.SendMail;
 import dev.warren.notifications.domain.Topic;
@@ -48,6 +49,8 @@ public final class Fixtures {
     public static final Notice CANCELLATION = Notice.of(CANCELLED, Channel.EMAIL);
     public static final SendMail MAIL = mail(CONFIRMATION, START);
     public static final SendMail RETRY = new SendMail(CONFIRMATION, MAIL.name(), MAIL.email(), START, true);
+
+    public static final Notify NOTIFY = new Notify(CONFIRMATION, START, false);
 
     public static final OrderConfirmed OTHER_CONFIRMED =
             new OrderConfirmed(OrderId.parse("019a0b1c-2d3f-7f40-8a1b-2c3d4e5f6072"), ADA, TOTAL);

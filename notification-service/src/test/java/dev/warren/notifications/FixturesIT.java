@@ -1,20 +1,28 @@
 package dev.warren.notifications;
 
 import dev.warren.events.Catalogue;
+import dev.warren.events.UserId;
+import dev.warren.events.UserLookup;
 import dev.warren.local.MailSink;
 import dev.warren.local.fixtures.FixtureTest;
 import dev.warren.local.fixtures.Flow;
 import dev.warren.local.fixtures.FlowEvent;
 import dev.warren.local.fixtures.Stage;
+import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.topology.Definitions;
+import io.micronaut.context.env.Environment;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 class FixturesIT extends FixtureTest {
 
@@ -30,13 +38,18 @@ class FixturesIT extends FixtureTest {
                     NotificationService.PARTICIPANT.name(),
                     NotificationService.PARTICIPANT.consumes(),
                     vhost -> Definitions.of(
-                            vhost, List.of(NotificationService.PARTICIPANT), Catalogue.names(), Set.of()));
+                            vhost,
+                            List.of(NotificationService.PARTICIPANT, FakeUserService.PARTICIPANT),
+                            Catalogue.names(),
+                            Set.of()));
         }
 
         /** Its domain has no ASCII form, which fails a notification as a mail server's refusal does. */
         private static final String UNUSABLE_ADDRESS = "ada@ab--ü.example";
 
         private final MailSink mails = MailSink.start();
+        private @Nullable FakeUserService userService;
+        private volatile @Nullable DataSource database;
 
         /** The two emails of an order can be sent at once, and a cancellation skips a confirmation that is not yet sent. */
         @Override
@@ -106,10 +119,29 @@ class FixturesIT extends FixtureTest {
 
         @Override
         protected void prepare(Flow flow, Scene scene) {
+            database = scene.bean(DataSource.class);
+            if (userService == null) {
+                Environment properties = scene.bean(Environment.class);
+                userService =
+                        new FakeUserService(name -> properties.getRequiredProperty(name, String.class), this::lookUp);
+            }
             if (!flow.publishes("notification.failed", "UNKNOWN_USER")
                     && !flow.publishes("notification.failed", "NO_ADDRESS")) {
                 scene.publish(address(scene.actual(flow.user()), "user.registered.v1", 1, "ada@example.org"));
             }
+        }
+
+        /** Replies with the data of the user events that were replayed so far. */
+        private UserLookup.Found lookUp(UserLookup request) throws SQLException {
+            UserId user = request.userId();
+            return Sql.select(
+                            Objects.requireNonNull(database),
+                            "select name, email from recipients where user_id = ? and name is not null",
+                            row -> FakeUserService.found(user, row.text("name"), row.text("email")),
+                            user.value())
+                    .stream()
+                    .findFirst()
+                    .orElseThrow(() -> FakeUserService.notFound(user));
         }
 
         private static FlowEvent address(String user, String type, int sequence, String email) {
@@ -139,6 +171,9 @@ class FixturesIT extends FixtureTest {
 
         @Override
         public void close() {
+            if (userService != null) {
+                userService.close();
+            }
             mails.close();
         }
     }

@@ -15,13 +15,18 @@ import dev.warren.events.UserId;
 import dev.warren.local.RunningService;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.States.Change;
-import dev.warren.notifications.domain.Contact;
+import dev.warren.messaging.requests.RequestException;
 import dev.warren.notifications.domain.Notice;
 import dev.warren.notifications.domain.Notification.Sending;
+import dev.warren.notifications.domain.Notification.WaitingForAddress;
 import dev.warren.notifications.domain.NotificationInput.OrderConfirmed;
 import dev.warren.notifications.domain.Recipient;
 import dev.warren.notifications.domain.Topic;
 import dev.warren.notifications.storage.RecipientStates;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -96,6 +101,122 @@ class NotificationServiceIT {
     }
 
     @Test
+    void emails_go_to_the_current_addresses_although_their_events_were_lost() {
+        UserId moved = newUser();
+        UserId newAddress = newUser();
+        UserId newcomer = newUser();
+        surroundings.register(moved, "Ada");
+        surroundings.changeUnnoticed(moved, "Ada King", Surroundings.addressOf(newAddress));
+        surroundings.changeUnnoticed(newcomer, "Grace", Surroundings.addressOf(newcomer));
+        OrderId ofMoved = newOrder();
+        OrderId ofNewcomer = newOrder();
+        surroundings.confirm(ofMoved, moved);
+        surroundings.confirm(ofNewcomer, newcomer);
+        surroundings.awaitEvents(ofMoved, 1);
+        surroundings.awaitEvents(ofNewcomer, 1);
+
+        assertThat(surroundings.mailsTo(moved)).isEmpty();
+        assertThat(surroundings.mailsTo(newAddress))
+                .singleElement()
+                .matches(it -> it.text().contains("Hello Ada King,"));
+        assertThat(surroundings.mailsTo(newcomer)).hasSize(1);
+
+        var client = service.client();
+        String path = "/notifications/" + Notice.id(ofNewcomer, Topic.ORDER_CONFIRMED);
+        assertThat(client.get(path + "/text").json(200).get("text").asText()).contains("Hello Grace,");
+        assertThat(client.get("/notifications?orderId=" + ofNewcomer)
+                        .json(200)
+                        .at("/items/0/resendable")
+                        .asBoolean())
+                .isTrue();
+        assertThat(client.send("POST", path + "/resend", "").status()).isEqualTo(202);
+        await().until(() -> surroundings.mailsTo(newcomer).size() == 2);
+    }
+
+    @Test
+    void an_erased_user_gets_nothing_and_is_forgotten_even_before_the_event_arrives() {
+        OrderId order = newOrder();
+        UserId user = newUser();
+        surroundings.register(user, "Ada");
+        String stored = "recipients where user_id = '%s' and num_nonnulls(name, email) > 0".formatted(user);
+        await().until(() -> surroundings.count(stored) == 1);
+        surroundings.eraseUnnoticed(user);
+        surroundings.confirm(order, user);
+        awaitStatus(order, "WAITING_FOR_ADDRESS");
+        assertThat(surroundings.count(stored)).isZero();
+
+        surroundings.erase(user);
+        surroundings.awaitEvents(order, 1);
+        assertThat(text("select failure from notifications where order_id = '%s'", order))
+                .isEqualTo("ERASED_USER");
+        assertThat(surroundings.mailsTo(user)).isEmpty();
+    }
+
+    @Test
+    void a_failed_lookup_costs_no_attempt_and_no_email() {
+        UserId user = newUser();
+        surroundings.register(user, "Ada");
+        var orders = Stream.generate(Surroundings::newOrder).limit(25).toList();
+        String untried = "notifications where user_id = '%s' and status = 'SENDING' and attempts = 0".formatted(user);
+        long before = postponed();
+        surroundings.failLookups(new RequestException(RequestException.Reason.FAILED, "the database is unavailable"));
+        try {
+            orders.forEach(order -> surroundings.confirm(order, user));
+            await().until(() -> postponed() >= before + orders.size());
+        } finally {
+            surroundings.failLookups(null);
+        }
+        assertThat(surroundings.count(untried)).isEqualTo(orders.size());
+        assertThat(surroundings.mailsTo(user)).isEmpty();
+        assertThat(isMailServerUp()).isTrue();
+
+        surroundings.run("update notifications set deadline = now() where user_id = '%s' and status = 'SENDING'"
+                .formatted(user));
+        orders.forEach(order -> surroundings.awaitEvents(order, 1));
+        assertThat(surroundings.mailsTo(user)).hasSize(orders.size());
+    }
+
+    @Test
+    void a_short_outage_of_user_service_postpones_no_email() throws Exception {
+        OrderId order = newOrder();
+        UserId user = newUser();
+        surroundings.register(user, "Ada");
+        long before = postponed();
+        surroundings.withoutUserService(() -> {
+            surroundings.confirm(order, user);
+            await().until(() -> count("warren.requests", "nobody_answers") >= 2);
+        });
+
+        assertThat(surroundings.awaitEvents(order, 1)).containsExactly(sent(order, user, Template.ORDER_CONFIRMED));
+        assertThat(postponed()).isEqualTo(before);
+    }
+
+    private long postponed() {
+        return count("warren.effects", "left_alone");
+    }
+
+    private long count(String timer, String outcome) {
+        return service.bean(MeterRegistry.class).find(timer).tag("outcome", outcome).timers().stream()
+                .mapToLong(Timer::count)
+                .sum();
+    }
+
+    @Test
+    void an_email_that_waited_for_its_address_before_the_upgrade_is_sent() throws Exception {
+        OrderId order = newOrder();
+        UserId user = newUser();
+        var notice = Notice.of(new OrderConfirmed(order, user, Fixtures.TOTAL), Channel.EMAIL);
+        surroundings.changeUnnoticed(user, "Ada", Surroundings.addressOf(user));
+        Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+        save(Recipient.unknown(user).with(new WaitingForAddress(notice, now, now.plusSeconds(3600))));
+
+        surroundings.run(Files.readString(
+                Path.of("src/main/resources/db/migration/V013__ask_for_the_addresses_of_waiting_notifications.sql")));
+
+        assertThat(surroundings.awaitEvents(order, 1)).containsExactly(sent(order, user, Template.ORDER_CONFIRMED));
+    }
+
+    @Test
     void while_the_mail_server_is_away_orders_wait_in_the_queue_and_afterwards_each_brings_one_mail() throws Exception {
         UserId user = newUser();
         surroundings.register(user, "Ada");
@@ -135,9 +256,11 @@ class NotificationServiceIT {
         var notice = Notice.of(new OrderConfirmed(order, user, Fixtures.TOTAL), Channel.EMAIL);
         var sending = Sending.first(
                 notice, Instant.now().truncatedTo(ChronoUnit.MILLIS).minus(Sending.WINDOW));
-        var recipient = Recipient.unknown(user)
-                .with(new Contact.Known("Ada", Surroundings.addressOf(user), 1))
-                .with(sending);
+        surroundings.changeUnnoticed(user, "Ada", Surroundings.addressOf(user));
+        save(Recipient.unknown(user).with(sending));
+    }
+
+    private void save(Recipient recipient) throws SQLException {
         try (var connection = service.bean(DataSource.class).getConnection()) {
             connection.setAutoCommit(false);
             new RecipientStates().save(connection, List.of(new Change<>(null, recipient)));

@@ -4,7 +4,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.uuid.Generators;
 import com.fasterxml.uuid.impl.TimeBasedEpochGenerator;
+import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.events.CancellationReason;
+import dev.warren.events.Catalogue;
 import dev.warren.events.Event;
 import dev.warren.events.EventContract;
 import dev.warren.events.NotificationEvent;
@@ -13,6 +15,7 @@ import dev.warren.events.OrderId;
 import dev.warren.events.PaymentStep;
 import dev.warren.events.UserEvent;
 import dev.warren.events.UserId;
+import dev.warren.events.UserLookup;
 import dev.warren.local.MailSink;
 import dev.warren.local.ReceivedMail;
 import dev.warren.local.TestSurroundings;
@@ -20,6 +23,7 @@ import dev.warren.messaging.Participant;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Message;
+import dev.warren.messaging.requests.RequestException;
 import dev.warren.messaging.topology.Definitions;
 import io.opentelemetry.api.trace.SpanContext;
 import java.time.Instant;
@@ -27,13 +31,16 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A broker, a database and a mail server for one running notification-service, those it hears, and somebody who hears it. */
 public final class Surroundings extends TestSurroundings {
 
-    private static final Participant USERS = new Participant("user-service", "user", Set.of());
+    private static final Participant USERS = FakeUserService.PARTICIPANT;
     private static final Participant ORDERS = new Participant("order-service", "order", Set.of());
     private static final Participant PAYMENTS = new Participant("payment-service", "payment", Set.of());
     private static final Participant WITNESS =
@@ -42,6 +49,9 @@ public final class Surroundings extends TestSurroundings {
     private static final TimeBasedEpochGenerator IDS = Generators.timeBasedEpochGenerator();
 
     private final List<NotificationEvent> heard = new ArrayList<>();
+    private final Map<UserId, UserLookup.Found> users = new ConcurrentHashMap<>();
+    private final FakeUserService userService = new FakeUserService(super.properties()::get, this::lookUp);
+    private volatile @Nullable RequestException lookupFailure;
     private MailSink sink = MailSink.start();
 
     public Surroundings() {
@@ -68,7 +78,51 @@ public final class Surroundings extends TestSurroundings {
         return new UserId(IDS.generate());
     }
 
+    private UserLookup.Found lookUp(UserLookup request) {
+        RequestException failure = lookupFailure;
+        if (failure != null) {
+            throw failure;
+        }
+        return Optional.ofNullable(users.get(request.userId()))
+                .orElseThrow(() -> FakeUserService.notFound(request.userId()));
+    }
+
+    /** Makes user-service reply with a failure, or with null as usual again. */
+    public void failLookups(@Nullable RequestException failure) {
+        lookupFailure = failure;
+    }
+
+    /** Does something while no lookup reaches user-service. */
+    public void withoutUserService(Runnable meanwhile) throws Exception {
+        var factory = new ConnectionFactory();
+        factory.setUri(vhost().amqpUri());
+        try (var connection = factory.newConnection("the test");
+                var channel = connection.createChannel()) {
+            channel.queueUnbind(USERS.requestQueue(), Definitions.REQUESTS, Catalogue.USER_LOOKUP.name());
+            try {
+                meanwhile.run();
+            } finally {
+                channel.queueBind(USERS.requestQueue(), Definitions.REQUESTS, Catalogue.USER_LOOKUP.name());
+            }
+        }
+    }
+
+    /** Changes a user without an event, as notification-service experiences it after a restore. */
+    public void changeUnnoticed(UserId user, String name, String email) {
+        users.put(user, FakeUserService.found(user, name, email));
+    }
+
+    public void eraseUnnoticed(UserId user) {
+        users.remove(user);
+    }
+
+    public void erase(UserId user) {
+        eraseUnnoticed(user);
+        publish(messageOf(new UserEvent.UserErased(user), 2));
+    }
+
     public void register(UserId user, String name) {
+        changeUnnoticed(user, name, addressOf(user));
         publish(messageOf(new UserEvent.UserRegistered(user, name, addressOf(user)), 1));
     }
 
@@ -141,6 +195,7 @@ public final class Surroundings extends TestSurroundings {
 
     @Override
     public void close() {
+        userService.close();
         sink.close();
         super.close();
     }

@@ -1,12 +1,20 @@
 package dev.warren.notifications.domain;
 
-/** Where a user can be reached, as far as is known here. */
+/**
+ * What the events of user-service have reported about a user. The name and address are never used to send, because a
+ * restore can outdate them. They are stored for the instances of format 13, which run beside this one during an upgrade.
+ */
 public sealed interface Contact {
 
     /** The contact after this news; deliveries come in any order. */
     Contact hear(Known news);
 
-    /** The user was not heard of yet. */
+    /** Returns the contact without its personal data. */
+    default Contact forgotten() {
+        return this instanceof Known ? new Unknown() : this;
+    }
+
+    /** No name and address are stored. */
     record Unknown() implements Contact {
         @Override
         public Contact hear(Known news) {

@@ -18,7 +18,11 @@ public sealed interface Notification {
         return notice().id();
     }
 
-    /** @param deadline when it is given up */
+    /**
+     * user-service does not know the user. Usually the event of an erasure is about to arrive.
+     *
+     * @param deadline when it is given up
+     */
     record WaitingForAddress(Notice notice, Instant since, Instant deadline) implements Notification {}
 
     /**

@@ -6,6 +6,7 @@ import dev.warren.notifications.domain.NotificationInput.MailAccepted;
 import dev.warren.notifications.domain.NotificationInput.MailPutOff;
 import dev.warren.notifications.domain.NotificationInput.MailRefused;
 import dev.warren.notifications.domain.NotificationInput.MailUnknown;
+import dev.warren.notifications.domain.NotificationInput.UserNotFound;
 
 /** A way on which notifications leave. Each passes the tests of {@code ChannelContract}. */
 public interface NotificationChannel extends Effects<NotificationInput, SendMail> {
@@ -24,6 +25,7 @@ public interface NotificationChannel extends Effects<NotificationInput, SendMail
             case MailPutOff it -> "put_off";
             case MailUnknown it -> "unknown";
             case DeadlinePassed it -> "left_alone";
+            case UserNotFound it -> "user_not_found";
             default -> Effects.super.outcome(result);
         };
     }
@@ -34,6 +36,7 @@ public interface NotificationChannel extends Effects<NotificationInput, SendMail
             case MailUnknown it -> it.isOutage();
             // The other side was not asked: it is as it was.
             case DeadlinePassed it -> isDown();
+            case UserNotFound it -> isDown();
             default -> false;
         };
     }

@@ -20,6 +20,7 @@ import dev.warren.notifications.domain.NotificationInput.OrderConfirmed;
 import dev.warren.notifications.domain.NotificationInput.PaymentNews;
 import dev.warren.notifications.domain.NotificationInput.RefundCancelled;
 import dev.warren.notifications.domain.NotificationInput.UserErased;
+import dev.warren.notifications.domain.NotificationInput.UserNotFound;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Takes each input to the notifications that it is about; {@link NotificationTable} decides what becomes of each. */
-public final class NotificationDecider implements Decider<UserId, Recipient, NotificationInput, SendMail> {
+public final class NotificationDecider implements Decider<UserId, Recipient, NotificationInput, Notify> {
 
     private final NotificationTable table;
 
@@ -108,7 +109,7 @@ public final class NotificationDecider implements Decider<UserId, Recipient, Not
     }
 
     @Override
-    public Decision<Recipient, SendMail> decide(@Nullable Recipient state, NotificationInput input, Instant now) {
+    public Decision<Recipient, Notify> decide(@Nullable Recipient state, NotificationInput input, Instant now) {
         var recipient = state == null ? Recipient.unknown(input.userId()) : state;
         return switch (input) {
             case ContactHeard news ->
@@ -118,11 +119,18 @@ public final class NotificationDecider implements Decider<UserId, Recipient, Not
                 tell(recipient, List.of(Notice.id(order.orderId(), Topic.ORDER_CONFIRMED)), order, now);
             case OrderCancelled order -> tell(recipient, touchedBy(order, recipient), order, now);
             case Further mail -> tell(recipient, touchedBy(mail, recipient), mail, now);
+            // The stored name and address may be those of a user whose erasure this database has missed.
+            case UserNotFound reply ->
+                tell(
+                        recipient.with(recipient.contact().forgotten()),
+                        List.of(Notice.id(reply.orderId(), reply.topic())),
+                        reply,
+                        now);
             case AboutMail mail -> tell(recipient, List.of(Notice.id(mail.orderId(), mail.topic())), mail, now);
         };
     }
 
-    private Decision<Recipient, SendMail> tellWaiting(Recipient recipient, NotificationInput input, Instant now) {
+    private Decision<Recipient, Notify> tellWaiting(Recipient recipient, NotificationInput input, Instant now) {
         return tell(
                 recipient, recipient.waiting().stream().map(Notification::id).toList(), input, now);
     }
@@ -146,15 +154,15 @@ public final class NotificationDecider implements Decider<UserId, Recipient, Not
                 .toList();
     }
 
-    private Decision<Recipient, SendMail> tell(
+    private Decision<Recipient, Notify> tell(
             Recipient recipient, List<NotificationId> touched, NotificationInput input, Instant now) {
-        Decided<Recipient, SendMail> all = Decision.become(recipient);
+        Decided<Recipient, Notify> all = Decision.become(recipient);
         for (var id : touched) {
             var it = all.state().notifications().get(id);
             switch (table.decide(it, input, all.state(), now)) {
-                case Decided<Notification, SendMail> one -> all = plus(all, one);
-                case Ignored<Notification, SendMail> nothing -> {}
-                case Contradiction<Notification, SendMail> contradiction -> {
+                case Decided<Notification, Notify> one -> all = plus(all, one);
+                case Ignored<Notification, Notify> nothing -> {}
+                case Contradiction<Notification, Notify> contradiction -> {
                     return Decision.reject(contradiction.reason());
                 }
             }
@@ -162,8 +170,7 @@ public final class NotificationDecider implements Decider<UserId, Recipient, Not
         return all;
     }
 
-    private static Decided<Recipient, SendMail> plus(
-            Decided<Recipient, SendMail> all, Decided<Notification, SendMail> one) {
+    private static Decided<Recipient, Notify> plus(Decided<Recipient, Notify> all, Decided<Notification, Notify> one) {
         var said = new ArrayList<>(all.published());
         said.addAll(one.published());
         var effects = new ArrayList<>(all.effects());

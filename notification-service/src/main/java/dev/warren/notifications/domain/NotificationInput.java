@@ -113,6 +113,9 @@ public sealed interface NotificationInput {
     /** It is time to try again, or to give up. */
     record DeadlinePassed(OrderId orderId, UserId userId, Topic topic) implements AboutMail {}
 
+    /** user-service has replied that the user is unknown or erased, so nothing was sent. */
+    record UserNotFound(OrderId orderId, UserId userId, Topic topic) implements AboutMail {}
+
     /** What came of a {@link SendMail}. */
     sealed interface MailResult extends AboutMail {}
 

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * Delivery of notifications to customers, under {@code notifications}.
  *
  * @param channel {@code email} sends notifications; {@code record} only stores them and sends nothing
- * @param addressDeadline how long a notification waits for the event with the user's email address before it fails, 10
- *     ms to 30 days
+ * @param addressDeadline how long a notification waits before it fails, once user-service has replied that it does not
+ *     know the user, 10 ms to 30 days
  * @param from the {@code From} header of every email
  * @param smtp the mail server
  */

@@ -34,6 +34,7 @@ import dev.warren.notifications.domain.NotificationInput.PaymentNews;
 import dev.warren.notifications.domain.NotificationInput.RefundCancelled;
 import dev.warren.notifications.domain.NotificationInput.SendAgain;
 import dev.warren.notifications.domain.NotificationInput.UserNews;
+import dev.warren.notifications.domain.NotificationInput.UserNotFound;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Function;
@@ -48,7 +49,7 @@ final class NotificationTable {
     private final Channel channel;
     private final Duration addressDeadline;
 
-    /** @param addressDeadline how long a notification waits for an address before it is given up */
+    /** @param addressDeadline how long a notification waits for a user whom user-service does not know */
     NotificationTable(Channel channel, Duration addressDeadline) {
         this.channel = channel;
         this.addressDeadline = addressDeadline;
@@ -58,7 +59,7 @@ final class NotificationTable {
      * @param state null if there is no such notification yet
      * @param recipient with all that the input itself tells
      */
-    Decision<Notification, SendMail> decide(
+    Decision<Notification, Notify> decide(
             @Nullable Notification state, NotificationInput input, Recipient recipient, Instant now) {
         if (state != null
                 && input instanceof OrderNews news
@@ -80,6 +81,7 @@ final class NotificationTable {
                     case SendAgain wish -> sendAgain(wish, recipient, now);
                     case UserNews news -> ignore();
                     case MailResult result -> impossible(result, "there is no such notification");
+                    case UserNotFound late -> ignore();
                     case DeadlinePassed late -> ignore();
                 };
             case WaitingForAddress it ->
@@ -88,8 +90,10 @@ final class NotificationTable {
                     case Further news -> recipient.isOutdated(it.notice()) ? skip(it, now) : ignore();
                     case OrderCancelled order -> recipient.isOutdated(it.notice()) ? skip(it, now) : ignore();
                     case UserNews news -> tell(it.notice(), recipient, now);
-                    case MailResult result ->
-                        impossible(result, "the notification is still waiting for an email address and was never sent");
+                    // Another instance found the user just before the erasure.
+                    case MailAccepted result -> sent(it.notice(), now);
+                    case MailResult late -> ignore();
+                    case UserNotFound again -> ignore();
                     case DeadlinePassed due -> now.isBefore(it.deadline()) ? ignore() : giveUp(it, recipient, now);
                 };
             case Sending it ->
@@ -103,6 +107,7 @@ final class NotificationTable {
                     case MailRefused result -> fail(it.notice(), REFUSED_BY_MAIL_SERVER, now);
                     case MailPutOff result -> putOff(it, result, now);
                     case MailUnknown result -> become(it.later(now));
+                    case UserNotFound reply -> awaitUser(it, recipient, now);
                     case DeadlinePassed due -> now.isBefore(it.deadline()) ? ignore() : askAgain(it, recipient, now);
                 };
             case Sent it -> ignore();
@@ -116,16 +121,17 @@ final class NotificationTable {
                     // It was under way when the cancellation came, and the mail is out.
                     case MailAccepted result -> sent(it.notice(), now);
                     case MailResult late -> ignore();
+                    case UserNotFound late -> ignore();
                     case DeadlinePassed late -> ignore();
                 };
         };
     }
 
-    private Decision<Notification, SendMail> tellUnlessOutdated(Notice notice, Recipient recipient, Instant now) {
+    private Decision<Notification, Notify> tellUnlessOutdated(Notice notice, Recipient recipient, Instant now) {
         return recipient.isOutdated(notice) ? become(new Skipped(notice, now)) : tell(notice, recipient, now);
     }
 
-    private Decision<Notification, SendMail> sendAgain(SendAgain wish, Recipient recipient, Instant now) {
+    private Decision<Notification, Notify> sendAgain(SendAgain wish, Recipient recipient, Instant now) {
         var first = recipient.notification(wish.orderId(), wish.topic().copy(0));
         if (first == null
                 || !(first instanceof Sent || first instanceof Failed)
@@ -133,72 +139,73 @@ final class NotificationTable {
             return Decision.reject(
                     "the email cannot be resent because it is still being sent or no longer applies to the order");
         }
-        return recipient.contact() instanceof Contact.Known
-                ? tell(first.notice().again(wish), recipient, now)
-                : Decision.reject(
-                        "the email cannot be resent because user %s has no email address".formatted(wish.userId()));
+        return recipient.isErased() || first.notice().reason() == CancellationReason.UNKNOWN_USER
+                ? Decision.reject(
+                        "the email cannot be resent because user %s has no email address".formatted(wish.userId()))
+                : tell(first.notice().again(wish), recipient, now);
     }
 
     /** user-service does not know an unknown user: to wait for their address would be in vain. */
-    private Decision<Notification, SendMail> cancel(OrderCancelled order, Recipient recipient, Instant now) {
+    private Decision<Notification, Notify> cancel(OrderCancelled order, Recipient recipient, Instant now) {
         var notice = Notice.of(order, channel);
         boolean isUnknown = order.reason() == CancellationReason.UNKNOWN_USER;
-        return isUnknown && !(recipient.contact() instanceof Contact.Erased)
-                ? fail(notice, UNKNOWN_USER, now)
-                : tell(notice, recipient, now);
+        return isUnknown && !recipient.isErased() ? fail(notice, UNKNOWN_USER, now) : tell(notice, recipient, now);
     }
 
-    private Decision<Notification, SendMail> tell(Notice notice, Recipient recipient, Instant now) {
-        return switch (recipient.contact()) {
-            case Contact.Unknown contact -> become(new WaitingForAddress(notice, now, now.plus(addressDeadline)));
-            case Contact.Known contact ->
-                notice.channel() == Channel.RECORD ? sent(notice, now) : send(Sending.first(notice, now), contact);
-            case Contact.Erased contact -> fail(notice, ERASED_USER, now);
-        };
+    private Decision<Notification, Notify> tell(Notice notice, Recipient recipient, Instant now) {
+        if (recipient.isErased()) {
+            return fail(notice, ERASED_USER, now);
+        }
+        return notice.channel() == Channel.RECORD ? sent(notice, now) : send(Sending.first(notice, now));
     }
 
-    private Decision<Notification, SendMail> giveUp(WaitingForAddress it, Recipient recipient, Instant now) {
+    /** The reply does not tell an erased user from an unknown one, so this waits for the event that does. */
+    private Decision<Notification, Notify> awaitUser(Sending it, Recipient recipient, Instant now) {
+        if (recipient.isOutdated(it.notice())) {
+            return skip(it, now);
+        }
+        return recipient.isErased()
+                ? fail(it.notice(), ERASED_USER, now)
+                : become(new WaitingForAddress(it.notice(), now, now.plus(addressDeadline)));
+    }
+
+    private Decision<Notification, Notify> giveUp(WaitingForAddress it, Recipient recipient, Instant now) {
         return recipient.contact() instanceof Contact.Unknown
                 ? fail(it.notice(), NO_ADDRESS, now)
                 : tell(it.notice(), recipient, now);
     }
 
-    private Decision<Notification, SendMail> askAgain(Sending it, Recipient recipient, Instant now) {
+    private Decision<Notification, Notify> askAgain(Sending it, Recipient recipient, Instant now) {
         if (recipient.isOutdated(it.notice())) {
             return skip(it, now);
         }
-        return switch (recipient.contact()) {
-            case Contact.Known contact -> send(it.again(now), contact);
-            case Contact.Erased contact -> fail(it.notice(), ERASED_USER, now);
-            case Contact.Unknown contact -> tell(it.notice(), recipient, now);
-        };
+        return recipient.isErased() ? fail(it.notice(), ERASED_USER, now) : send(it.again(now));
     }
 
-    private static Decision<Notification, SendMail> putOff(Sending it, MailPutOff result, Instant now) {
+    private static Decision<Notification, Notify> putOff(Sending it, MailPutOff result, Instant now) {
         if (it.isPutOffForTooLong(now)) {
             return fail(it.notice(), REFUSED_BY_MAIL_SERVER, now);
         }
         return become(result.isAccountRefused() ? it.accountRefused(now) : it.putOff(now));
     }
 
-    private static Decision<Notification, SendMail> send(Sending it, Contact.Known contact) {
-        return become(it)
-                .perform(new SendMail(it.notice(), contact.name(), contact.email(), it.since(), it.attempts() > 0));
+    private static Decision<Notification, Notify> send(Sending it) {
+        return become(it).perform(new Notify(it.notice(), it.since(), it.attempts() > 0));
     }
 
-    private static Decision<Notification, SendMail> sent(Notice it, Instant now) {
+    private static Decision<Notification, Notify> sent(Notice it, Instant now) {
         return end(
                 new Sent(it, now),
                 template -> new NotificationSent(it.id(), it.orderId(), it.userId(), it.channel(), template));
     }
 
-    private static Decision<Notification, SendMail> fail(Notice it, NotificationFailure reason, Instant now) {
+    private static Decision<Notification, Notify> fail(Notice it, NotificationFailure reason, Instant now) {
         return end(
                 new Failed(it, reason, now),
                 template -> new NotificationFailed(it.id(), it.orderId(), it.userId(), it.channel(), template, reason));
     }
 
-    private static Decision<Notification, SendMail> end(Notification it, Function<Template, NotificationEvent> event) {
+    private static Decision<Notification, Notify> end(Notification it, Function<Template, NotificationEvent> event) {
         return it.notice()
                 .topic()
                 .published()
@@ -206,15 +213,15 @@ final class NotificationTable {
                 .orElse(become(it));
     }
 
-    private static Decision<Notification, SendMail> skip(Notification it, Instant now) {
+    private static Decision<Notification, Notify> skip(Notification it, Instant now) {
         return become(new Skipped(it.notice(), now));
     }
 
-    private static Decided<Notification, SendMail> become(Notification next) {
+    private static Decided<Notification, Notify> become(Notification next) {
         return Decision.become(next);
     }
 
-    private static Decision<Notification, SendMail> impossible(MailResult result, String because) {
+    private static Decision<Notification, Notify> impossible(MailResult result, String because) {
         return Decision.reject("%s for the %s email of order %s was rejected: %s"
                 .formatted(Decision.describe(result), result.topic(), result.orderId(), because));
     }

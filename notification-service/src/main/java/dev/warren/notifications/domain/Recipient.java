@@ -33,6 +33,10 @@ public record Recipient(UserId userId, Contact contact, Map<NotificationId, Noti
         return new Recipient(userId, contact, Collections.unmodifiableMap(changed));
     }
 
+    boolean isErased() {
+        return contact instanceof Contact.Erased;
+    }
+
     /** @return null if there is none */
     @Nullable
     Notification notification(OrderId order, Topic topic) {

@@ -19,6 +19,7 @@ import dev.warren.notifications.mail.MailTemplates;
 import dev.warren.notifications.storage.NotificationSummary;
 import dev.warren.notifications.storage.Notifications;
 import dev.warren.notifications.storage.Notifications.Which;
+import dev.warren.notifications.users.UserDirectory;
 import io.micronaut.core.annotation.Introspected;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
@@ -54,9 +55,14 @@ final class NotificationController {
     private final Notifications notifications;
     private final Commands<NotificationInput, Recipient> commands;
     private final MailTemplates templates;
+    private final UserDirectory users;
 
     NotificationController(
-            Notifications notifications, Commands<NotificationInput, Recipient> commands, MailTemplates templates) {
+            Notifications notifications,
+            Commands<NotificationInput, Recipient> commands,
+            MailTemplates templates,
+            UserDirectory users) {
+        this.users = users;
         this.templates = templates;
         this.commands = commands;
         this.notifications = notifications;
@@ -81,7 +87,7 @@ final class NotificationController {
     @Get("/{id}/text")
     MailView mailText(String id, Caller caller) throws SQLException {
         Notice notice = own(id, caller);
-        var text = templates.render(notice, notifications.name(notice.userId()).orElse("…"));
+        var text = templates.render(notice, users.name(notice.userId()).orElse("…"));
         return new MailView(text.subject(), text.plain());
     }
 

@@ -2,7 +2,6 @@ package dev.warren.notifications.storage;
 
 import dev.warren.events.Channel;
 import dev.warren.events.OrderId;
-import dev.warren.events.UserId;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import dev.warren.notifications.domain.Notice;
@@ -75,17 +74,6 @@ public final class Notifications {
                 .map(Notification::notice)
                 .filter(it -> it.topic().copy(0).equals(notice.topic().copy(0)))
                 .toList();
-    }
-
-    /** Empty if the user is unknown or erased. */
-    public Optional<String> name(UserId user) throws SQLException {
-        return Sql.select(
-                        database,
-                        "select name from recipients where user_id = ? and name is not null",
-                        row -> row.text("name"),
-                        user.value())
-                .stream()
-                .findFirst();
     }
 
     private static NotificationSummary summary(Row row) throws SQLException {

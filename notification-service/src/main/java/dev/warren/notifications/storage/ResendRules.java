@@ -19,12 +19,13 @@ final class ResendRules {
     private ResendRules() {}
 
     /**
-     * The user has an address, the email is not outdated, and neither its original nor a copy meets the condition. The
+     * The user is neither unknown nor erased, the email is not outdated, and neither its original nor a copy meets the condition. The
      * ids of an order's notifications share their first half.
      */
     private static String unlessCopy(String condition) {
         return """
-                exists (select from recipients where user_id = email.user_id and recipients.email is not null offset 0)
+                email.cancellation_reason is distinct from 'UNKNOWN_USER'
+                and exists (select from recipients where user_id = email.user_id and not is_erased offset 0)
                 and not exists (
                     select from notifications other
                     where other.notification_id

@@ -30,7 +30,7 @@ class AccountRefusalTest {
                     .isBetween(Duration.ofMinutes(1), Duration.ofMinutes(15));
             now = waiting.deadline();
             var retry = decide(waiting, MAIL.leftAlone(), now);
-            assertThat(retry.effects()).singleElement().matches(SendMail::isRetry);
+            assertThat(retry.effects()).singleElement().matches(Notify::isRetry);
             state = decide(retry.state(), MAIL.accountRefused(), now).state();
         }
 
@@ -38,7 +38,7 @@ class AccountRefusalTest {
         assertThat(Duration.between(START, now).toHours()).isEqualTo(5 * 24);
     }
 
-    private Decided<Notification, SendMail> decide(Notification state, NotificationInput input, Instant now) {
-        return (Decided<Notification, SendMail>) table.decide(state, input, ada, now);
+    private Decided<Notification, Notify> decide(Notification state, NotificationInput input, Instant now) {
+        return (Decided<Notification, Notify>) table.decide(state, input, ada, now);
     }
 }

@@ -30,7 +30,7 @@ class EmailsOfOneOrderTest {
     private static final Object CANCELLED = new PaymentStep.RefundCancelled(PAYMENT, ORDER, ADA, TEN, "re_1");
 
     private final NotificationDecider decider = new NotificationDecider(Channel.EMAIL, Fixtures.ADDRESS_DEADLINE);
-    private final List<SendMail> sent = new ArrayList<>();
+    private final List<Notify> sent = new ArrayList<>();
     private Recipient ada = Fixtures.adaWithAddress();
     private Instant now = START;
 
@@ -76,12 +76,12 @@ class EmailsOfOneOrderTest {
     @Test
     void the_email_about_a_refund_is_not_retried_once_the_refund_is_cancelled() {
         receive(SUCCEEDED, 2);
-        SendMail first = sent.getFirst();
-        decide(first.putOff());
+        Notify first = sent.getFirst();
+        decide(first.to("Ada", "ada@example.org").putOff());
         receive(CANCELLED, 3);
 
         now = START.plusSeconds(3600);
-        decide(first.leftAlone());
+        decide(first.postponed());
 
         assertThat(sent).containsExactly(first);
     }
@@ -90,6 +90,7 @@ class EmailsOfOneOrderTest {
     void the_email_about_a_refund_stops_waiting_for_an_address_once_the_refund_is_cancelled() {
         ada = Fixtures.adaWithoutAddress();
         receive(SUCCEEDED, 2);
+        decide(sent.removeFirst().userNotFound());
         receive(CANCELLED, 3);
 
         decide(Fixtures.REGISTERED);
@@ -102,7 +103,7 @@ class EmailsOfOneOrderTest {
     }
 
     private void decide(NotificationInput input) {
-        var decided = (Decided<Recipient, SendMail>) decider.decide(ada, input, now);
+        var decided = (Decided<Recipient, Notify>) decider.decide(ada, input, now);
         ada = decided.state();
         sent.addAll(decided.effects());
     }

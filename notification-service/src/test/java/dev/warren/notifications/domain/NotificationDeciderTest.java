@@ -18,7 +18,6 @@ import static dev.warren.notifications.Fixtures.adaErased;
 import static dev.warren.notifications.Fixtures.adaWithAddress;
 import static dev.warren.notifications.Fixtures.adaWithoutAddress;
 import static dev.warren.notifications.Fixtures.cancelled;
-import static dev.warren.notifications.Fixtures.mail;
 import static dev.warren.notifications.Fixtures.sending;
 import static dev.warren.notifications.Fixtures.waiting;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -36,7 +35,6 @@ import dev.warren.notifications.Fixtures;
 import dev.warren.notifications.domain.Notification.Failed;
 import dev.warren.notifications.domain.Notification.Sending;
 import dev.warren.notifications.domain.Notification.Sent;
-import dev.warren.notifications.domain.Notification.WaitingForAddress;
 import dev.warren.notifications.domain.NotificationInput.ContactHeard;
 import dev.warren.notifications.domain.NotificationInput.OrderCancelled;
 import dev.warren.notifications.domain.NotificationInput.OrderConfirmed;
@@ -118,7 +116,7 @@ class NotificationDeciderTest {
         given(adaWithAddress(resting))
                 .when(DEADLINE)
                 .expectState(adaWithAddress(new Sending(CONFIRMATION, START, 3, LATER.plus(Sending.WINDOW))))
-                .expectEffects(Fixtures.RETRY);
+                .expectEffects(new Notify(CONFIRMATION, START, true));
     }
 
     @Test
@@ -154,7 +152,10 @@ class NotificationDeciderTest {
     @Test
     void an_address_that_is_known_at_the_deadline_is_used() {
         var now = START.plus(Fixtures.ADDRESS_DEADLINE);
-        given(adaWithAddress(waiting(CONFIRMATION))).at(now).when(DEADLINE).expectEffects(mail(CONFIRMATION, now));
+        given(adaWithAddress(waiting(CONFIRMATION)))
+                .at(now)
+                .when(DEADLINE)
+                .expectEffects(new Notify(CONFIRMATION, now, false));
     }
 
     @Test
@@ -194,13 +195,12 @@ class NotificationDeciderTest {
     }
 
     @Test
-    void what_is_only_recorded_needs_an_address_all_the_same() {
+    void what_is_only_recorded_needs_no_address() {
         var recorded = Notice.of(CONFIRMED, Channel.RECORD);
         story(Channel.RECORD)
                 .when(CONFIRMED)
-                .expectState(adaWithoutAddress(
-                        new WaitingForAddress(recorded, LATER, LATER.plus(Fixtures.ADDRESS_DEADLINE))))
-                .expectEvents();
+                .expectState(adaWithoutAddress(new Sent(recorded, LATER)))
+                .expectEffects();
     }
 
     @Test
@@ -239,12 +239,12 @@ class NotificationDeciderTest {
                 .doesNotContain("example.org");
     }
 
-    private static Story<Recipient, NotificationInput, SendMail> story(Channel channel) {
+    private static Story<Recipient, NotificationInput, Notify> story(Channel channel) {
         return Story.of(new NotificationDecider(channel, Fixtures.ADDRESS_DEADLINE))
                 .at(LATER);
     }
 
-    private static Story<Recipient, NotificationInput, SendMail> given(Recipient state) {
+    private static Story<Recipient, NotificationInput, Notify> given(Recipient state) {
         return story(Channel.EMAIL).givenState(state);
     }
 

@@ -38,17 +38,19 @@ class NotificationTableTest {
             none                    | put off          | impossible
             none                    | unknown          | impossible
             none                    | deadline         | ignore
-            none, no address        | confirmed        | WAITING_FOR_ADDRESS
+            none                    | not found        | ignore
+            none, no address        | confirmed        | SENDING, sends
             none, erased            | confirmed        | FAILED, says ERASED_USER
             none, cancelled         | confirmed        | SKIPPED
             waiting                 | confirmed        | ignore
             waiting                 | cancelled        | SKIPPED
             waiting                 | registered       | SENDING, sends
             waiting                 | erased           | FAILED, says ERASED_USER
-            waiting                 | accepted         | impossible
-            waiting                 | refused          | impossible
-            waiting                 | put off          | impossible
-            waiting                 | unknown          | impossible
+            waiting                 | not found        | ignore
+            waiting                 | accepted         | SENT, says sent
+            waiting                 | refused          | ignore
+            waiting                 | put off          | ignore
+            waiting                 | unknown          | ignore
             waiting                 | deadline         | FAILED, says NO_ADDRESS
             sending                 | confirmed        | ignore
             sending                 | cancelled        | ignore
@@ -59,6 +61,9 @@ class NotificationTableTest {
             sending                 | put off          | SENDING
             sending                 | unknown          | SENDING
             sending                 | deadline         | SENDING, sends
+            sending                 | not found        | WAITING_FOR_ADDRESS
+            sending, erased         | not found        | FAILED, says ERASED_USER
+            sending, cancelled      | not found        | SKIPPED
             sending, erased         | accepted         | SENT, says sent
             sending, erased         | deadline         | FAILED, says ERASED_USER
             sending, cancelled      | accepted         | SENT, says sent
@@ -75,6 +80,7 @@ class NotificationTableTest {
             sent                    | put off          | ignore
             sent                    | unknown          | ignore
             sent                    | deadline         | ignore
+            sent                    | not found        | ignore
             failed                  | confirmed        | ignore
             failed                  | cancelled        | ignore
             failed                  | registered       | ignore
@@ -84,6 +90,7 @@ class NotificationTableTest {
             failed                  | put off          | ignore
             failed                  | unknown          | ignore
             failed                  | deadline         | ignore
+            failed                  | not found        | ignore
             skipped                 | confirmed        | ignore
             skipped                 | cancelled        | ignore
             skipped                 | registered       | ignore
@@ -93,10 +100,11 @@ class NotificationTableTest {
             skipped                 | put off          | ignore
             skipped                 | unknown          | ignore
             skipped                 | deadline         | ignore
+            skipped                 | not found        | ignore
             """)
     void every_state_with_every_input(String state, String input, String outcome) {
         Recipient before = state(state);
-        Decision<Recipient, SendMail> decision = Story.of(
+        Decision<Recipient, Notify> decision = Story.of(
                         new NotificationDecider(Channel.EMAIL, Fixtures.ADDRESS_DEADLINE))
                 .givenState(before)
                 .at(AFTER_EVERY_DEADLINE)
@@ -133,16 +141,17 @@ class NotificationTableTest {
             case "refused" -> MAIL.refused();
             case "put off" -> MAIL.putOff();
             case "unknown" -> MAIL.unknown();
+            case "not found" -> Fixtures.NOTIFY.userNotFound();
             case "deadline" -> Fixtures.DEADLINE;
             default -> throw new IllegalArgumentException(name);
         };
     }
 
-    private static String outcome(Recipient before, Decision<Recipient, SendMail> decision, Notice notice) {
+    private static String outcome(Recipient before, Decision<Recipient, Notify> decision, Notice notice) {
         return switch (decision) {
-            case Ignored<Recipient, SendMail> it -> "ignore";
-            case Contradiction<Recipient, SendMail> it -> "impossible";
-            case Decided<Recipient, SendMail> it -> {
+            case Ignored<Recipient, Notify> it -> "ignore";
+            case Contradiction<Recipient, Notify> it -> "impossible";
+            case Decided<Recipient, Notify> it -> {
                 Notification after = it.state().notifications().get(notice.id());
                 Notification was = before.notifications().get(notice.id());
                 yield after == null || after.equals(was)
@@ -164,7 +173,7 @@ class NotificationTableTest {
                 .orElse("");
     }
 
-    private static String sent(List<SendMail> mails, Notice notice) {
+    private static String sent(List<Notify> mails, Notice notice) {
         return mails.stream().anyMatch(mail -> mail.notice().equals(notice)) ? ", sends" : "";
     }
 }

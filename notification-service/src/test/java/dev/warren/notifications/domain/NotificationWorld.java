@@ -19,7 +19,6 @@ import dev.warren.notifications.domain.NotificationInput.AboutOrder;
 import dev.warren.notifications.domain.NotificationInput.ContactHeard;
 import dev.warren.notifications.domain.NotificationInput.DeadlinePassed;
 import dev.warren.notifications.domain.NotificationInput.MailAccepted;
-import dev.warren.notifications.domain.NotificationInput.MailResult;
 import dev.warren.notifications.domain.NotificationInput.OrderCancelled;
 import dev.warren.notifications.domain.NotificationInput.OrderConfirmed;
 import dev.warren.notifications.domain.NotificationInput.UserNews;
@@ -44,13 +43,12 @@ final class NotificationWorld {
 
     private final NotificationDecider decider;
     private final Map<NotificationId, Notification> stored = new HashMap<>();
-    private final List<SendMail> mails = new ArrayList<>();
-    private final List<MailResult> results = new ArrayList<>();
+    private final List<Notify> mails = new ArrayList<>();
+    private final List<NotificationInput> results = new ArrayList<>();
     private final Map<NotificationId, PublishedEvent> said = new HashMap<>();
     private final Set<NotificationId> heard = new HashSet<>();
     private final Set<NotificationId> delivered = new HashSet<>();
     private final Set<NotificationId> known = new HashSet<>();
-    private Contact.Known newest;
     private boolean erased;
     private Contact contact;
     private Instant now = Fixtures.START;
@@ -91,13 +89,12 @@ final class NotificationWorld {
     }
 
     private void contact(Contact.Known heard) {
-        newest = newest == null || heard.sequence() > newest.sequence() ? heard : newest;
         input(new ContactHeard(Fixtures.ADA, heard));
     }
 
-    private void result(MailResult result) {
-        if (result instanceof MailAccepted) {
-            known.add(Notice.id(result.orderId(), result.topic()));
+    private void result(NotificationInput result) {
+        if (result instanceof MailAccepted accepted) {
+            known.add(Notice.id(accepted.orderId(), accepted.topic()));
         }
         input(result);
     }
@@ -167,8 +164,11 @@ final class NotificationWorld {
         return Map.copyOf(said);
     }
 
-    private void deliver(SendMail mail, Fate fate) {
+    private void deliver(Notify effect, Fate fate) {
+        SendMail mail = effect.to("Ada", "ada@example.org");
         switch (fate) {
+            case USER_NOT_FOUND -> results.add(effect.userNotFound());
+            case LOOKUP_FAILED -> results.add(effect.postponed());
             case ACCEPTED -> results.add(mail.accepted());
             case REFUSED -> results.add(mail.refused());
             case NOT_NOW -> results.add(mail.unknown());
@@ -183,9 +183,9 @@ final class NotificationWorld {
     private void input(NotificationInput input) {
         var before = loadedFor(input);
         switch (decider.decide(before, input, now)) {
-            case Ignored<Recipient, SendMail> nothing -> {}
-            case Contradiction<Recipient, SendMail> it -> throw new AssertionError(it.reason());
-            case Decided<Recipient, SendMail> it -> {
+            case Ignored<Recipient, Notify> nothing -> {}
+            case Contradiction<Recipient, Notify> it -> throw new AssertionError(it.reason());
+            case Decided<Recipient, Notify> it -> {
                 it.effects().forEach(mail -> checkMail(mail));
                 contact = it.state().contact();
                 stored.putAll(it.state().notifications());
@@ -194,7 +194,9 @@ final class NotificationWorld {
             }
         }
         boolean waits = stored.values().stream().anyMatch(WaitingForAddress.class::isInstance);
-        assertThat(waits && (newest != null || erased)).as("waits in vain").isFalse();
+        assertThat(waits && (contact instanceof Contact.Known || erased))
+                .as("waits in vain")
+                .isFalse();
     }
 
     /** Only what the database would load for it. */
@@ -213,7 +215,7 @@ final class NotificationWorld {
         return loaded;
     }
 
-    private void checkMail(SendMail mail) {
+    private void checkMail(Notify mail) {
         var notice = mail.notice();
         assertThat(stored.get(notice.id()) instanceof Sent).as("mailed again").isFalse();
         assertThat(notice.topic().equals(Topic.ORDER_CONFIRMED)
@@ -221,7 +223,6 @@ final class NotificationWorld {
                 .as("a confirmation after the cancellation")
                 .isFalse();
         assertThat(erased).as("a mail to an erased user").isFalse();
-        assertThat(mail).isEqualTo(new SendMail(notice, newest.name(), newest.email(), mail.since(), mail.isRetry()));
     }
 
     private void hear(PublishedEvent event) {

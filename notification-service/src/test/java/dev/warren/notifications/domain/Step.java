@@ -20,8 +20,10 @@ record Step(Kind kind, int pick, Fate fate, Duration time) {
         DEADLINE
     }
 
-    /** What the mail server makes of a mail. */
+    /** The result of an attempt. */
     enum Fate {
+        USER_NOT_FOUND,
+        LOOKUP_FAILED,
         ACCEPTED,
         REFUSED,
         NOT_NOW,

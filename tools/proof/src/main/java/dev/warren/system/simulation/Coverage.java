@@ -7,8 +7,8 @@ import dev.warren.messaging.Decision;
 import dev.warren.notifications.domain.Notice;
 import dev.warren.notifications.domain.Notification;
 import dev.warren.notifications.domain.NotificationInput;
+import dev.warren.notifications.domain.Notify;
 import dev.warren.notifications.domain.Recipient;
-import dev.warren.notifications.domain.SendMail;
 import dev.warren.notifications.domain.Topic;
 import dev.warren.orders.saga.Order;
 import dev.warren.orders.saga.OrderInput;
@@ -63,8 +63,8 @@ final class Coverage {
         });
     }
 
-    Decider<UserId, Recipient, NotificationInput, SendMail> ofNotifications(
-            Decider<UserId, Recipient, NotificationInput, SendMail> decider) {
+    Decider<UserId, Recipient, NotificationInput, Notify> ofNotifications(
+            Decider<UserId, Recipient, NotificationInput, Notify> decider) {
         return new Noted<>(decider, (recipient, input, now, decision) -> {
             Map<?, Notification> theirs = recipient == null ? Map.of() : recipient.notifications();
             switch (input) {

@@ -7,6 +7,7 @@ import dev.warren.messaging.Decider;
 import dev.warren.messaging.Effects;
 import dev.warren.notifications.domain.NotificationDecider;
 import dev.warren.notifications.domain.NotificationInput;
+import dev.warren.notifications.domain.Notify;
 import dev.warren.notifications.domain.Recipient;
 import dev.warren.notifications.domain.SendMail;
 import dev.warren.orders.saga.Approvals;
@@ -46,7 +47,7 @@ class Parts extends Wiring {
         return new PaymentDecider(Setting.PROVIDER);
     }
 
-    Decider<UserId, Recipient, NotificationInput, SendMail> notifications(Duration addressDeadline) {
+    Decider<UserId, Recipient, NotificationInput, Notify> notifications(Duration addressDeadline) {
         return new NotificationDecider(Channel.EMAIL, addressDeadline);
     }
 
@@ -58,7 +59,7 @@ class Parts extends Wiring {
         return calls;
     }
 
-    Effects<NotificationInput, SendMail> mail(Effects<NotificationInput, SendMail> mail) {
+    Effects<NotificationInput, Notify> mail(Effects<NotificationInput, Notify> mail) {
         return mail;
     }
 

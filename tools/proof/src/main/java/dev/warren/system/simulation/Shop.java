@@ -55,7 +55,7 @@ final class Shop extends World {
         };
         this.tables = new Tables(this);
         this.provider = parts.acquirer(chance, clock);
-        this.mail = new SimulatedMail(chance, tables.recipients, parts::messageId);
+        this.mail = new SimulatedMail(chance, tables, parts::messageId);
         this.services = new Services(this, coverage);
         this.customers = new Customers(this);
     }

@@ -57,8 +57,9 @@ class TracesIT {
             "process payment.events:payment.captured.v1:order-service.events > publish order.events:order.confirmed.v1",
             "publish order.events:order.confirmed.v1 > process order.events:order.confirmed.v1:notification-service.events",
             "publish order.events:order.confirmed.v1 > process order.events:order.confirmed.v1:user-service.events",
-            "process order.events:order.confirmed.v1:notification-service.events > perform SendMail",
-            "perform SendMail > decide MailAccepted",
+            "process order.events:order.confirmed.v1:notification-service.events > perform Notify",
+            "perform Notify > ask requests:user.lookup.v1",
+            "perform Notify > decide MailAccepted",
             "decide MailAccepted > publish notification.events:notification.sent.v1",
             "publish order.events:order.placed.v2 > process events.journal",
             "publish notification.events:notification.sent.v1 > process events.journal");
@@ -114,7 +115,7 @@ class TracesIT {
                                 "decide DeadlinePassed > perform Capture",
                                 "perform Capture > decide CaptureAnswered",
                                 "decide CaptureAnswered > publish payment.events:payment.captured.v1",
-                                "perform SendMail > decide MailAccepted"));
+                                "perform Notify > decide MailAccepted"));
         JsonNode timeline = system.edge("order-service")
                 .get("/orders/" + order + "/events")
                 .expect(200)

@@ -19,6 +19,7 @@ import dev.warren.messaging.outbox.Flight;
 import dev.warren.messaging.outbox.Outbox;
 import dev.warren.messaging.outbox.Outbox.Backlog;
 import dev.warren.notifications.domain.NotificationInput;
+import dev.warren.notifications.domain.Notify;
 import dev.warren.notifications.domain.Recipient;
 import dev.warren.notifications.domain.SendMail;
 import dev.warren.orders.saga.Approvals;
@@ -319,7 +320,7 @@ enum Mutant {
                     : decider.decide(state, input, now))),
     SENDS_EVERY_MAIL_TWICE(new Parts() {
         @Override
-        Effects<NotificationInput, SendMail> mail(Effects<NotificationInput, SendMail> mail) {
+        Effects<NotificationInput, Notify> mail(Effects<NotificationInput, Notify> mail) {
             return effect -> {
                 mail.perform(effect);
                 return mail.perform(effect);
@@ -336,7 +337,7 @@ enum Mutant {
     }),
     TELLS_NOBODY_OF_CANCELLATIONS(new Parts() {
         @Override
-        Decider<UserId, Recipient, NotificationInput, SendMail> notifications(java.time.Duration addressDeadline) {
+        Decider<UserId, Recipient, NotificationInput, Notify> notifications(java.time.Duration addressDeadline) {
             return changed(
                     super.notifications(addressDeadline),
                     (decider, state, input, now) -> input instanceof NotificationInput.OrderCancelled

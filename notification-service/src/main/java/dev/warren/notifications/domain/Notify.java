@@ -1,0 +1,32 @@
+package dev.warren.notifications.domain;
+
+import dev.warren.notifications.domain.NotificationInput.DeadlinePassed;
+import dev.warren.notifications.domain.NotificationInput.UserNotFound;
+import java.time.Instant;
+
+/**
+ * One attempt to notify a user. It has no address, because only user-service knows the current one.
+ *
+ * @param since when the first attempt was requested
+ * @param isRetry whether an earlier attempt has failed
+ */
+public record Notify(Notice notice, Instant since, boolean isRetry) {
+
+    public SendMail to(String name, String email) {
+        return new SendMail(notice, name, email, since, isRetry);
+    }
+
+    public UserNotFound userNotFound() {
+        return new UserNotFound(notice.orderId(), notice.userId(), notice.topic());
+    }
+
+    /** Counts as no attempt. The notification is requested again at its deadline. */
+    public DeadlinePassed postponed() {
+        return new DeadlinePassed(notice.orderId(), notice.userId(), notice.topic());
+    }
+
+    @Override
+    public String toString() {
+        return "Notify[notification=" + notice.id() + "]";
+    }
+}
