@@ -44,8 +44,19 @@ public sealed interface OrderInput {
 
     record FulfillOrder(OrderId orderId) implements OrderInput {}
 
-    /** Staff have the pending request published again, because it or its reply may be lost. */
-    record ResendRequest(OrderId orderId) implements OrderInput {}
+    /**
+     * Publishes an event again, because it or its reply may be lost.
+     *
+     * @param event the event to repeat with its id; null for the pending request, which gets a new id
+     */
+    record ResendRequest(OrderId orderId, @Nullable EarlierEvent event) implements OrderInput {
+        public ResendRequest(OrderId orderId) {
+            this(orderId, null);
+        }
+    }
+
+    /** An event that an order has published. Its id follows from these values. */
+    record EarlierEvent(String type, long sequence, Instant at) {}
 
     record DeadlinePassed(OrderId orderId) implements OrderInput {}
 

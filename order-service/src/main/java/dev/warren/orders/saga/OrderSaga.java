@@ -36,6 +36,7 @@ import dev.warren.orders.saga.OrderInput.CreditRefused;
 import dev.warren.orders.saga.OrderInput.CreditReleased;
 import dev.warren.orders.saga.OrderInput.CreditReserved;
 import dev.warren.orders.saga.OrderInput.DeadlinePassed;
+import dev.warren.orders.saga.OrderInput.EarlierEvent;
 import dev.warren.orders.saga.OrderInput.FulfillOrder;
 import dev.warren.orders.saga.OrderInput.PaymentCaptured;
 import dev.warren.orders.saga.OrderInput.PaymentChargedBack;
@@ -84,6 +85,9 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
             if (mistake.isPresent()) {
                 return impossible(answer, mistake.get());
             }
+        }
+        if (state != null && input instanceof ResendRequest(var id, EarlierEvent event) && event != null) {
+            return republish(state, event);
         }
         return switch (state) {
             case null ->
@@ -277,11 +281,12 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
     }
 
     private static Decision<Order, Void> confirm(Purchase order, Progress progress) {
+        return publish(new Confirmed(order, progress), confirmation(order));
+    }
+
+    private static OrderEvent confirmation(Purchase order) {
         var placed = order.placed();
-        return publish(
-                new Confirmed(order, progress),
-                new OrderConfirmed(
-                        order.id(), order.userId(), order.total(), placed.items(), placed.deliveryCountry()));
+        return new OrderConfirmed(order.id(), order.userId(), order.total(), placed.items(), placed.deliveryCountry());
     }
 
     private static Decision<Order, Void> fulfill(Confirmed it, Instant now) {
@@ -364,6 +369,21 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                         .publish(paymentRequested(order), twice.progress().sequence(), now);
             }
         };
+    }
+
+    /** Leaves out the requests for approval and payment, which would start work for an order that has ended. */
+    private static Decision<Order, Void> republish(Order it, EarlierEvent earlier) {
+        var order = it.purchase();
+        Object event = switch (earlier.type()) {
+            case "order.placed.v1", "order.placed.v2" -> order.placed();
+            case "order.confirmed.v1" -> confirmation(order);
+            case "order.fulfilled.v1" -> new OrderFulfilled(order.id(), order.userId());
+            case "order.cancelled.v1" -> it instanceof Cancelled cancelled ? cancellation(cancelled) : null;
+            default -> null;
+        };
+        return event == null
+                ? ignore()
+                : Decision.<Order, Void>become(it).publish(event, earlier.sequence(), earlier.at());
     }
 
     private static Decision<Order, Void> nothingToResend(Order it) {

@@ -2,6 +2,7 @@ package dev.warren.system;
 
 import dev.warren.local.LocalException;
 import dev.warren.messaging.database.Failures;
+import dev.warren.system.commands.AfterRestoreCommand;
 import dev.warren.system.commands.CheckCommand;
 import dev.warren.system.commands.DeadLettersCommand;
 import dev.warren.system.commands.DemoCommand;
@@ -68,6 +69,7 @@ import picocli.CommandLine.Spec;
             EmailsCommand.class,
             DeadLettersCommand.class,
             GapsCommand.class,
+            AfterRestoreCommand.class,
             RecordCommand.class,
             FixtureCommand.class,
             ReplayCommand.class,

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import javax.sql.DataSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** A shop that runs under Docker Compose, seen from the host or from its tools container. */
@@ -96,7 +95,7 @@ public abstract class Containers {
                 secret("setup/WARREN_AMQP_ADMIN_PASSWORD"));
     }
 
-    DataSource database(Service service, String superuserPassword) {
+    PGSimpleDataSource database(Service service, String superuserPassword) {
         var database = new PGSimpleDataSource();
         database.setUrl("jdbc:postgresql://%s:5432/%s".formatted(host("postgres"), service.database()));
         database.setUser("postgres");

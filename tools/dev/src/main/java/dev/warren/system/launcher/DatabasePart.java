@@ -104,6 +104,18 @@ public final class DatabasePart {
         return database;
     }
 
+    /** Like {@link #of}, as the role that creates the tables. */
+    DataSource asOwner(Service service) {
+        var settings = environmentOf(service);
+        String role =
+                settings.containsKey("MESSAGING_MIGRATIONS_USERNAME") ? "MESSAGING_MIGRATIONS" : "DATASOURCES_DEFAULT";
+        var database = new PGSimpleDataSource();
+        database.setURL(settings.get("DATASOURCES_DEFAULT_URL"));
+        database.setUser(settings.get(role + "_USERNAME"));
+        database.setPassword(settings.get(role + "_PASSWORD"));
+        return database;
+    }
+
     /** Stops our own server if it runs; whether it ended by itself. */
     public boolean stop() {
         return postgres.stop();

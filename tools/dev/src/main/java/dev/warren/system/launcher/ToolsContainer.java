@@ -5,6 +5,7 @@ import dev.warren.edge.security.TokenSigner;
 import dev.warren.local.LocalException;
 import dev.warren.local.RabbitAdmin.QueueView;
 import dev.warren.system.text.TextFile;
+import dev.warren.system.topology.SavedListeners;
 import dev.warren.system.topology.SystemTopology;
 import java.net.URI;
 import java.nio.file.Path;
@@ -49,8 +50,17 @@ public final class ToolsContainer extends Containers implements DeadLetterSource
     /** Returns whether a command works here. The others need a checkout, or the processes of {@code ./warren up}. */
     public boolean offers(String command) {
         return switch (command) {
-            case "check", "dead-letters", "emails", "gaps", "help", "listener", "orders", "prices", "replay", "token" ->
-                true;
+            case "after-restore",
+                    "check",
+                    "dead-letters",
+                    "emails",
+                    "gaps",
+                    "help",
+                    "listener",
+                    "orders",
+                    "prices",
+                    "replay",
+                    "token" -> true;
             // A live shop must not get sample orders, and only it mounts the live settings for writing.
             case "demo" -> !isProduction();
             case "settings" -> isProduction();
@@ -80,6 +90,10 @@ public final class ToolsContainer extends Containers implements DeadLetterSource
     @Override
     String secret(String path) {
         return new TextFile(secrets.resolve(path)).read();
+    }
+
+    Path savedListeners() {
+        return secrets.resolve(SavedListeners.FILE);
     }
 
     @Override

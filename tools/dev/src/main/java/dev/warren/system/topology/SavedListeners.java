@@ -54,7 +54,12 @@ public final class SavedListeners {
      * @throws RabbitAdminException if the broker is unavailable; the file is then unchanged
      */
     public static void save(RabbitAdmin admin, Path file) {
-        String text = listenersIn(admin.get("definitions")).toPrettyString() + "\n";
+        save(admin, SystemTopology.VHOST, file);
+    }
+
+    /** Like {@link #save(RabbitAdmin, Path)}, for a shop in another virtual host. */
+    public static void save(RabbitAdmin admin, String vhost, Path file) {
+        String text = listenersIn(admin.get("definitions"), vhost).toPrettyString() + "\n";
         try {
             if (Files.exists(file) && Files.readString(file).equals(text)) {
                 return;
@@ -88,7 +93,7 @@ public final class SavedListeners {
     }
 
     /** @throws LocalException {@code BACKUP_UNREADABLE} if this is not the content of such a file */
-    public static List<String> namesIn(String saved) {
+    private static List<String> namesIn(String saved) {
         try {
             return JSON.readTree(saved)
                     .required("exchanges")
@@ -98,19 +103,19 @@ public final class SavedListeners {
         } catch (IOException | IllegalArgumentException e) {
             throw new LocalException(
                     "BACKUP_UNREADABLE",
-                    FILE + " in the secrets folder is damaged. Delete it, repeat this command, and add the listeners again.");
+                    FILE
+                            + " in the secrets folder is damaged. Delete it, repeat this command, and add the listeners again.");
         }
     }
 
-    private static ObjectNode listenersIn(JsonNode definitions) {
+    private static ObjectNode listenersIn(JsonNode definitions, String vhost) {
         ObjectNode listeners = JSON.createObjectNode();
         for (String kind : List.of("users", "permissions", "policies", "exchanges", "queues", "bindings")) {
-            String nameField =
-                    switch (kind) {
-                        case "permissions" -> "user";
-                        case "bindings" -> "destination";
-                        default -> "name";
-                    };
+            String nameField = switch (kind) {
+                case "permissions" -> "user";
+                case "bindings" -> "destination";
+                default -> "name";
+            };
             // Sorted, because the broker's order can change while the listeners do not.
             listeners
                     .putArray(kind)
@@ -119,7 +124,7 @@ public final class SavedListeners {
                             .valueStream()
                             .filter(it ->
                                     NAME.matcher(it.path(nameField).asText()).matches())
-                            .filter(it -> it.path("vhost").asText(SystemTopology.VHOST).equals(SystemTopology.VHOST))
+                            .filter(it -> it.path("vhost").asText(vhost).equals(vhost))
                             .sorted(Comparator.comparing(JsonNode::toString))
                             .toList());
         }

@@ -1,12 +1,12 @@
 package dev.warren.system.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.local.NeedsLocalNode;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.Together;
-import dev.warren.notifications.NotificationService;
 import dev.warren.system.check.Checker;
 import dev.warren.system.check.Evidence;
 import dev.warren.system.check.Invariant;
@@ -17,30 +17,33 @@ import dev.warren.system.check.collect.Collector;
 import dev.warren.system.check.collect.Interference;
 import dev.warren.system.check.collect.Quiescence;
 import dev.warren.system.load.Load;
-import dev.warren.system.replay.JournalSource;
-import dev.warren.system.replay.Replay;
-import dev.warren.system.replay.Selection;
-import dev.warren.system.replay.Target;
+import dev.warren.system.restore.AfterRestore;
+import dev.warren.system.restore.RestoredShop;
 import dev.warren.system.rig.BesideTheSharedRig;
 import dev.warren.system.rig.Broker;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.ServiceProcess;
 import dev.warren.system.rig.SharedRig;
 import dev.warren.system.rig.Site;
-import dev.warren.users.UserService;
+import dev.warren.system.topology.Listeners;
+import dev.warren.system.topology.SavedListeners;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -51,7 +54,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * The disk of the database is lost, and the system comes back from a backup by the steps of docs/operations/backup.md. In the backup an order waits
+ * The disk of the database is lost, and the system comes back from a backup with after-restore. In the backup an order waits
  * for every service, and what it waits for was in a queue.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -74,6 +77,7 @@ class RestoreIT {
     private static Load load;
     private static Backup backup;
     private static Instant backedUp;
+    private static Path savedListeners;
 
     /** Confirmed before the backup; its mail was sent after it. */
     private static String confirmed;
@@ -88,6 +92,7 @@ class RestoreIT {
     static void back_up_while_an_order_waits_for_every_service() throws Exception {
         var site = Site.ofTest("restore").with(SharedRig.SLOWER_HEARTBEATS).with(SharedRig.NO_CDS_DUMP);
         rig = Rig.at(site);
+        savedListeners = site.folder().resolve(SavedListeners.FILE);
         rig.start();
         load = new Load(rig.edge("order-service"));
         await().atMost(SOON)
@@ -109,7 +114,6 @@ class RestoreIT {
         meanwhile.all();
         rig.services().forEach(ServiceProcess::resume);
         place("CONFIRMED");
-        // An email that is still queued for a lost order would be sent, as the manual states.
         assertThat(new Quiescence(rig.live(), Broker.FIGURES_AGE).await(SOON)).isEmpty();
     }
 
@@ -120,64 +124,85 @@ class RestoreIT {
 
     @Test
     @Order(1)
+    void nothing_changes_while_a_service_runs() throws Exception {
+        assertThatThrownBy(() -> afterRestore(backedUp)).hasMessageContainingAll("STILL_RUNNING", "user-service");
+        assertThat(ask("order-service", "select restored_at from restores")).isEmpty();
+    }
+
+    @Test
+    @Order(2)
     void while_the_broker_lives() throws Exception {
         loseTheDisk();
-        RabbitAdmin admin = rig.broker().admin();
-        String vhost = rig.broker().vhost();
-        admin.queues(vhost).stream()
-                .filter(queue -> queue.name().matches("(order|user|payment)-service[.]events"))
-                .forEach(queue ->
-                        admin.delete("queues/%s/%s/contents".formatted(RabbitAdmin.encoded(vhost), queue.name())));
-        rig.start();
-        resend();
-        var administrator = rig.broker().administrator();
-        var mails = new Replay(
-                administrator,
-                new JournalSource(administrator, start),
-                Selection.between(start, backedUp),
-                new Target(NotificationService.PARTICIPANT, true));
-        mails.tell(told -> {});
-        var confirmations = new Replay(
-                administrator,
-                new JournalSource(administrator, start),
-                new Selection(start, backedUp, Set.of("order.confirmed.v1"), Optional.empty()),
-                new Target(UserService.PARTICIPANT, true));
-        assertThat(confirmations.tell(told -> {}).told()).isPositive();
-        assertThat(wrong()).isEmpty();
+        assertThatThrownBy(() -> afterRestore(start.minusSeconds(600))).hasMessageContaining("NOT_RESTORED");
+        // As in a backup of a release without markers.
+        ask("user-service", "delete from warren_markers returning service");
+        ask("user-service", "delete from warren_subscriptions returning service");
 
-        // Without the statement of step 4, the lost orders wait for an operator and are not charged.
-        for (String service : List.of("user-service", "payment-service")) {
-            // If the backup has the latest marker, only the comparison with the journal finds the gap, after 30 s.
-            await().untilAsserted(() ->
-                    assertThat(rig.edge(service).text("/health")).containsAnyOf("RESTORED: ", "DATABASE_RESTARTED: "));
-            assertThat(ask(service, "select gap_approved_by from warren_markers"))
-                    .containsOnlyNulls();
-        }
-        dismissGaps();
-        awaitNoGaps();
+        // The lost orders were placed before this time, so only their absence from the database shows them.
+        Instant tooLate = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        assertThat(afterRestore(tooLate))
+                .anyMatch(it -> it.matches("Removed [1-9].* in user-service.events."))
+                .noneMatch(it -> it.contains("publishes its own again"));
+        afterRestore(tooLate);
+        assertThat(ask("payment-service", "select restored_at from restores"))
+                .hasSize(1)
+                .isEqualTo(ask("order-service", "select restored_at from restores"));
+        rig.start();
+
         assertThat(wrong()).isEmpty();
+        awaitNoGaps();
     }
 
     /** Comes last, as the journal is lost. */
     @Test
-    @Order(2)
+    @Order(3)
     void with_a_new_broker() throws Exception {
-        loseTheDisk();
+        RabbitAdmin admin = rig.broker().admin();
         String vhost = rig.broker().vhost();
-        rig.broker().admin().deleteVhost(vhost);
-        rig.broker().admin().createVhost(vhost);
+        var listeners = new Listeners(admin, rig.broker().administrator());
+        String password =
+                listeners.add("points", Set.of("order.confirmed.v1"), false).orElseThrow();
+        SavedListeners.save(admin, vhost, savedListeners);
+        loseTheDisk();
+        admin.deleteUser("points.listener");
+        admin.deleteVhost(vhost);
+        admin.createVhost(vhost);
         rig.broker().importDefinitions();
-        dismissGaps();
+
+        afterRestore(backedUp);
         rig.start();
-        resend();
-        assertThat(wrong()).containsExactly("ORDER_CONFIRMED of order " + confirmed);
+
+        assertThat(wrong()).isEmpty();
         awaitNoGaps();
+        var asListener = rig.broker().administrator().clone();
+        asListener.setUsername("points.listener");
+        asListener.setPassword(password);
+        try (var connection = asListener.newConnection();
+                var channel = connection.createChannel()) {
+            var received = new ConcurrentLinkedQueue<String>();
+            channel.basicConsume(
+                    "points.listener",
+                    true,
+                    (tag, it) -> received.add(it.getProperties().getMessageId()),
+                    tag -> {});
+            String confirmation =
+                    "select event_id from order_events where order_id = '%s' and type = 'order.confirmed.v1'";
+            List<String> ids = ask("order-service", confirmation.formatted(confirmed));
+            assertThat(ids).hasSize(1);
+            await().until(() -> received.containsAll(ids));
+        } finally {
+            listeners.remove("points");
+        }
     }
 
-    private static void dismissGaps() throws SQLException {
-        for (String service : SERVICES) {
-            ask(service, "update warren_markers set ignored_until = now() returning service");
-        }
+    private static List<String> afterRestore(Instant restoredTo) throws Exception {
+        var databases = new HashMap<String, RestoredShop.Database>();
+        SERVICES.forEach(it -> databases.put(it, () -> rig.database().connect(it)));
+        var shop = new RestoredShop(
+                rig.broker().admin(), rig.broker().administrator(), databases, Optional.of(savedListeners));
+        var report = new ArrayList<String>();
+        new AfterRestore(shop, restoredTo, report::add).run(Set.of());
+        return report;
     }
 
     private static void awaitNoGaps() {
@@ -206,17 +231,6 @@ class RestoreIT {
         ask("order-service", "select id from orders").forEach(lost::remove);
     }
 
-    private static void resend() throws Exception {
-        for (String order : ask("order-service", """
-                select id from orders where deadline is not null or outstanding <> 'NOTHING'""")) {
-            // 409: it has come to its end meanwhile.
-            assertThat(rig.edge("order-service")
-                            .post("/orders/" + order + "/resend")
-                            .status())
-                    .isIn(202, 409);
-        }
-    }
-
     /**
      * Expects every order to end as it should, new ones too.
      *
@@ -224,6 +238,9 @@ class RestoreIT {
      */
     private static List<String> wrong() throws Exception {
         place("CONFIRMED");
+        await().atMost(SOON)
+                .until(() -> ask("order-service", "select restored_at from restores where resent_at is null")
+                        .isEmpty());
         var system = rig.live();
         assertThat(new Quiescence(system, Broker.FIGURES_AGE).await(SOON)).isEmpty();
         assertThat(ask("order-service", "select id from orders where status = 'CANCELLED'"))
