@@ -80,6 +80,8 @@ class CheckerIT {
             }
             // payment-service opens its channel for replies when it is first asked for an order's shipping hold.
             rig.edge("order-service").read("/orders?status=CONFIRMED&fulfilled=false");
+            // The broker reports a new channel only with its next statistics.
+            rest();
             baseline = Usage.of(system);
             client.place(rich, "12.50", "pm_card_visa");
             client.place(rich, "20.00", "pm_card_declined");

@@ -59,6 +59,7 @@ class TracesIT {
             "publish order.events:order.confirmed.v1 > process order.events:order.confirmed.v1:user-service.events",
             "process order.events:order.confirmed.v1:notification-service.events > perform Notify",
             "perform Notify > ask requests:user.lookup.v1",
+            "ask requests:user.lookup.v1 > process requests:user.lookup.v1:user-service.requests",
             "perform Notify > decide MailAccepted",
             "decide MailAccepted > publish notification.events:notification.sent.v1",
             "publish order.events:order.placed.v2 > process events.journal",
@@ -160,7 +161,7 @@ class TracesIT {
 
     private static boolean isDecision(JsonNode span) {
         String name = span.get("name").asText();
-        return name.startsWith("decide ") || name.startsWith("process ") && !name.endsWith("events.journal");
+        return name.startsWith("decide ") || name.startsWith("process ") && name.endsWith("-service.events");
     }
 
     /** Through another service's edge. */
