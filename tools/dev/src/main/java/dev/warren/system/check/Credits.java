@@ -211,12 +211,14 @@ final class Credits {
                     .max()
                     .orElse(0);
             long own = grant.at().isAfter(before) ? Amount.orZero(grant.amount()) : 0;
-            if (held + own > limit) {
+            // A grant that is freed before it counts as held makes the sum negative for a moment.
+            long total = Math.max(held, 0) + own;
+            if (total > limit) {
                 found.add(
                         "credit of user " + user + " granted for order",
                         grant.subject(),
                         "at most " + limit + " in total",
-                        held + own);
+                        total);
             }
         }
 

@@ -128,13 +128,14 @@ final class Money {
                 Set.of(
                         capture(it),
                         new Moved("REFUND", it.refundReference(), -Amount.orZero(it.amount()), it.captureReference()));
-            case "DECLINED" ->
-                "DECLINED_BY_PROVIDER".equals(it.reason()) || it.captureReference() != null
-                        ? Set.of(new Moved("DECLINE", null, 0, null))
-                        : Set.of();
+            case "DECLINED" -> isDeclinedAtProvider(it) ? Set.of(new Moved("DECLINE", null, 0, null)) : Set.of();
             case "TOMBSTONE" -> Set.of();
             default -> Set.of(new Moved("a final payment outcome", null, 0, null));
         };
+    }
+
+    static boolean isDeclinedAtProvider(Payment declined) {
+        return "DECLINED_BY_PROVIDER".equals(declined.reason()) || declined.captureReference() != null;
     }
 
     private static Moved capture(Payment it) {

@@ -18,8 +18,9 @@ final class RefundClaims {
     static void ofEvents(Facts facts, Findings found) {
         Map<UUID, List<Entry>> ledger = Money.byOrder(facts);
         for (Order order : facts.evidence.books().orders()) {
-            if (facts.isOfThisRelease(order)) {
-                check(order, facts.paymentOf(order.id()), ledger.getOrDefault(order.id(), List.of()), found);
+            List<Entry> entries = ledger.getOrDefault(order.id(), List.of());
+            if (facts.isOfThisRelease(order) && entries.stream().noneMatch(AssumedLedger::isAssumed)) {
+                check(order, facts.paymentOf(order.id()), entries, found);
             }
         }
     }

@@ -18,6 +18,11 @@ public record Violation(
         this(invariant, what, which, expected, actual, false);
     }
 
+    /** Returns whether it states that an order was cancelled before the deadline that the {@link Limits} assume. */
+    public boolean isEarlyDeadline() {
+        return invariant == Invariant.I9 && !isDelay;
+    }
+
     @Override
     public String toString() {
         return "%s %s %s: expected %s but was %s".formatted(invariant, what, which, expected, actual);

@@ -34,10 +34,13 @@ public final class SmallRun {
             "payment-service", Set.of("order.payment-requested.v1", "order.cancelled.v1"),
             "notification-service", Set.of("user.registered.v1", "order.confirmed.v1", "order.cancelled.v1"));
 
-    private static final UUID ADA = UUID.randomUUID();
+    /** Each event takes five seconds. The orders are created 10, 40 and 80 seconds after this time. */
+    public static final Instant START = Instant.parse("2026-11-21T10:00:00Z");
+
+    private static final UUID ADA = idAt(START);
 
     private final Tampered run = new Tampered();
-    private Instant now = Instant.parse("2026-11-21T10:00:00Z");
+    private Instant now = START;
 
     public static Evidence evidence() {
         var small = new SmallRun();
@@ -57,7 +60,7 @@ public final class SmallRun {
     }
 
     private void confirmedOrder() {
-        UUID order = UUID.randomUUID();
+        UUID order = idAt(now);
         UUID payment = UUID.randomUUID();
         Event placed = say("order.placed.v2", order, 1, order, null, euros(20), null);
         Event reserved = say("user.credit-reserved.v1", order, 1, order, placed, euros(20), null);
@@ -74,7 +77,7 @@ public final class SmallRun {
 
     /** The capture comes after the cancellation. */
     private void cancelledOrder() {
-        UUID order = UUID.randomUUID();
+        UUID order = idAt(now);
         UUID payment = UUID.randomUUID();
         Event placed = say("order.placed.v2", order, 1, order, null, euros(30), null);
         Event reserved = say("user.credit-reserved.v1", order, 1, order, placed, euros(30), null);
@@ -96,7 +99,7 @@ public final class SmallRun {
     }
 
     private void refusedOrder() {
-        UUID order = UUID.randomUUID();
+        UUID order = idAt(now);
         Event placed = say("order.placed.v2", order, 1, order, null, euros(500), null);
         Event refused = say("user.credit-refused.v1", order, 1, order, placed, null, "INSUFFICIENT_CREDIT");
         Event cancelled = say("order.cancelled.v1", order, 2, order, refused, euros(500), "INSUFFICIENT_CREDIT");
@@ -166,6 +169,10 @@ public final class SmallRun {
         say("notification.sent.v1", id, 1, order, null, null, null);
         run.notifications.add(new Notification(id, order, ADA, template, "SENT", null));
         run.mails.add(new Mail(id + "@notifications.warren", "ada@example.com", order, template));
+    }
+
+    private static UUID idAt(Instant time) {
+        return new UUID(time.toEpochMilli() << 16 | 0x7000, UUID.randomUUID().getLeastSignificantBits());
     }
 
     private static Amount euros(long amount) {

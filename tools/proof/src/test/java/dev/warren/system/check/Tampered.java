@@ -58,7 +58,7 @@ public final class Tampered {
     public final List<Instances.Pause> pauses = new ArrayList<>();
     public final List<Resource> resources = new ArrayList<>();
 
-    static Tampered of(Evidence evidence) {
+    public static Tampered of(Evidence evidence) {
         var copy = new Tampered();
         copy.limits = evidence.limits();
         copy.calls.addAll(evidence.calls().orElseThrow());
@@ -88,7 +88,7 @@ public final class Tampered {
         return copy;
     }
 
-    Evidence evidence() {
+    public Evidence evidence() {
         return new Evidence(
                 Instant.now(),
                 limits,

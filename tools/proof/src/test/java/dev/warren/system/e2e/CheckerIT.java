@@ -17,6 +17,7 @@ import dev.warren.system.check.collect.Collector;
 import dev.warren.system.check.collect.Interference;
 import dev.warren.system.check.collect.LiveSystem;
 import dev.warren.system.check.collect.Quiescence;
+import dev.warren.system.check.collect.Settled;
 import dev.warren.system.check.collect.Shares;
 import dev.warren.system.check.collect.Usage;
 import dev.warren.system.load.Edge;
@@ -166,6 +167,12 @@ class CheckerIT {
         assertThat(Checker.unknown(healthy)).isEmpty();
         assertThat(Checker.check(healthy)).isEmpty();
         assertThat(inShares()).isEmpty();
+        var outcome = Shares.check(
+                system,
+                Limits.DEFAULT,
+                new Settled(Instant.now(), true),
+                it -> assertThat(it).isNull());
+        assertThat(outcome.unchecked()).singleElement().asString().contains("test run");
     }
 
     @Test
@@ -227,6 +234,23 @@ class CheckerIT {
             } finally {
                 statement.execute("delete from " + table);
                 statement.execute("insert into %s table healthy".formatted(table));
+            }
+        }
+    }
+
+    @Test
+    void a_dismissed_gap_excuses_earlier_events_but_not_the_databases() throws SQLException {
+        try (var connection = rig.database().connect("order-service");
+                var statement = connection.createStatement()) {
+            statement.execute("update orders set sequence = sequence + 1, total_minor = total_minor + 1");
+            statement.execute("update warren_markers set ignored_until = now()");
+            try {
+                assertThat(inShares())
+                        .extracting(violation -> violation.invariant().name())
+                        .containsOnly("I5", "I7");
+            } finally {
+                statement.execute("update orders set sequence = sequence - 1, total_minor = total_minor - 1");
+                statement.execute("update warren_markers set ignored_until = null");
             }
         }
     }

@@ -123,7 +123,7 @@ class StripeShopIT {
         assertThat(visit.complaints()).isEmpty();
     }
 
-    /** What {@code check --allow-waiting} does. */
+    /** What {@code check} does. */
     private void onlyItsWaitingIsExcused(String order) {
         assertThat(new Quiescence(system.live(), Duration.ZERO, true).await(AT_MOST))
                 .isEmpty();
@@ -340,7 +340,7 @@ class StripeShopIT {
         assertThat(new Quiescence(system.live(), Duration.ZERO, true).await(AT_MOST))
                 .isEmpty();
         var progress = new ArrayList<String>();
-        new Quiescence(system.live(), Duration.ZERO).await(Duration.ZERO, progress::add);
+        new Quiescence(system.live(), Duration.ZERO).settle(Duration.ZERO, progress::add);
         assertThat(progress).isNotEmpty();
     }
 
@@ -355,7 +355,7 @@ class StripeShopIT {
         door.post("/orders/" + order + "/cancel").expect(202);
         String payment = payment(order, "/status", "REFUND_PENDING");
 
-        assertThat(WaitingOrder.cancelledWithPendingRefund(system.live())).contains(UUID.fromString(order));
+        assertThat(WaitingOrder.cancelledAndWaitingForBank(system.live())).contains(UUID.fromString(order));
         assertThat(new Quiescence(system.live(), Duration.ZERO, true).await(AT_MOST))
                 .isEmpty();
 

@@ -1,5 +1,6 @@
 package dev.warren.system.check.collect;
 
+import dev.warren.system.check.Books.Payment;
 import dev.warren.system.check.Books.Recipient;
 import dev.warren.system.check.Books.Reservation;
 import dev.warren.system.check.Evidence;
@@ -27,6 +28,11 @@ interface Archive extends AutoCloseable {
     /** Rows of the books in the order of ids ({@link Rows#BY_ID}): orders by theirs, accounts by the user, all else by the order, those for none first. */
     <T> Iterator<T> rows(Class<T> type);
 
+    /** Returns whether the ledger of the payment's provider was read, so that it is a fault if entries are missing. */
+    default boolean hasLedgerOf(Payment payment) {
+        return true;
+    }
+
     /** For each user, in their order, one reservation for the total of all that hold credit. */
     Iterator<Reservation> spending();
 
@@ -48,6 +54,7 @@ interface Archive extends AutoCloseable {
 
     Set<UUID> handled(String service, Set<UUID> messages);
 
+    /** Returns those of the messages that are dead letters, including the ones that an operator has discarded. */
     List<Parked> parked(String service, Set<UUID> messages);
 
     /** What there is once, or few of; of the orders only those that share their id, or user and idempotency key, with another. */

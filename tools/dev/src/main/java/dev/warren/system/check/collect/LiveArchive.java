@@ -21,6 +21,7 @@ import dev.warren.system.check.Traffic;
 import dev.warren.system.check.Traffic.Event;
 import dev.warren.system.check.Traffic.Parked;
 import dev.warren.system.text.Progress;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,6 +31,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -77,8 +79,7 @@ final class LiveArchive implements Archive {
                 select user_id, sum(amount_minor)::bigint as held from reservations where status = 'RESERVED' group by user_id
             ) as released using (user_id)""";
 
-    private static final String PARKED =
-            "select '%s', message_id, reason from dead_letters where status = 'PARKED' and ";
+    private static final String PARKED = "select '%s', message_id, reason from dead_letters where ";
 
     /** The tour's copies are in no journal. What they did to the books is checked like everything else. */
     private static final String NOT_OF_THE_TOUR = """
@@ -120,7 +121,7 @@ final class LiveArchive implements Archive {
                     select key, kind, %s::uuid, reference, amount_minor, currency, capture_reference, entered_at
                     from simulated_provider_ledger""".formatted(ORDER_OF_KEY), ORDER_OF_KEY + " collate \"C\" nulls first"),
             Recipient.class,
-            new Table("notification-service", "select user_id, email, is_erased from recipients", "user_id"),
+            new Table("user-service", "select user_id, email, name is null from accounts", "user_id"),
             Notification.class,
             new Table(
                     "notification-service",
@@ -142,10 +143,26 @@ final class LiveArchive implements Archive {
         this.limits = limits;
         this.elsewhere = StripeLedger.entries(system.stripe().get());
         hears = system.participants().stream().collect(Collectors.toMap(Participant::name, Participant::consumes));
-        hears.keySet().forEach(this::database);
+        hears.keySet().forEach(service -> database(service).now());
         orderColumns = database("order-service")
                 .rows(String.class, "select attname::text from pg_attribute where attrelid = to_regclass('orders')");
         Upgrade.CHANGES.keySet().forEach(this::upgrade);
+    }
+
+    /** @param settled empty if nothing has changed since the system became quiet */
+    Coverage coverage(Optional<Settled> settled) {
+        var reader = new CoverageReader(databases);
+        // The services' clocks are closer to that of their database than to that of an operator's machine.
+        Instant databaseTime = database("order-service").now();
+        Duration ahead = Duration.between(Instant.now(), databaseTime);
+        return reader.read(settled.map(it -> reader.activity(it.at().plus(ahead), it.wasIdle()))
+                .orElse(Coverage.Activity.NONE));
+    }
+
+    /** A payment names its provider only by the form of its reference. This ledger is the simulated provider's. */
+    @Override
+    public boolean hasLedgerOf(Payment payment) {
+        return Objects.toString(payment.captureReference(), "").startsWith("sim_");
     }
 
     private Upgrade upgrade(String service) {
@@ -206,9 +223,6 @@ final class LiveArchive implements Archive {
 
     @Override
     public <T> Iterator<T> rows(Class<T> type) {
-        if (type == Entry.class && !elsewhere.isEmpty()) {
-            return ledger().stream().map(type::cast).iterator();
-        }
         Table table = table(type);
         Snapshot database = database(table.service());
         var rows = database.each(type, table.rows() + " order by " + table.order());
@@ -323,8 +337,12 @@ final class LiveArchive implements Archive {
     @Override
     public List<Parked> parked(String service, Set<UUID> messages) {
         Set<String> ids = messages.stream().map(UUID::toString).collect(Collectors.toSet());
-        var found = new ArrayList<>(
-                database(service).rows(Parked.class, PARKED.formatted(service) + "message_id = any(?)", "text", ids));
+        var found = new ArrayList<>(database(service)
+                .rows(
+                        Parked.class,
+                        PARKED.formatted(service) + "status in ('PARKED', 'DISCARDED') and message_id = any(?)",
+                        "text",
+                        ids));
         parked.stream()
                 .filter(it -> it.service().equals(service) && ids.contains(it.messageId()))
                 .forEach(found::add);
@@ -333,10 +351,22 @@ final class LiveArchive implements Archive {
 
     @Override
     public Evidence rest() {
+        return rest("true", broker());
+    }
+
+    /** The same without the messages that are merely on their way. One that is stuck in a queue violates I10. */
+    Evidence restBefore(Instant settled) {
+        Broker broker = broker();
+        return rest("said_at <= '%s'".formatted(settled), new Broker(List.of(), broker.bindings(), broker.catalogue()));
+    }
+
+    private Evidence rest(String unpublished, Broker broker) {
         parked = parked();
         Map<String, Set<UUID>> outboxes = new HashMap<>();
-        databases.forEach((service, database) ->
-                outboxes.put(service, new HashSet<>(database.rows(UUID.class, "select id from outbox limit " + MOST))));
+        databases.forEach((service, database) -> outboxes.put(
+                service,
+                new HashSet<>(database.rows(
+                        UUID.class, "select id from outbox where %s limit %s".formatted(unpublished, MOST)))));
         var shared =
                 database("order-service").rows(Order.class, table(Order.class).rows() + " " + SHARED_KEY);
         return new Evidence(
@@ -345,7 +375,7 @@ final class LiveArchive implements Archive {
                 Optional.empty(),
                 new Books(shared, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of()),
                 new Traffic(hears, List.of(), Map.of(), outboxes, parked, List.of()),
-                Optional.of(broker()),
+                Optional.of(broker),
                 Optional.empty(),
                 Optional.of(instances()),
                 Optional.empty());
@@ -366,9 +396,10 @@ final class LiveArchive implements Archive {
         var all = new ArrayList<Parked>();
         for (Participant participant : system.participants()) {
             Snapshot database = database(participant.name());
-            if (database.count("select count(*) from pg_class where oid = to_regclass('dead_letters')") > 0) {
+            if (database.has("dead_letters")) {
                 all.addAll(database.rows(
-                        Parked.class, PARKED.formatted(participant.name()) + "true order by id limit " + MOST));
+                        Parked.class,
+                        PARKED.formatted(participant.name()) + "status = 'PARKED' order by id limit " + MOST));
             }
             // Looks at the messages and puts them back, which on a quorum queue raises their delivery count and nothing
             // else.

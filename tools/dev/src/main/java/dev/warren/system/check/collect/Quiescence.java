@@ -45,17 +45,7 @@ public final class Quiescence {
      * @return what was still under way after that time; empty if it came to rest
      */
     public List<Violation> await(Duration atMost) {
-        return await(atMost, pending -> {});
-    }
-
-    /** @param progress receives each kind of pending work once, when it is first seen */
-    public List<Violation> await(Duration atMost, Consumer<String> progress) {
-        var seen = new HashSet<String>();
-        if (Await.until(atMost, LOOK, () -> {
-            boolean isQuiet = isQuietForLong();
-            underWay.keySet().stream().filter(seen::add).forEach(progress);
-            return isQuiet;
-        })) {
+        if (becomesQuiet(atMost, pending -> {})) {
             return List.of();
         }
         underWay.putAll(underWay(Integer.MAX_VALUE));
@@ -67,6 +57,26 @@ public final class Quiescence {
                         "none within " + atMost,
                         it.getValue().toString()))
                 .toList();
+    }
+
+    /**
+     * Blocks until the system has been quiet for the interval, or until the time is over. A shop that keeps taking
+     * orders is never quiet, but the work that it had at the start has then had that time to finish.
+     *
+     * @param progress receives each kind of pending work once, when it is first seen
+     */
+    public Settled settle(Duration atMost, Consumer<String> progress) {
+        boolean isIdle = becomesQuiet(atMost, progress);
+        return new Settled(Instant.now().minus(isIdle || atMost.compareTo(interval) < 0 ? interval : atMost), isIdle);
+    }
+
+    private boolean becomesQuiet(Duration atMost, Consumer<String> progress) {
+        var seen = new HashSet<String>();
+        return Await.until(atMost, LOOK, () -> {
+            boolean isQuiet = isQuietForLong();
+            underWay.keySet().stream().filter(seen::add).forEach(progress);
+            return isQuiet;
+        });
     }
 
     private boolean isQuietForLong() {
@@ -94,7 +104,7 @@ public final class Quiescence {
             for (Participant participant : system.participants()) {
                 count("messages in the outbox of", "select count(*) from outbox", participant.name(), counts, limit);
             }
-            List<UUID> refunding = allowsWaiting ? WaitingOrder.cancelledWithPendingRefund(system) : List.of();
+            List<UUID> refunding = allowsWaiting ? WaitingOrder.cancelledAndWaitingForBank(system) : List.of();
             String allowed =
                     refunding.stream().map(UUID::toString).collect(Collectors.joining(",", "any('{", "}'::uuid[])"));
             count(

@@ -1,7 +1,9 @@
 package dev.warren.system.check.collect;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -19,37 +21,41 @@ final class Rows<T, K> {
     private final Iterator<? extends T> rows;
     private final Function<? super T, K> key;
     private final Comparator<? super K> order;
-    private @Nullable T next;
+
+    /** Read, and not taken yet. */
+    private final Deque<T> ahead = new ArrayDeque<>();
 
     Rows(Iterator<? extends T> rows, Function<? super T, K> key, Comparator<? super K> order) {
         this.rows = rows;
         this.key = key;
         this.order = order;
-        advance();
     }
 
     static <T> Rows<T, UUID> byId(Iterator<? extends T> rows, Function<? super T, UUID> id) {
         return new Rows<>(rows, id, BY_ID);
     }
 
-    private void advance() {
-        next = rows.hasNext() ? rows.next() : null;
+    private boolean hasMore() {
+        return !ahead.isEmpty() || rows.hasNext() && ahead.add(rows.next());
     }
 
     /** The key of the next row; null behind the last. */
     @Nullable
     K next() {
-        return next == null ? null : key.apply(next);
+        return hasMore() ? key.apply(ahead.getFirst()) : null;
     }
 
-    /** So many rows, and all with the key of the last of them. */
-    List<T> take(int count) {
-        var taken = new ArrayList<T>();
-        while (next != null && (taken.size() < count || order.compare(next(), key.apply(taken.getLast())) == 0)) {
-            taken.add(next);
-            advance();
+    /** Returns a key before which there are about so many rows, and at least one; null if fewer are left. */
+    @Nullable
+    K keyAfter(int count) {
+        K first = next();
+        while (ahead.size() <= count || order.compare(key.apply(ahead.getLast()), first) == 0) {
+            if (!rows.hasNext()) {
+                return null;
+            }
+            ahead.add(rows.next());
         }
-        return taken;
+        return key.apply(ahead.getLast());
     }
 
     /** What is in all rows with the next key, one by one, to be read to the end before anything else is taken. */
@@ -58,7 +64,7 @@ final class Rows<T, K> {
         return new Iterator<>() {
             @Override
             public boolean hasNext() {
-                return next != null && order.compare(Rows.this.next(), key) == 0;
+                return hasMore() && order.compare(Rows.this.next(), key) == 0;
             }
 
             @Override
@@ -66,9 +72,7 @@ final class Rows<T, K> {
                 if (!hasNext()) {
                     throw new NoSuchElementException();
                 }
-                V it = value.apply(next);
-                advance();
-                return it;
+                return value.apply(ahead.removeFirst());
             }
         };
     }
@@ -76,9 +80,8 @@ final class Rows<T, K> {
     /** All before that key; all that are left if it is null. */
     List<T> until(@Nullable K bound) {
         var taken = new ArrayList<T>();
-        while (next != null && (bound == null || order.compare(next(), bound) < 0)) {
-            taken.add(next);
-            advance();
+        while (hasMore() && (bound == null || order.compare(next(), bound) < 0)) {
+            taken.add(ahead.removeFirst());
         }
         return taken;
     }

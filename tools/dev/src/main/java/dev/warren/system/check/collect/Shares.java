@@ -1,5 +1,7 @@
 package dev.warren.system.check.collect;
 
+import static dev.warren.system.check.collect.Coverage.timeOf;
+
 import dev.warren.system.check.Books;
 import dev.warren.system.check.Books.Account;
 import dev.warren.system.check.Books.Entry;
@@ -15,9 +17,8 @@ import dev.warren.system.check.Invariant;
 import dev.warren.system.check.Limits;
 import dev.warren.system.check.Traffic;
 import dev.warren.system.check.Traffic.Event;
-import dev.warren.system.check.Traffic.Parked;
 import dev.warren.system.check.Violation;
-import java.time.Duration;
+import dev.warren.system.check.collect.Omissions.Kind;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,12 +26,15 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks a system whose evidence does not fit into the memory: by the same rules as {@link Checker#check(Evidence)}, but share by share, first of
@@ -41,45 +45,51 @@ public final class Shares implements AutoCloseable {
     /** Some ten megabytes. */
     private static final int SIZE = 2_000;
 
-    /** The journal goes by the broker's clock. */
-    private static final Duration MARGIN = Duration.ofMinutes(1);
-
-    private static final Comparator<UUID> BY_TAIL =
-            Comparator.comparing(UUID::getLeastSignificantBits, Long::compareUnsigned);
+    private static final Set<String> ABOUT_CREDIT =
+            Set.of("user.credit-reserved", "user.credit-released", "order.confirmed");
 
     /** What was said about the credit of a user, or about its limit. */
     private record Credit(UUID user, Event event) {}
 
     private final Archive archive;
     private final Evidence rest;
+    private final Coverage coverage;
     private final int size;
     private final Consumer<Violation> found;
     private final Sorted<Event> byOrder = new Sorted<>(
             Event.class, Comparator.comparing(Event::order, Rows.BY_ID).thenComparing(Event::id));
     private final Sorted<Event> byUser = new Sorted<>(
             Event.class, Comparator.comparing(Event::subject, Rows.BY_ID).thenComparing(Event::id));
-    private final Sorted<Event> byTail = new Sorted<>(Event.class, Comparator.comparing(Event::id, BY_TAIL));
     private final Sorted<Credit> credit = new Sorted<>(
             Credit.class,
             Comparator.comparing(Credit::user, Rows.BY_ID)
                     .thenComparing(it -> it.event().at()));
-    private Optional<Instant> completeSince = Optional.empty();
+    private final Omissions omissions = new Omissions();
+    private final MessageShares messages;
+    private final List<UUID> lost = new ArrayList<>();
+
+    /** The journal has all events of the orders and users that were created since then, and none that was undone. */
+    private Instant completeSince = Instant.MIN;
+
     private long orders;
 
     /** @param size how many orders, users or tens of messages a share has */
-    Shares(Archive archive, Evidence rest, int size, Consumer<Violation> found) {
+    Shares(Archive archive, Evidence rest, Coverage coverage, int size, Consumer<Violation> found) {
         this.archive = archive;
         this.rest = rest;
+        this.coverage = coverage;
         this.size = size;
         this.found = found;
+        messages = new MessageShares(archive, coverage, omissions);
     }
 
     /**
      * What was found out beside the violations.
      *
-     * @param unknown the invariants that could not be told, or not wholly, and what was lacking
+     * @param lost the orders of which the journal or the provider knows, and which a restore has removed
+     * @param unchecked a line for each kind of thing that the evidence does not cover
      */
-    public record Outcome(long orders, Map<Invariant, String> unknown) {}
+    public record Outcome(long orders, List<UUID> lost, List<String> unchecked) {}
 
     /**
      * Checks a running system that is quiet. Reads everything and writes nothing but files without a name in the folder for temporary ones, some 250
@@ -87,21 +97,61 @@ public final class Shares implements AutoCloseable {
      */
     public static Outcome check(LiveSystem system, Limits limits, Consumer<Violation> found) {
         try (var archive = new LiveArchive(system, limits);
-                var shares = new Shares(archive, archive.rest(), SIZE, found)) {
+                var shares = new Shares(archive, archive.rest(), archive.coverage(Optional.empty()), SIZE, found)) {
             return shares.check();
+        }
+    }
+
+    /** The same for a system that may be at work. Whatever has changed since it had settled is left out. */
+    public static Outcome check(LiveSystem system, Limits limits, Settled settled, Consumer<Violation> found) {
+        try (var archive = new LiveArchive(system, limits)) {
+            Coverage coverage = archive.coverage(Optional.of(settled));
+            Evidence rest = archive.restBefore(coverage.activity().since());
+            try (var shares = new Shares(archive, rest, coverage, SIZE, found)) {
+                return shares.check();
+            }
         }
     }
 
     Outcome check() {
         Checker.check(rest, Set.of(Scope.SYSTEM)).forEach(found);
-        completeSince = archive.events(event -> (event.order() == null ? byUser : byOrder).add(event))
-                .map(since -> since.plus(MARGIN));
+        readJournal();
         orders();
         users();
         credit();
-        messages();
-        return new Outcome(
-                orders, Checker.unknown(completeSince.isEmpty() ? rest : evidence(rest.books(), Traffic.FORGOTTEN)));
+        messages.each(
+                10 * size,
+                hasAllEvents(),
+                rest.traffic().parked(),
+                traffic -> check(rest.books(), traffic, Scope.MESSAGE));
+        var unchecked = new ArrayList<>(omissions.lines());
+        unchecked.add(Checker.unknown(rest).keySet().stream()
+                .map(Invariant::name)
+                .collect(Collectors.joining(", ", "the parts of ", " that need the records of a test run")));
+        return new Outcome(orders, lost, unchecked);
+    }
+
+    private void readJournal() {
+        var start = new JournalStart(coverage.history().oldest());
+        Optional<Instant> droppedUntil = archive.events(event -> {
+            start.read(event);
+            (event.order() == null ? byUser : byOrder).add(event);
+        });
+        Instant restoredAt = coverage.history().restoredAt();
+        completeSince =
+                start.completeSince(droppedUntil).filter(restoredAt::isBefore).orElse(restoredAt);
+    }
+
+    private boolean hasAllEvents() {
+        return completeSince.equals(Instant.MIN);
+    }
+
+    private boolean hasAllEventsOf(UUID orderOrUser) {
+        return !timeOf(orderOrUser).isBefore(completeSince);
+    }
+
+    private boolean isRecent(Instant time) {
+        return time.isAfter(coverage.activity().since());
     }
 
     private void orders() {
@@ -114,29 +164,60 @@ public final class Shares implements AutoCloseable {
                 new Rows<>(archive.rows(Entry.class), Entry::orderId, Comparator.nullsFirst(Rows.BY_ID));
         Rows<Event, UUID> events = Rows.byId(byOrder.read(), Event::order);
         do {
-            List<Order> share = orders.take(size);
-            UUID bound = orders.next();
+            UUID bound = bound(orders, events);
+            List<Order> share = orders.until(bound);
             this.orders += share.size();
-            Map<UUID, UUID> users = new HashMap<>();
-            share.forEach(order -> users.put(order.id(), order.userId()));
-            List<Event> said = once(events.until(bound));
-            said.forEach(event -> add(event, users));
             var books = new Books(
                     share,
                     List.of(),
                     reservations.until(bound),
                     payments.until(bound),
                     ledger.until(bound),
-                    archive.recipients(new HashSet<>(users.values())),
+                    archive.recipients(share.stream().map(Order::userId).collect(Collectors.toSet())),
                     notifications.until(bound),
                     timelines.until(bound));
-            boolean remembered =
-                    share.isEmpty() || isRemembered(share.getFirst().id());
-            check(
-                    books,
-                    remembered ? traffic(said, handled(said, books.timelines()), List.of()) : Traffic.FORGOTTEN,
-                    Scope.ORDER);
-        } while (orders.next() != null);
+            List<Event> said = once(events.until(bound));
+            said.forEach(messages::add);
+            check(new OrderShare(books, said));
+        } while (orders.next() != null || events.next() != null);
+    }
+
+    /** The events limit a share too, because a restore can leave any number of them without rows. */
+    private @Nullable UUID bound(Rows<?, UUID> rows, Rows<Event, UUID> events) {
+        return Stream.of(rows.keyAfter(size), events.keyAfter(10 * size))
+                .filter(Objects::nonNull)
+                .min(Rows.BY_ID)
+                .orElse(null);
+    }
+
+    private void check(OrderShare all) {
+        Set<UUID> changed = all.changedAfter(coverage.activity().since());
+        OrderShare settled = all.only(
+                id -> !changed.contains(id) && !coverage.activity().orders().contains(id));
+        omissions.add(Kind.ORDERS_IN_PROGRESS, all.size() - settled.size());
+
+        List<UUID> removed = settled.missingOrders().stream()
+                .filter(id -> timeOf(id).isBefore(coverage.history().restoredAt()))
+                .toList();
+        lost.addAll(removed);
+        OrderShare share =
+                settled.withoutTracesOf(Set.copyOf(removed)).withAssumedLedger(archive::hasLedgerOf, omissions);
+
+        Set<UUID> missing = share.missingOrders();
+        Predicate<UUID> isCovered = id -> missing.contains(id)
+                || hasAllEventsOf(id) && !timeOf(id).isBefore(coverage.history().timelinesSince());
+        OrderShare uncovered = share.only(isCovered.negate()).withoutUnassignedEntries();
+        omissions.add(Kind.EVENTS_OF_ORDERS, uncovered.size());
+        check(uncovered.books(), Traffic.FORGOTTEN, Scope.ORDER);
+
+        OrderShare covered = share.only(isCovered);
+        addCredit(covered);
+        check(
+                covered.books(),
+                traffic(
+                        covered.events(),
+                        handled(covered.events(), covered.books().timelines())),
+                Scope.ORDER);
     }
 
     /** What an order was told and its timeline does not say must not have been handled. */
@@ -156,23 +237,44 @@ public final class Shares implements AutoCloseable {
         Rows<Reservation, UUID> spending = Rows.byId(archive.spending(), Reservation::userId);
         Rows<Event, UUID> events = Rows.byId(byUser.read(), Event::subject);
         do {
-            List<Account> share = accounts.take(size);
-            UUID bound = accounts.next();
+            UUID bound = bound(accounts, events);
+            List<Account> share = accounts.until(bound);
+            List<Reservation> reserved = spending.until(bound);
             List<Event> said = once(events.until(bound));
-            if (completeSince.isEmpty()) {
-                said.addAll(PersonalEvents.of(share, said));
-            }
-            said.forEach(event -> add(event, Map.of()));
-            var books = new Books(
-                    List.of(), share, spending.until(bound), List.of(), List.of(), List.of(), List.of(), List.of());
-            check(books, completeSince.isEmpty() ? traffic(said, Map.of(), List.of()) : Traffic.FORGOTTEN, Scope.USER);
-        } while (accounts.next() != null);
+            Set<UUID> changed = said.stream()
+                    .filter(event -> isRecent(event.at()))
+                    .map(Event::subject)
+                    .collect(Collectors.toSet());
+            Predicate<UUID> isCovered = id -> hasAllEventsOf(id) && !changed.contains(id) && !isRecent(timeOf(id));
+            Map<Boolean, List<Account>> covered =
+                    share.stream().collect(Collectors.partitioningBy(it -> isCovered.test(it.userId())));
+            omissions.add(
+                    Kind.EVENTS_OF_USERS,
+                    share.stream().filter(it -> !hasAllEventsOf(it.userId())).count());
+            check(accounts(covered.getOrDefault(false, List.of()), reserved), Traffic.FORGOTTEN, Scope.USER);
+
+            List<Event> personal = PersonalEvents.of(
+                    share.stream()
+                            .filter(it -> hasAllEventsOf(it.userId()) && !isRecent(timeOf(it.userId())))
+                            .toList(),
+                    said);
+            // Only a whole inbox has the ids of personal events.
+            (hasAllEvents() ? Stream.concat(said.stream(), personal.stream()) : said.stream()).forEach(messages::add);
+            said.stream()
+                    .filter(event -> event.kind().equals("user.credit-limit-changed"))
+                    .forEach(event -> addCredit(event.subject(), event));
+            List<Event> judged = Stream.concat(said.stream(), personal.stream())
+                    .filter(event -> isCovered.test(event.subject()))
+                    .toList();
+            check(accounts(covered.getOrDefault(true, List.of()), reserved), traffic(judged, Map.of()), Scope.USER);
+        } while (accounts.next() != null || events.next() != null);
+    }
+
+    private static Books accounts(List<Account> accounts, List<Reservation> reserved) {
+        return new Books(List.of(), accounts, reserved, List.of(), List.of(), List.of(), List.of(), List.of());
     }
 
     private void credit() {
-        if (completeSince.isPresent()) {
-            return;
-        }
         Rows<Credit, UUID> all = Rows.byId(credit.read(), Credit::user);
         while (all.next() != null) {
             Checker.credit(all.next(), all.sharingKey(Credit::event), rest.limits())
@@ -180,44 +282,22 @@ public final class Shares implements AutoCloseable {
         }
     }
 
-    /** For later; if it is about credit, and not about an order that nobody has, also for whoever has that. */
-    private void add(Event event, Map<UUID, UUID> usersByOrder) {
-        byTail.add(event);
-        UUID user = switch (event.kind()) {
-            case "user.credit-reserved", "user.credit-released", "order.confirmed" -> usersByOrder.get(event.subject());
-            case "user.credit-limit-changed" -> event.subject();
-            default -> null;
-        };
-        if (user != null) {
-            credit.add(new Credit(user, event));
+    /** An order that is left out takes its grant and its release along, so the user's total can only be lower. */
+    private void addCredit(OrderShare share) {
+        Map<UUID, UUID> users = new HashMap<>();
+        share.books().orders().forEach(order -> users.put(order.id(), order.userId()));
+        for (Event event : share.events()) {
+            UUID user = users.get(event.subject());
+            if (user != null && ABOUT_CREDIT.contains(event.kind())) {
+                addCredit(user, event);
+            }
         }
     }
 
-    private void messages() {
-        Map<String, Rows<UUID, UUID>> inboxes = new HashMap<>();
-        archive.hears()
-                .keySet()
-                .forEach(service -> inboxes.put(service, new Rows<>(archive.inbox(service), id -> id, BY_TAIL)));
-        Rows<Event, UUID> events =
-                new Rows<>(archive.shown(byTail.read(), "messages", byTail.size()), Event::id, BY_TAIL);
-        do {
-            List<Event> said = events.take(10 * size);
-            UUID bound = events.next();
-            Map<String, Set<UUID>> handled = new HashMap<>();
-            inboxes.forEach((service, ids) -> handled.put(service, new HashSet<>(ids.until(bound))));
-            List<Event> named = PersonalEvents.named(
-                    said,
-                    Stream.concat(
-                            handled.values().stream().flatMap(Set::stream),
-                            Collector.ids(rest.traffic().parked())));
-            if (completeSince.isPresent()) {
-                // What is not kept may have been handled.
-                Set<UUID> kept = named.stream().map(Event::id).collect(Collectors.toSet());
-                handled.values().forEach(ids -> ids.retainAll(kept));
-            }
-            handled.forEach((service, ids) -> ids.addAll(archive.completedByHandlers(service, named)));
-            check(rest.books(), traffic(named, handled, parked(named, handled)), Scope.MESSAGE);
-        } while (events.next() != null);
+    private void addCredit(UUID user, Event event) {
+        if (hasAllEventsOf(user)) {
+            credit.add(new Credit(user, event));
+        }
     }
 
     /** A relay that is not sure says it again; the first time counts. */
@@ -226,37 +306,12 @@ public final class Shares implements AutoCloseable {
         return said.stream().filter(event -> ids.add(event.id())).collect(Collectors.toCollection(ArrayList::new));
     }
 
-    /** Ids of orders begin with the time when they were placed. */
-    private boolean isRemembered(UUID order) {
-        return completeSince
-                .filter(since -> Instant.ofEpochMilli(order.getMostSignificantBits() >>> 16)
-                        .isBefore(since))
-                .isEmpty();
-    }
-
     private void check(Books books, Traffic traffic, Scope scope) {
         Checker.check(evidence(books, traffic), Set.of(scope)).forEach(found);
     }
 
-    /** Of what had to be handled and was not, what is parked. */
-    private List<Parked> parked(List<Event> said, Map<String, Set<UUID>> handled) {
-        var parked = new ArrayList<Parked>();
-        handled.forEach((service, ids) -> {
-            Set<UUID> unhandled = said.stream()
-                    .filter(event ->
-                            archive.hears().getOrDefault(service, Set.of()).contains(event.type()))
-                    .map(Event::id)
-                    .filter(id -> !ids.contains(id))
-                    .collect(Collectors.toSet());
-            if (!unhandled.isEmpty()) {
-                parked.addAll(archive.parked(service, unhandled));
-            }
-        });
-        return parked;
-    }
-
-    private Traffic traffic(List<Event> said, Map<String, Set<UUID>> handled, List<Parked> parked) {
-        return new Traffic(archive.hears(), said, handled, Map.of(), parked, List.of());
+    private Traffic traffic(List<Event> said, Map<String, Set<UUID>> handled) {
+        return new Traffic(archive.hears(), said, handled, Map.of(), List.of(), List.of());
     }
 
     private Evidence evidence(Books books, Traffic traffic) {
@@ -276,7 +331,7 @@ public final class Shares implements AutoCloseable {
     public void close() {
         byOrder.close();
         byUser.close();
-        byTail.close();
+        messages.close();
         credit.close();
     }
 }

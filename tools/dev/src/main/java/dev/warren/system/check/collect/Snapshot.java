@@ -155,6 +155,17 @@ final class Snapshot implements AutoCloseable {
         }
     }
 
+    boolean has(String table) {
+        return count("select count(to_regclass('%s'))".formatted(table)) > 0;
+    }
+
+    /** Returns the database's time. The first query of a snapshot fixes the moment that it shows. */
+    Instant now() {
+        return rows(Now.class, "select clock_timestamp()").getFirst().value();
+    }
+
+    private record Now(Instant value) {}
+
     long count(String query) {
         return rows(Number.class, query).getFirst().longValue();
     }

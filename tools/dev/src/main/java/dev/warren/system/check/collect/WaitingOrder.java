@@ -9,29 +9,29 @@ import java.util.UUID;
 /**
  * An order that waits within its deadline for someone outside the system.
  *
- * @param party {@code customer} or {@code bank}
+ * @param party {@code customer}, {@code bank} or {@code approvers}
  */
 public record WaitingOrder(UUID id, String party, Instant deadline) {
 
-    static final String CONDITION = "delayed_by is not null and deadline > now()";
+    /** The database of an earlier release has no column {@code awaiting}. */
+    static final String CONDITION =
+            "deadline > now() and (delayed_by is not null or to_jsonb(orders) ->> 'awaiting' is not null)";
 
-    private static final String PENDING_REFUNDS = "select order_id from payments where status = 'REFUND_PENDING'";
+    private static final String CANCELLED = "select order_id from payments where is_cancelled and status in (%s)";
 
     public static List<WaitingOrder> in(LiveSystem system) {
+        String query = "select id, coalesce(delayed_by, 'approvers'), deadline from orders where %s order by id";
+        return system.rows("order-service", WaitingOrder.class, query.formatted(CONDITION));
+    }
+
+    /** Returns the cancelled orders that cannot be settled until a bank has decided on a debit, a refund or a dispute. */
+    public static List<UUID> cancelledAndWaitingForBank(LiveSystem system) {
         return system.rows(
-                "order-service",
-                WaitingOrder.class,
-                "select id, delayed_by, deadline from orders where %s order by id".formatted(CONDITION));
+                "payment-service", UUID.class, CANCELLED.formatted("'SETTLING', 'REFUND_PENDING', 'DISPUTED'"));
     }
 
-    /** Returns the orders with a refund that the provider has accepted and the bank has not completed. */
-    public static List<UUID> withPendingRefund(LiveSystem system) {
-        return system.rows("payment-service", UUID.class, PENDING_REFUNDS + " order by order_id");
-    }
-
-    /** Returns those of them whose cancellation has reached the payment, so that all the money is on its way back. */
-    public static List<UUID> cancelledWithPendingRefund(LiveSystem system) {
-        return system.rows("payment-service", UUID.class, PENDING_REFUNDS + " and is_cancelled");
+    static List<UUID> cancelledAndDisputed(LiveSystem system) {
+        return system.rows("payment-service", UUID.class, CANCELLED.formatted("'DISPUTED'"));
     }
 
     /** Returns whether a violation states only that the refund of an order has not ended. */

@@ -11,7 +11,6 @@ import dev.warren.system.check.Checker;
 import dev.warren.system.check.Evidence;
 import dev.warren.system.check.SmallRun;
 import dev.warren.system.check.Violation;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -39,7 +38,7 @@ class SharesTest {
     }
 
     private static Shares.Outcome check(Archive archive, int size, Consumer<Violation> found) {
-        try (var shares = new Shares(archive, archive.rest(), size, found)) {
+        try (var shares = new Shares(archive, archive.rest(), Coverage.COMPLETE, size, found)) {
             return shares.check();
         }
     }
@@ -58,16 +57,6 @@ class SharesTest {
                             .map(it -> tuple(it.invariant(), it.what(), it.which(), it.expected()))
                             .toList());
         }
-    }
-
-    @Test
-    void what_the_journal_has_forgotten_is_no_violation_and_is_said() {
-        // Later than any id can say.
-        var since = Optional.of(Instant.ofEpochMilli(1L << 48));
-        var archive = new HeldArchive(ofTheSystemAlone(SmallRun.evidence()), since);
-        assertThat(check(archive, 1, violation -> assertThat(violation).isNull())
-                        .unknown())
-                .containsValue("events that the journal no longer stores");
     }
 
     @Test
