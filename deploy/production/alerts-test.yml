@@ -32,30 +32,51 @@ tests:
               summary: Prometheus cannot scrape node-exporter
               description: A full disk or an old backup would not be reported. Run deploy/production/shop up.
               runbook: docs/operations/runbooks.md#a-disk-is-full
-      - { eval_time: 59m, alertname: WarrenBackupMissing, exp_alerts: [] }
-      - eval_time: 61m
+      - { eval_time: 2m, alertname: WarrenBackupMissing, exp_alerts: [] }
+      - eval_time: 4m
         alertname: WarrenBackupMissing
         exp_alerts:
           - exp_labels: { severity: critical }
             exp_annotations:
               summary: No backup of this shop is known
-              description: >-
-                No backup with --copy has succeeded on this server, or node-exporter is down. Set up the backup timer.
+              description: The container backup or node-exporter is down. Run deploy/production/shop up.
               runbook: docs/operations/runbooks.md#the-backup-is-old
 
+  # The destination fails after ten minutes.
   - interval: 1m
     input_series:
       - series: warren_backup_timestamp_seconds
         values: 0x1700
+      - series: warren_backup_log_timestamp_seconds
+        values: 0+60x10 600x1700
     alert_rule_test:
+      - { eval_time: 12m, alertname: WarrenBackupBehind, exp_alerts: [] }
+      - eval_time: 14m
+        alertname: WarrenBackupBehind
+        exp_alerts:
+          - exp_labels: { severity: critical }
+            exp_annotations:
+              summary: New orders do not reach the backups
+              description: >-
+                Losing this server now would lose them. Run deploy/production/shop compose logs backup postgres.
+              runbook: docs/operations/runbooks.md#the-backup-is-old
       - { eval_time: 25h, alertname: WarrenBackupOld, exp_alerts: [] }
       - { eval_time: 25h, alertname: WarrenBackupMissing, exp_alerts: [] }
-      - eval_time: 27h
+      - eval_time: 28h
         alertname: WarrenBackupOld
         exp_alerts:
           - exp_labels: { severity: critical }
             exp_annotations:
-              summary: The last complete backup is 1d 3h 0m 0s old
+              summary: The last full backup is 1d 4h 0m 0s old
               description: >-
-                The timer does not run, or the backup or its copy fails. Run the timer's command to see the error.
+                The daily backup or its verification fails. Run deploy/production/shop compose logs backup.
               runbook: docs/operations/runbooks.md#the-backup-is-old
+
+  # The shop has no destination by choice.
+  - interval: 1m
+    input_series:
+      - series: warren_backup_log_timestamp_seconds
+        values: +Inf +Inf +Inf +Inf +Inf +Inf +Inf +Inf +Inf +Inf +Inf
+    alert_rule_test:
+      - { eval_time: 10m, alertname: WarrenBackupBehind, exp_alerts: [] }
+      - { eval_time: 10m, alertname: WarrenBackupMissing, exp_alerts: [] }

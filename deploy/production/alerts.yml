@@ -16,23 +16,34 @@ groups:
             The database and the broker stop accepting orders when the disk is full. Free some space, or enlarge the disk.
           runbook: docs/operations/runbooks.md#a-disk-is-full
 
-      - alert: WarrenBackupOld
-        expr: time() - warren_backup_timestamp_seconds > 26 * 3600
+      - alert: WarrenBackupBehind
+        expr: time() - warren_backup_log_timestamp_seconds > 120
+        for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "The last complete backup is {{ $value | humanizeDuration }} old"
+          summary: "New orders do not reach the backups"
           description: >-
-            The timer does not run, or the backup or its copy fails. Run the timer's command to see the error.
+            Losing this server now would lose them. Run deploy/production/shop compose logs backup postgres.
+          runbook: docs/operations/runbooks.md#the-backup-is-old
+
+      - alert: WarrenBackupOld
+        expr: time() - warren_backup_timestamp_seconds > 26 * 3600
+        for: 1h
+        labels: { severity: critical }
+        annotations:
+          summary: "The last full backup is {{ $value | humanizeDuration }} old"
+          description: >-
+            The daily backup or its verification fails. Run deploy/production/shop compose logs backup.
           runbook: docs/operations/runbooks.md#the-backup-is-old
 
       - alert: WarrenBackupMissing
-        expr: absent(warren_backup_timestamp_seconds)
-        for: 1h
+        expr: absent(warren_backup_log_timestamp_seconds)
+        for: 3m
         labels: { severity: critical }
         annotations:
           summary: "No backup of this shop is known"
           description: >-
-            No backup with --copy has succeeded on this server, or node-exporter is down. Set up the backup timer.
+            The container backup or node-exporter is down. Run deploy/production/shop up.
           runbook: docs/operations/runbooks.md#the-backup-is-old
 
       - alert: WarrenServerUnmonitored

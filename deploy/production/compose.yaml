@@ -89,24 +89,57 @@ services:
 
   postgres:
     <<: *server
-    # The tag names the Debian release, because another C library can sort text differently and so corrupt indexes.
-    image: &postgres postgres:17-trixie
+    image: &postgres warren-postgres:production
+    pull_policy: never
     mem_limit: 512m
     shm_size: 128m
-    # A backup fails if the write-ahead log from its start is gone at its end.
-    command: [postgres, -c, "listen_addresses=*", -c, max_connections=150, -c, wal_keep_size=512MB]
+    # A backup to a folder fails if the write-ahead log from its start is gone at its end.
+    command:
+      [postgres, -c, "listen_addresses=*", -c, max_connections=150, -c, wal_keep_size=512MB, -c, archive_mode=on]
+    # As process 1, PostgreSQL would take the failure of an orphaned upload for a crash, and restart.
+    init: true
     stop_grace_period: 60s
     volumes:
       - database:/var/lib/postgresql/data
+      - socket:/var/run/postgresql
+      - destination:/var/lib/warren-backup
     healthcheck:
       <<: *health
       test: [CMD, pg_isready, -h, 127.0.0.1, -U, postgres]
+
+  # Makes the daily backups, saves the settings, and watches that the log reaches the destination.
+  backup:
+    <<: *server
+    image: warren-backup:production
+    pull_policy: never
+    command: [serve]
+    init: true
+    mem_limit: 160m
+    # A full backup must not slow down the orders.
+    cpu_shares: 256
+    depends_on:
+      postgres: { condition: service_healthy }
+    volumes: &backup-volumes
+      - database:/var/lib/postgresql/data
+      - socket:/var/run/postgresql
+      - destination:/var/lib/warren-backup
+      - passwords:/secrets
+      - ../../production:/production:ro,z
+      - ../../production/generated/metrics:/metrics:z
+
+  # Applies the backup's settings at each start, and does the steps of a restore.
+  backup-job:
+    <<: *job
+    image: warren-backup:production
+    profiles: [jobs]
+    init: true
+    mem_limit: 1g
+    volumes: *backup-volumes
 
   # These two run at every start, so that a service can be added to existing volumes.
   databases:
     <<: *job
     image: *postgres
-    pull_policy: missing
     entrypoint:
       - sh
       - -c
@@ -170,7 +203,7 @@ services:
       <<: *health
       test: [CMD, wget, -q, -O, /dev/null, "http://127.0.0.1:9093/-/ready"]
 
-  # Reports the free space of the server's disks, and the time of the last backup.
+  # Reports the free space of the server's disks, and the age of the backups.
   node-exporter:
     <<: *server
     image: prom/node-exporter:v1.9.1
@@ -195,7 +228,6 @@ services:
     network_mode: none
     environment: { LC_ALL: C.UTF-8 }
     entrypoint: [java, -XX:TieredStopAtLevel=1, -cp, app.jar, dev.warren.system.production.Configure]
-    command: [/production, /secrets, /app/compose.yaml]
     volumes:
       - passwords:/secrets
       - ../../production:/production:ro,z
@@ -212,6 +244,7 @@ services:
       - passwords:/secrets:ro
       - ../../production/services:/production/services:ro,z
       - ../../production/files/tools:/files:ro,z
+      - ../../production/files/payment-service:/payment-service:ro,z
       - ../../production/live-settings:/app/deploy/docker/settings:z
 
 volumes:
@@ -219,5 +252,7 @@ volumes:
   broker:
   certificates:
   database:
+  destination:
   metrics:
   passwords:
+  socket:

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.junit.jupiter.api.Assumptions;
@@ -27,6 +28,13 @@ public enum TestTool {
     },
     NGINX(List.of("nginx"), "nginx-light"),
     PGBOUNCER(List.of("pgbouncer"), "pgbouncer", "postgresql-client"),
+    /** With a server of the same release, because it cannot back up a PostgreSQL that is newer than itself. */
+    PGBACKREST(List.of("pgbackrest"), "pgbackrest", "postgresql") {
+        @Override
+        public Optional<Path> find() {
+            return super.find().filter(found -> debianPostgres().isPresent());
+        }
+    },
     POSTFIX(List.of("postfix"), "postfix", "sasl2-bin", "libsasl2-modules") {
         /** Only with that which makes the logins of its clients. */
         @Override
@@ -81,6 +89,14 @@ public enum TestTool {
     /** For a test, which is left out when it is not there. */
     public Path orLeaveOut() {
         return find().orElseGet(() -> Assumptions.abort(howToGet()));
+    }
+
+    /** Returns the folder with the programs of Debian's PostgreSQL server. */
+    public static Optional<Path> debianPostgres() {
+        return IntStream.rangeClosed(13, 30)
+                .mapToObj(version -> Path.of("/usr/lib/postgresql/%s/bin".formatted(version)))
+                .filter(folder -> Files.isExecutable(folder.resolve("postgres")))
+                .findFirst();
     }
 
     private static Optional<Path> search(List<String> names) {

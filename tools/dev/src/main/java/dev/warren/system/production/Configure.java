@@ -20,17 +20,25 @@ public final class Configure {
 
     private Configure() {}
 
-    /** @param arguments the operator's folder, the folder of passwords, and the tracked Compose file */
+    /** @param arguments the operator's folder, the folder of passwords, the tracked Compose file, and maybe "drill" */
     public static void main(String[] arguments) throws IOException {
         try {
-            String text = composeFile(
-                    Path.of(arguments[0]), Path.of(arguments[1]), Path.of(arguments[2]), System.err::println);
+            Path folder = Path.of(arguments[0]);
+            Path secrets = Path.of(arguments[1]);
+            String text = arguments.length > 3
+                    ? drillFile(folder, secrets)
+                    : composeFile(folder, secrets, Path.of(arguments[2]), System.err::println);
             System.out.write(text.getBytes(StandardCharsets.UTF_8));
             System.out.flush();
         } catch (LocalException refused) {
             System.err.println(refused.getMessage());
             System.exit(1);
         }
+    }
+
+    /** The settings are not checked, because those of an older release may need upgrade steps before going live. */
+    static String drillFile(Path folder, Path secrets) throws IOException {
+        return GeneratedCompose.ofDrill(SettingsFile.read(folder.resolve("settings.conf")), new Passwords(secrets));
     }
 
     /** @throws LocalException {@code SETTINGS_INVALID}, or the refusal of an added service's description */

@@ -13,7 +13,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
@@ -34,6 +36,10 @@ record GeneratedCompose(
         Monitoring monitoring) {
 
     private static final ObjectMapper YAML = new YAMLMapper().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS);
+    private static final Pattern OF_THE_PROVIDER = Pattern.compile("PAYMENTS_(PROVIDER|STRIPE_(?!WEBHOOK_).*)");
+
+    /** They load no client of a payment provider, and no page. */
+    private static final Set<String> SMALL = Set.of("user-service", "notification-service");
 
     String text() throws IOException {
         SettingsFile settings = variables.settings();
@@ -55,13 +61,35 @@ record GeneratedCompose(
         containers.put("prometheus", with(Map.of("CONFIGURATION", YAML.writeValueAsString(monitoring.prometheus()))));
         containers.put(
                 "alertmanager", with(Map.of("CONFIGURATION", YAML.writeValueAsString(monitoring.alertmanager()))));
-        var ofTools = new TreeMap<>(settings.general());
-        ofTools.keySet().retainAll(OperatorClient.SETTINGS);
+        containers.put("tools", with(ofTools(settings, passwords)));
+        return text(containers);
+    }
+
+    /** Returns a file without any service, so that not even {@code docker compose up} can charge or notify a customer. */
+    static String ofDrill(SettingsFile settings, Passwords passwords) throws IOException {
+        Map<String, String> ofTools = ofTools(settings, passwords);
+        ofTools.put("WARREN_TOOLS_DRILL", "true");
+        return text(Map.of("tools", with(ofTools)));
+    }
+
+    private static Map<String, String> ofTools(SettingsFile settings, Passwords passwords) {
+        var variables = new TreeMap<>(settings.general());
+        variables.putAll(settings.onlyFor(Service.PAYMENT.label()));
+        // The commands check and reconcile compare the payments with the provider's.
+        variables
+                .keySet()
+                .removeIf(name -> !OperatorClient.SETTINGS.contains(name)
+                        && !OF_THE_PROVIDER.matcher(name).matches());
+        variables.replaceAll(
+                (name, value) -> name.endsWith("_FILE") ? value.replaceFirst("^/files/", "/payment-service/") : value);
         if (!settings.has(OperatorClient.TOKEN_URL)) {
-            ofTools.put("EDGE_SECURITY_SECRET", passwords.signingSecret(settings));
+            variables.put("EDGE_SECURITY_SECRET", passwords.signingSecret(settings));
         }
-        ofTools.put("LC_ALL", "C.UTF-8");
-        containers.put("tools", with(ofTools));
+        variables.put("LC_ALL", "C.UTF-8");
+        return variables;
+    }
+
+    private static String text(Map<String, Object> containers) throws IOException {
         return "# Generated from %s. It contains secrets, and every start replaces it.\n".formatted(SettingsFile.NAME)
                 + YAML.writeValueAsString(Map.of("services", containers));
     }
@@ -74,9 +102,11 @@ record GeneratedCompose(
         // A service reads its files at startup, and Compose replaces a container when a label changes.
         entry.put("labels", Map.of("dev.warren.files", checksum(files.resolve(name))));
         var volumes = new ArrayList<>(List.of("../../production/files/%s:/files:ro,z".formatted(name)));
+        if (service.isGuest() || SMALL.contains(name)) {
+            entry.put("mem_limit", "448m");
+        }
         if (service.isGuest()) {
             entry.put("image", "warren-added-%s:production".formatted(name));
-            entry.put("mem_limit", "448m");
             // Its image has its own.
             entry.remove("healthcheck");
         } else {

@@ -2,6 +2,8 @@ package dev.warren.system.production;
 
 import dev.warren.local.LocalException;
 import dev.warren.system.text.TextFile;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The operator's settings: lines of {@code NAME=value} or {@code SERVICE.NAME=value}. Unlike Compose's env files, it has
@@ -57,6 +60,23 @@ record SettingsFile(Map<String, String> values, Set<String> written) {
         });
         refuseIfAny(problems);
         return new SettingsFile(values, firstLines.keySet());
+    }
+
+    /** Gives the file the other settings' values for all names with this prefix. Its other lines and comments stay. */
+    static void replaceAll(String prefix, Path file, SettingsFile other) throws IOException {
+        List<String> wanted = other.lines(prefix);
+        if (!read(file).lines(prefix).equals(wanted)) {
+            Stream<String> kept = new TextFile(file).read().lines().filter(it -> !it.startsWith(prefix));
+            Files.write(file, Stream.concat(kept, wanted.stream()).toList());
+        }
+    }
+
+    private List<String> lines(String prefix) {
+        return values.keySet().stream()
+                .filter(name -> name.startsWith(prefix))
+                .sorted()
+                .map(name -> name + "=" + get(name))
+                .toList();
     }
 
     static void refuseIfAny(List<String> problems) {

@@ -74,6 +74,7 @@ final class SettingsRules {
         rules.checkMail();
         rules.checkAlerts();
         rules.checkTokens();
+        rules.problems.addAll(new BackupSettings(settings).problems());
         SettingsFile.refuseIfAny(rules.problems);
     }
 
@@ -93,6 +94,7 @@ final class SettingsRules {
             } else if (PER_SERVICE.contains(name)) {
                 problems.add("%s needs the name of its service, as in stock.%1$s.".formatted(name));
             } else if (!GENERAL.contains(name)
+                    && !BackupSettings.NAMES.contains(name)
                     && Service.ALL.stream().noneMatch(it -> ServiceVariables.reads(it, name))) {
                 problems.add(
                         ("%s is not a setting of the shop. Check its spelling in the example, or write SERVICE.%1$s"

@@ -38,6 +38,7 @@ final class ErrorCodes {
             "warren",
             "deploy/docker/backup",
             "deploy/docker/refuse-downgrade",
+            "deploy/docker/restore",
             "deploy/production/Caddyfile",
             "deploy/production/shop",
             "tools/build-release",

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.warren.system.launcher.Service;
 import io.micronaut.context.env.PropertySource;
 import io.micronaut.context.env.PropertySourcePropertyResolver;
@@ -48,13 +49,15 @@ class ConfigureTest {
                         "SHOP_DOMAIN is not set",
                         "PAYMENTS_PROVIDER is not set",
                         "NOTIFICATIONS_SMTP_HOST is not set",
-                        "SHOP_ALERT_EMAIL is not set");
+                        "SHOP_ALERT_EMAIL is not set",
+                        "SHOP_BACKUP_TO is not set");
     }
 
     @Test
     void the_example_has_only_settings_that_exist_and_all_of_the_deployments_own() throws IOException {
         var own = new HashSet<>(SettingsRules.GENERAL);
         own.addAll(SettingsRules.PER_SERVICE);
+        own.addAll(BackupSettings.NAMES);
         var existing = new HashSet<>(own);
         existing.addAll(documentedVariables("configuration.md"));
 
@@ -83,7 +86,7 @@ class ConfigureTest {
             NOTIFICATIONS_SMTP_PORT=587 # submission   | NOTIFICATIONS_SMTP_PORT must be a port
             NOTIFICATIONS_FROM=                        | NOTIFICATIONS_FROM is not set
             NOTIFICATIONS_SMTP_TLS=implicit            | on port 465
-            export ORDERS_APPROVALS=stock              | Line 9 is not a setting
+            export ORDERS_APPROVALS=stock              | Line 10 is not a setting
             ORDER_APPROVALS=stock                      | ORDER_APPROVALS is not a setting of the shop
             ORDERS_APROVALS=stock                      | one letter from ORDERS_APPROVALS
             order-service.ORDER_APPROVALS=stock        | one letter from ORDERS_APPROVALS
@@ -125,7 +128,7 @@ class ConfigureTest {
     void a_refusal_shows_no_secret() {
         assertThatThrownBy(() -> folder.configure(
                         REQUIRED + "PAYMENTS_STRIPE_KEY=hunter2\nPAYMENTS_STRIPE_KEY=hunter2\npassword: hunter2"))
-                .hasMessageContainingAll("on line 9 and again on line 10", "Line 11")
+                .hasMessageContainingAll("on line 10 and again on line 11", "Line 12")
                 .hasMessageNotContaining("hunter2");
     }
 
@@ -150,7 +153,7 @@ class ConfigureTest {
                 stock.SUPPLIER_KEY=of-the-supplier
                 """);
 
-        assertThat(having("of-stripe", containers)).containsExactly("payment-service");
+        assertThat(having("of-stripe", containers)).containsExactly("payment-service", "tools");
         assertThat(having("of-the-mail-server", containers)).containsExactly("alertmanager", "notification-service");
         assertThat(having("of-the-collector", containers)).isEqualTo(SHOP);
         assertThat(having("of-the-supplier", containers)).containsExactly("stock");
@@ -165,7 +168,21 @@ class ConfigureTest {
             }
         }
         assertThat(having("passwords:", containers)).isEmpty();
-        assertThat(having("\"PAYMENTS_PROVIDER\"", containers)).containsExactly("order-service", "payment-service");
+        assertThat(having("\"PAYMENTS_PROVIDER\"", containers))
+                .containsExactly("order-service", "payment-service", "tools");
+    }
+
+    @Test
+    void a_drill_has_no_service_and_takes_the_settings_of_an_older_release() throws IOException {
+        Files.writeString(folder.settings(), "PAYMENTS_PROVIDER=stripe\nPAYMENTS_STRIPE_KEY=of-stripe");
+
+        JsonNode containers = new YAMLMapper()
+                .readTree(Configure.drillFile(
+                        folder.settings().getParent(), folder.root().resolve("secrets")))
+                .get("services");
+
+        assertThat(containers.fieldNames()).toIterable().containsExactly("tools");
+        assertThat(containers.toString()).contains("WARREN_TOOLS_DRILL", "of-stripe");
     }
 
     @Test

@@ -23,6 +23,7 @@ record OperatorFolder(Path root, List<String> warnings) {
             NOTIFICATIONS_FROM=Shop <shop@example.com>
             SHOP_ALERT_EMAIL=operations@example.com
             ORDERS_APPROVALS=stock
+            SHOP_BACKUP_TO=none
             """;
 
     static final String ISSUER = """

@@ -49,18 +49,19 @@ class ProductionFilesIT {
         assertThat(unattended).isLessThanOrEqualTo(4L << 30);
         assertThat(containers.propertyStream().filter(it -> !it.getValue().has("restart")))
                 .map(Map.Entry::getKey)
-                .containsExactlyInAnyOrder("configure", "databases", "setup", "tools");
+                .containsExactlyInAnyOrder("backup-job", "configure", "databases", "setup", "tools");
     }
 
     @Test
-    void every_mounted_file_exists_and_only_one_off_containers_mount_the_passwords() throws IOException {
+    void every_mounted_file_exists_and_only_one_off_containers_and_the_backup_mount_the_passwords() throws IOException {
         for (JsonNode container : containers(REQUIRED)) {
             for (JsonNode mount : container.path("volumes")) {
                 Path source = Path.of(mount.get("source").asText());
                 if (source.startsWith(DEPLOYMENT.getParent())) {
                     assertThat(source).isRegularFile();
                 }
-                assertThat(source.equals(Path.of("passwords")) && container.has("restart"))
+                boolean isBackup = container.get("image").asText().startsWith("warren-backup:");
+                assertThat(source.equals(Path.of("passwords")) && container.has("restart") && !isBackup)
                         .as("%s mounts the passwords", container.get("image"))
                         .isFalse();
             }
@@ -106,10 +107,11 @@ class ProductionFilesIT {
     void the_official_images_follow_a_series_and_the_broker_may_open_many_files() throws IOException {
         JsonNode containers = containers(REQUIRED);
 
-        for (String name : List.of("caddy", "postgres", "rabbitmq")) {
+        for (String name : List.of("caddy", "rabbitmq")) {
             assertThat(containers.get(name).get("image").asText())
                     .matches("\\w+:(\\d+(-[a-z]+)?|\\d+\\.\\d+-management)");
         }
+        assertThat(DEPLOYMENT.resolve("database.Dockerfile")).content().containsPattern("FROM postgres:\\d+-[a-z]+ ");
         assertThat(containers.at("/rabbitmq/ulimits/nofile").asInt()).isGreaterThanOrEqualTo(50_000);
     }
 

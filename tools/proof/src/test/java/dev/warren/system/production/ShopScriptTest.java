@@ -25,7 +25,7 @@ class ShopScriptTest {
             case "$*" in
               *"$FAILING"*) exit 1 ;;
               "volume inspect"*) test -e "$(dirname "$0")/volumes" ;;
-              *"select id from orders"*) echo order-1 ;;
+              *"backup-job restore"*) cat "$(dirname "$0")/saved.tar.gz" ;;
               *) echo data ;;
             esac
             """;
@@ -82,32 +82,53 @@ class ShopScriptTest {
     }
 
     @Test
-    void only_a_backup_whose_copy_succeeds_is_reported_to_prometheus() throws IOException {
-        Path metric = checkout.resolve("production/generated/metrics/backup.prom");
+    void a_refused_destination_replaces_no_service() throws IOException {
+        assertThat(shop("backup-job start", "up").succeeded()).isFalse();
 
-        assertThat(shop("nothing", "backup", "--to", folder + "/a", "--copy", "false")
-                        .succeeded())
-                .isFalse();
-        backup();
-        assertThat(metric).doesNotExist();
-        assertThat(shop("nothing", "backup", "--to", folder + "/b", "--copy", "true")
-                        .succeeded())
-                .isTrue();
-        assertThat(metric).content().matches("warren_backup_timestamp_seconds \\d+\n");
+        assertThat(calls()).doesNotContain("--remove-orphans");
     }
 
     @Test
-    void a_restore_brings_back_linked_settings_and_dismisses_the_gaps_before_the_start() throws IOException {
+    void a_restore_brings_back_linked_settings_and_starts_no_service_until_it_goes_live() throws IOException {
         Path elsewhere = Files.writeString(folder.resolve("settings"), "SHOP_DOMAIN=backed.up");
         Files.delete(checkout.resolve("production/settings.conf"));
         Files.createSymbolicLink(checkout.resolve("production/settings.conf"), elsewhere);
         String backup = backup();
         Files.delete(elsewhere);
 
-        assertThat(shop("nothing", "restore", backup).tail()).endsWith("The shop is running.");
+        assertThat(shop("nothing", "restore", backup).tail()).contains("The drill is complete");
 
         assertThat(checkout.resolve("production/settings.conf")).hasContent("SHOP_DOMAIN=backed.up");
-        assertThat(calls()).containsSubsequence("ignored_until", START, "ResendWaitingOrders");
+        assertThat(calls()).contains("compose.yaml drill", "tools reconcile").doesNotContain(START, "after-restore");
+        assertThat(shop("nothing", "up").tail()).contains("NOT_LIVE");
+        assertThat(shop("nothing", "go-live").tail()).contains("The shop is running");
+        assertThat(calls())
+                .containsSubsequence("backup-job approve", "after-restore", "backup-job go-live", START, "reconcile");
+        assertThat(shop("nothing", "go-live").tail()).contains("ALREADY_LIVE");
+    }
+
+    @Test
+    void one_command_restores_the_continuous_backup_and_goes_live() throws IOException {
+        Files.copy(Path.of(backup(), "settings.tar.gz"), folder.resolve("saved.tar.gz"));
+
+        assertThat(shop("nothing", "restore", "--to", "2027-01-05T10:00Z", "--live")
+                        .tail())
+                .contains("The shop is running");
+
+        assertThat(calls()).containsSubsequence("backup-job restore 2027-01-05T10:00Z", "after-restore", START);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"backup-job approve", "after-restore", "backup-job go-live"})
+    void a_drill_that_fails_to_go_live_stays_a_drill(String step) throws IOException {
+        shop("nothing", "restore", backup());
+        Path generated = Files.writeString(checkout.resolve("production/generated/compose.yaml"), "no service");
+
+        assertThat(shop(step, "go-live").succeeded()).isFalse();
+
+        assertThat(calls()).doesNotContain(START);
+        assertThat(generated).hasContent("no service");
+        assertThat(shop("nothing", "up").tail()).contains("NOT_LIVE");
     }
 
     @Test
@@ -116,28 +137,23 @@ class ShopScriptTest {
         Files.createFile(folder.resolve("volumes"));
 
         assertThat(shop("nothing", "restore", backup).tail()).contains("DATA_EXISTS");
-        assertThat(calls()).doesNotContain("compose run");
+        assertThat(calls()).doesNotContain("compose run", "volume rm");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"--target system", "PGDATA", "select datname", "to_regclass", "ignored_until"})
-    void a_shop_whose_data_is_half_restored_is_neither_started_nor_backed_up(String step) throws IOException {
+    @ValueSource(strings = {"PGDATA", "backup-job adopt", "compose.yaml drill"})
+    void a_failed_restore_deletes_its_half_of_the_data(String step) throws IOException {
         assertThat(shop(step, "restore", backup()).succeeded()).isFalse();
 
-        assertThat(shop("nothing", "up").tail()).contains("RESTORE_INCOMPLETE");
-        assertThat(shop("nothing", "backup").tail()).contains("RESTORE_INCOMPLETE");
+        assertThat(calls()).containsSubsequence(step, "volume rm -f warren-production_database\n");
     }
 
     @Test
-    void an_old_backup_stops_before_any_charge_and_the_next_start_completes_the_restore() throws IOException {
-        String backup = backup();
-        Files.writeString(Path.of(backup, "warren.time"), "2020-01-01T03:00:00Z\n");
+    void a_shop_whose_restore_was_killed_is_neither_started_nor_backed_up() throws IOException {
+        Files.createFile(checkout.resolve("production/generated/restore-is-unpacking"));
 
-        assertThat(shop("nothing", "restore", backup).tail()).contains("BACKUP_OLD", "order-1");
-        assertThat(calls()).doesNotContain(START);
-        assertThat(shop("nothing", "compose", "ps").tail()).contains("a restore is unfinished");
-        assertThat(shop("nothing", "up").tail()).contains("The restore is complete");
-        assertThat(shop("nothing", "up").tail()).doesNotContain("restore");
+        assertThat(shop("nothing", "up").tail()).contains("RESTORE_INCOMPLETE");
+        assertThat(shop("nothing", "backup").tail()).contains("RESTORE_INCOMPLETE");
     }
 
     @Test

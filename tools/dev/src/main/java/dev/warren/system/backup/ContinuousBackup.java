@@ -1,0 +1,234 @@
+package dev.warren.system.backup;
+
+import dev.warren.local.Folders;
+import dev.warren.local.LocalException;
+import dev.warren.system.backup.Series.Backup;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps a running database backed up. {@link #maintain} and {@link #watch} may run at the same time, each in one thread. */
+public final class ContinuousBackup {
+
+    private static final Duration FULL_BACKUP_INTERVAL = Duration.ofDays(1);
+    private static final DateTimeFormatter SERIES_NAME =
+            DateTimeFormatter.ofPattern("'shop-'uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
+    private static final String FULL_METRIC = "backup";
+    private static final String LOG_METRIC = "backup_log";
+
+    private final Server server;
+    private final Cluster cluster;
+    private final Clock clock;
+    private final Consumer<String> out;
+    private volatile @Nullable LogWatch log;
+
+    public ContinuousBackup(Server server, Clock clock, Consumer<String> out) {
+        this.server = server;
+        this.cluster = server.cluster();
+        this.clock = clock;
+        this.out = out;
+    }
+
+    /** Stops backing up. The backups at the earlier destination stay. */
+    public void disable() throws IOException {
+        ArchiveCommand.discardLog(cluster);
+        maintain();
+    }
+
+    /**
+     * Backs up to this destination from now on, and returns when it has a verified full backup. An outage of the
+     * destination that is already in effect is only reported, because it must not keep the shop from starting.
+     *
+     * @throws LocalException if the destination cannot be used; the earlier one then stays in effect
+     */
+    public void enable(Destination destination) throws IOException {
+        Optional<ArchiveCommand> before = ArchiveCommand.of(cluster);
+        if (before.isEmpty()) {
+            ArchiveCommand.discardLog(cluster);
+        }
+        PgBackRest pgBackRest = PgBackRest.of(destination, server.configurations());
+        boolean isInEffect =
+                before.filter(it -> it.pgBackRest().equals(pgBackRest)).isPresent();
+        List<Series> all;
+        try {
+            all = pgBackRest.series();
+        } catch (LocalException e) {
+            if (!isInEffect || !e.code().equals(PgBackRest.UNREACHABLE)) {
+                throw e;
+            }
+            out.accept("The shop starts, but is not backed up until this is fixed. " + e.getMessage());
+            return;
+        }
+        var command = new ArchiveCommand(
+                pgBackRest, before.map(ArchiveCommand::series).orElseGet(() -> SERIES_NAME.format(clock.instant())));
+        requireOwn(all, command);
+        server.folders().save(cluster);
+        if (isInEffect && own(all, command).flatMap(Series::newestVerified).isPresent()) {
+            return;
+        }
+        try (FileChannel ignored = lock()) {
+            pgBackRest.run(command.series(), cluster, "stanza-create");
+            command.apply(cluster);
+            deleteOtherConfigurations(pgBackRest);
+            maintain(command);
+        }
+        watch();
+    }
+
+    /** Makes a full backup if the last is a day old or the log since then has a gap, and deletes what has expired. */
+    public void maintain() throws IOException {
+        try (FileChannel ignored = lock()) {
+            Optional<ArchiveCommand> command = ArchiveCommand.of(cluster);
+            if (command.isPresent()) {
+                maintain(command.get());
+            } else {
+                log = null;
+                // The operator has chosen to have no destination, so a backup is never late.
+                report(FULL_METRIC, "+Inf");
+                report(LOG_METRIC, "+Inf");
+            }
+        }
+    }
+
+    private void maintain(ArchiveCommand command) throws IOException {
+        PgBackRest pgBackRest = command.pgBackRest();
+        List<Series> all = pgBackRest.series();
+        Optional<String> reason = reasonForFullBackup(all, command);
+        if (reason.isPresent()) {
+            out.accept("Making a full backup, because %s …".formatted(reason.get()));
+            pgBackRest.run(command.series(), cluster, "stanza-create");
+            pgBackRest.backUp(command.series(), cluster);
+            // A restore to a stated time needs a commit after that time.
+            cluster.sql("select pg_current_xact_id()", "select pg_switch_wal()");
+            all = pgBackRest.series();
+            follow(all, command);
+            out.accept("The full backup is complete and verified.");
+        }
+        deleteExpiredSeries(all, pgBackRest);
+    }
+
+    private Optional<String> reasonForFullBackup(List<Series> all, ArchiveCommand command) throws IOException {
+        Optional<Backup> newest = follow(all, command);
+        LogWatch watched = log;
+        if (newest.isEmpty() || watched == null) {
+            return Optional.of("the destination has none of this shop as it is now");
+        } else if (newest.get().completed().plus(FULL_BACKUP_INTERVAL).isBefore(clock.instant())) {
+            return Optional.of("the last one is a day old");
+        }
+        return watched.sentUntil(cluster).isEmpty()
+                ? Optional.of("a part of the log has not reached the destination")
+                : Optional.empty();
+    }
+
+    /** Watches the log from the newest verified backup on, and returns that backup. */
+    private Optional<Backup> follow(List<Series> all, ArchiveCommand command) throws IOException {
+        requireOwn(all, command);
+        Optional<Series> series = own(all, command);
+        Optional<Backup> newest = series.flatMap(Series::newestVerified);
+        LogWatch watched = log;
+        if (newest.isEmpty()) {
+            log = null;
+            // Replaces what a shop without a destination has reported.
+            report(LOG_METRIC, "0");
+        } else {
+            if (watched == null || !watched.follows(command, newest.get())) {
+                log = new LogWatch(command, series.orElseThrow(), newest.get());
+            }
+            report(FULL_METRIC, String.valueOf(newest.get().completed().getEpochSecond()));
+        }
+        return newest;
+    }
+
+    /** Saves the changed settings, and reports to Prometheus up to when the destination has everything. */
+    public void watch() throws IOException {
+        Optional<ArchiveCommand> command = ArchiveCommand.of(cluster);
+        if (command.isEmpty()) {
+            return;
+        }
+        server.folders().save(cluster);
+        // Even an idle shop then sends log, by which a restored copy knows that this one still runs.
+        cluster.sql("select pg_current_xact_id()");
+        LogWatch watched = log;
+        if (watched == null || !watched.command().equals(command.get())) {
+            follow(command.get().pgBackRest().series(), command.get());
+            watched = log;
+        }
+        Instant sent = Optional.ofNullable(watched)
+                .flatMap(it -> it.sentUntil(cluster))
+                .orElseThrow(() -> new LocalException(
+                        "BACKUP_FAILED", "the destination lacks a part of the data. A full backup will follow."));
+        report(LOG_METRIC, String.valueOf(sent.getEpochSecond()));
+    }
+
+    private void requireOwn(List<Series> all, ArchiveCommand command) {
+        String systemId = cluster.sql("select system_identifier from pg_control_system()");
+        if (all.stream().anyMatch(it -> !it.systemId().equals(systemId))) {
+            throw new LocalException(
+                    "DESTINATION_IN_USE",
+                    "the destination has the backups of another database. To bring that shop back, run"
+                            + " deploy/production/shop restore. For a new shop, choose another folder in SHOP_BACKUP_TO.");
+        }
+        if (all.stream().anyMatch(it -> it.name().compareTo(command.series()) > 0)) {
+            log = null;
+            throw new LocalException(
+                    "SHOP_REPLACED",
+                    ("a restored copy of this shop has gone live (%s), and two copies would both charge and notify"
+                                    + " customers. Stop this one with deploy/production/shop compose down. To use this one"
+                                    + " instead, stop the copy, and choose another folder in SHOP_BACKUP_TO.")
+                            .formatted(all.getFirst().name()));
+        }
+    }
+
+    /** pgBackRest expires backups only within a series. An older series goes once this one covers the whole retention. */
+    private void deleteExpiredSeries(List<Series> all, PgBackRest pgBackRest) throws IOException {
+        Instant expiry = clock.instant().minus(pgBackRest.retention());
+        boolean isCovered = false;
+        for (Series series : all) {
+            if (isCovered) {
+                pgBackRest.delete(series.name(), cluster);
+            }
+            isCovered |= series.backups().stream()
+                    .anyMatch(it -> it.isVerified() && it.completed().isBefore(expiry));
+        }
+    }
+
+    private static Optional<Series> own(List<Series> all, ArchiveCommand command) {
+        return all.stream().filter(it -> it.name().equals(command.series())).findFirst();
+    }
+
+    private void deleteOtherConfigurations(PgBackRest inEffect) throws IOException {
+        try (Stream<Path> folders = Files.list(server.configurations())) {
+            folders.filter(it -> Files.exists(it.resolve(PgBackRest.CONFIGURATION)) && !it.equals(inEffect.folder()))
+                    .forEach(Folders::delete);
+        }
+    }
+
+    /** The start of the shop and the container that makes the daily backups take turns. */
+    private FileChannel lock() throws IOException {
+        var file = FileChannel.open(
+                server.configurations().resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        file.lock();
+        return file;
+    }
+
+    private void report(String metric, String value) throws IOException {
+        Path draft = Files.createTempFile(server.metrics(), metric, ".new");
+        Files.writeString(draft, "warren_%s_timestamp_seconds %s\n".formatted(metric, value));
+        Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-r--r--"));
+        Files.move(draft, draft.resolveSibling(metric + ".prom"), StandardCopyOption.ATOMIC_MOVE);
+    }
+}

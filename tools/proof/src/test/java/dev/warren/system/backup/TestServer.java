@@ -1,0 +1,88 @@
+package dev.warren.system.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.warren.local.Await;
+import dev.warren.local.Command;
+import dev.warren.local.Command.Outcome;
+import dev.warren.local.TestTool;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The folders of one server, and its PostgreSQL, which is Debian's. */
+record TestServer(Server server) {
+
+    static TestServer emptyIn(Path root) throws IOException {
+        var cluster =
+                new Cluster(TestTool.debianPostgres().orElseThrow(), folder(root, "data"), folder(root, "socket"));
+        var folders = new SavedFolders(folder(root, "production"), folder(root, "secrets"));
+        return new TestServer(new Server(cluster, folders, folder(root, "configurations"), folder(root, "metrics")));
+    }
+
+    private static Path folder(Path root, String name) throws IOException {
+        Path folder = Files.createDirectories(root.resolve(name));
+        Cluster.giveToOwner(root);
+        return Cluster.giveToOwner(folder);
+    }
+
+    Cluster cluster() {
+        return server.cluster();
+    }
+
+    void create() {
+        run("initdb", "-U", "postgres", "--no-sync", "--auth=trust");
+        start();
+        cluster().sql("create database orders");
+        cluster().sqlIn("orders", "create table orders (id text)");
+    }
+
+    void start() {
+        String options = "-c listen_addresses= -c fsync=off -c archive_mode=on -k "
+                + cluster().socket();
+        run("pg_ctl", "start", "-t", "600", "-o", options, "-l", cluster().socket() + "/log");
+    }
+
+    /** Stops it as a power cut does. */
+    void crash() {
+        if (Files.exists(cluster().data().resolve("postmaster.pid"))) {
+            run("pg_ctl", "stop", "-t", "600", "-m", "immediate");
+        }
+    }
+
+    private void run(String program, String... arguments) {
+        List<String> words = Stream.concat(Stream.of(cluster().program(program)), Stream.of(arguments))
+                .toList();
+        Map<String, String> environment = Map.of("PGDATA", cluster().data().toString(), "PGPORT", "5432");
+        Outcome outcome = new Command(Cluster.asOwner(words), environment).run();
+        assertThat(outcome.succeeded()).as(outcome.tail()).isTrue();
+    }
+
+    /** Stores the order, and ends the file of the log, as the timeout would. */
+    void place(String order) {
+        cluster().sqlIn("orders", "insert into orders values ('%s')".formatted(order), "select pg_switch_wal()");
+    }
+
+    void awaitUnsentFiles(int most) {
+        String unsent = "select count(*) from pg_ls_archive_statusdir() where name like '%.ready'";
+        assertThat(Await.until(Await.LIMIT, () -> Integer.parseInt(cluster().sql(unsent)) <= most))
+                .isTrue();
+    }
+
+    List<String> orders() {
+        return cluster()
+                .sqlIn("orders", "select id from orders order by id")
+                .lines()
+                .toList();
+    }
+
+    Instant logMetric() throws IOException {
+        String line = Files.readString(server.metrics().resolve("backup_log.prom"));
+        return Instant.ofEpochSecond(Long.parseLong(
+                line.replace("warren_backup_log_timestamp_seconds ", "").strip()));
+    }
+}
