@@ -55,6 +55,8 @@ const REASONS = {
   REFUND_REFUSED: "a refund failed",
   CAPTURE_UNKNOWN: "it is unknown whether the customer was charged",
   REFUND_UNKNOWN: "it is unknown whether the refund succeeded",
+  EARLIER_PAYMENT_RETURNED: "an earlier payment was refunded or disputed",
+  EARLIER_PAYMENT_MISMATCH: "an earlier payment does not match the order",
   NO_ADDRESS: "the customer has no known email address",
   ERASED_USER: "the customer's personal data was erased",
   REFUSED_BY_MAIL_SERVER: "the mail server refused the email",

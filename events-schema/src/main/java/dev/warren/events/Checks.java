@@ -21,6 +21,7 @@ final class Checks {
     /** Not the list: countries come and go, rules of a version do not. */
     private static final Pattern COUNTRY = Pattern.compile("[A-Z]{2}");
 
+    private static final Pattern SHA_256 = Pattern.compile("[0-9a-f]{64}");
     private static final Pattern URL = Pattern.compile("[!-~]{1,2000}");
 
     private static final Pattern IDENTIFIER = Pattern.compile(ApprovalEvent.NAME);
@@ -87,6 +88,13 @@ final class Checks {
     static void returnUrl(@Nullable String url) {
         if (url != null && !URL.matcher(url).matches()) {
             throw new InvalidFieldException("returnUrl", "must be 1 to 2000 ASCII characters without spaces");
+        }
+    }
+
+    static void checkoutHash(@Nullable String hash) {
+        if (hash != null && !SHA_256.matcher(hash).matches()) {
+            throw new InvalidFieldException(
+                    "checkoutHash", "must be 64 lowercase hexadecimal digits but was " + shown(hash));
         }
     }
 

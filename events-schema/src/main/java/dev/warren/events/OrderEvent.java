@@ -78,6 +78,8 @@ public sealed interface OrderEvent extends Event {
      * @param paymentMethod the payment provider's token for the payment method, in lowercase
      * @param exactToken the token in its original case, or null if it has no uppercase letters
      * @param returnUrl the page to which the customer returns after authenticating, or null for the shop's default
+     * @param checkoutHash a SHA-256 hash of the user and the order's idempotency key, or null if it has no key. An order
+     *     that is placed again after a restore lost it has the same hash
      */
     record PaymentRequested(
             OrderId orderId,
@@ -85,7 +87,8 @@ public sealed interface OrderEvent extends Event {
             Money amount,
             String paymentMethod,
             @Nullable String exactToken,
-            @Nullable String returnUrl)
+            @Nullable String returnUrl,
+            @Nullable String checkoutHash)
             implements OrderEvent {
         public PaymentRequested {
             Checks.present("orderId", orderId);
@@ -94,6 +97,17 @@ public sealed interface OrderEvent extends Event {
             Checks.paymentMethod("paymentMethod", paymentMethod);
             Checks.exactToken(exactToken, paymentMethod);
             Checks.returnUrl(returnUrl);
+            Checks.checkoutHash(checkoutHash);
+        }
+
+        public PaymentRequested(
+                OrderId orderId,
+                UserId userId,
+                Money amount,
+                String paymentMethod,
+                @Nullable String exactToken,
+                @Nullable String returnUrl) {
+            this(orderId, userId, amount, paymentMethod, exactToken, returnUrl, null);
         }
 
         public PaymentRequested(

@@ -13,6 +13,7 @@ import dev.warren.messaging.Messaging;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.requests.Answer;
 import dev.warren.messaging.requests.Formats;
+import dev.warren.payments.adoption.Adoption;
 import dev.warren.payments.domain.Payment;
 import dev.warren.payments.domain.PaymentDecider;
 import dev.warren.payments.domain.PaymentInput;
@@ -55,11 +56,13 @@ public final class PaymentService {
             Messaging messaging,
             PaymentStates states,
             PaymentProvider provider,
+            Adoption adoption,
             ProviderTerms terms,
             Payments payments,
             SimulatedPayments simulated,
             Clock clock) {
         simulated.checkAtStartup();
+        var calls = new ProviderCalls(provider, clock, provider.isExternal() ? adoption : null);
         return Warren.service(PARTICIPANT, EventContract.IMPERSONAL, messaging)
                 .requestFormats(new Formats(ContractModule.forEvents()))
                 .answers(List.of(
@@ -73,7 +76,7 @@ public final class PaymentService {
                         new Answer<>(
                                 EventContract.request(Catalogue.PAYMENT_HOLDS),
                                 asked -> payments.holds(asked.orderIds()))))
-                .start(new PaymentDecider(terms), states, new ProviderCalls(provider, clock))
+                .start(new PaymentDecider(terms), states, calls)
                 .commands();
     }
 

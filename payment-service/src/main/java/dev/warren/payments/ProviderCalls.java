@@ -1,6 +1,7 @@
 package dev.warren.payments;
 
 import dev.warren.messaging.Effects;
+import dev.warren.payments.adoption.Adoption;
 import dev.warren.payments.domain.PaymentInput;
 import dev.warren.payments.domain.PaymentInput.CaptureAnswered;
 import dev.warren.payments.domain.PaymentInput.CaptureUnknown;
@@ -20,6 +21,7 @@ import dev.warren.payments.provider.simulated.SimulatedProvider;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,10 +32,17 @@ public final class ProviderCalls implements Effects<PaymentInput, ProviderCall> 
 
     private final PaymentProvider provider;
     private final InstantSource clock;
+    private final @Nullable Adoption adoption;
 
     public ProviderCalls(PaymentProvider provider, InstantSource clock) {
+        this(provider, clock, null);
+    }
+
+    /** @param adoption null to call the provider directly, where no restore can have lost its earlier answers */
+    public ProviderCalls(PaymentProvider provider, InstantSource clock, @Nullable Adoption adoption) {
         this.provider = provider;
         this.clock = clock;
+        this.adoption = adoption;
     }
 
     @Override
@@ -41,9 +50,8 @@ public final class ProviderCalls implements Effects<PaymentInput, ProviderCall> 
         try {
             refuseForgotten(call);
             return switch (call) {
-                case Capture it ->
-                    new CaptureAnswered(it.orderId(), it.charge().attempt(), provider.capture(it.charge()));
-                case Cancel it -> new CaptureAnswered(it.orderId(), it.attempt(), provider.cancel(it.reference()));
+                case Capture it -> new CaptureAnswered(it.orderId(), it.charge().attempt(), capture(it));
+                case Cancel it -> new CaptureAnswered(it.orderId(), it.attempt(), cancel(it));
                 case GiveBack it -> new RefundAnswered(it.orderId(), giveBack(it));
                 case Look it -> new RefundAnswered(it.orderId(), look(it.captureReference()));
             };
@@ -58,9 +66,20 @@ public final class ProviderCalls implements Effects<PaymentInput, ProviderCall> 
         }
     }
 
+    private CaptureAnswer capture(Capture call) {
+        return adoption == null ? provider.capture(call.charge()) : adoption.capture(call);
+    }
+
+    private CaptureAnswer cancel(Cancel call) {
+        return adoption == null ? provider.cancel(call.reference()) : adoption.cancel(call);
+    }
+
     /** A withdrawn refund is reported together with its cause, from which the next refund is calculated. */
     private Returns giveBack(GiveBack call) {
-        var refund = Returns.of(provider.refund(call.key(), call.captureReference(), call.amount()));
+        var refund = Returns.of(
+                adoption == null
+                        ? provider.refund(call.key(), call.captureReference(), call.amount())
+                        : adoption.refund(call));
         return refund.has(RefundStatus.WITHDRAWN) ? refund.with(look(call.captureReference())) : refund;
     }
 
@@ -85,6 +104,7 @@ public final class ProviderCalls implements Effects<PaymentInput, ProviderCall> 
     public String outcome(PaymentInput result) {
         return switch (result) {
             case CaptureAnswered it when it.answer() instanceof CaptureAnswer.Taken -> "captured";
+            case CaptureAnswered it when it.answer() instanceof CaptureAnswer.Adopted -> "captured";
             case CaptureAnswered it when it.answer() instanceof CaptureAnswer.Refused -> "declined";
             case RefundAnswered it when it.news().has(RefundStatus.FAILED) -> "refused";
             case RefundAnswered it when it.news().has(RefundStatus.SUCCEEDED) -> "refunded";

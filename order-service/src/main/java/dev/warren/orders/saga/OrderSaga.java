@@ -264,7 +264,8 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                 order.total(),
                 order.paymentMethod(),
                 order.method().exactToken(),
-                order.method().returnUrl());
+                order.method().returnUrl(),
+                order.checkoutHash());
     }
 
     /** payment-service ends this wait itself, and gets another minute to report the result. */

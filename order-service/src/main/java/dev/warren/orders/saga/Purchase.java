@@ -8,6 +8,10 @@ import dev.warren.events.UserId;
 import dev.warren.orders.saga.OrderInput.Answer;
 import dev.warren.orders.saga.OrderInput.AnswerAboutMoney;
 import dev.warren.orders.saga.OrderInput.CreditReleased;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 import java.util.Optional;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +52,23 @@ public record Purchase(
     /** A free order has the placeholder {@code none}. */
     public PaymentMethod method() {
         return placed instanceof OrderPlaced it ? it.paymentMethod() : PaymentMethod.card("none");
+    }
+
+    /**
+     * Identifies the checkout to the payment provider without revealing the key; null without a key. The formula must
+     * never change, because the hash is compared with those of earlier payments.
+     */
+    @Nullable
+    String checkoutHash() {
+        if (idempotencyKey == null) {
+            return null;
+        }
+        try {
+            byte[] checkout = (userId() + ":" + idempotencyKey).getBytes(StandardCharsets.UTF_8);
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(checkout));
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException("Every Java runtime has SHA-256", impossible);
+        }
     }
 
     boolean isFree() {

@@ -60,6 +60,23 @@ class OrderSagaTest {
     private static final Instant LATER = START.plus(Duration.ofMinutes(3));
 
     @Test
+    void the_payment_request_has_a_hash_of_user_and_key_that_no_release_may_change() {
+        var keyed = new Purchase(aPurchase().placed(), "cart-1");
+        var request = new PaymentRequested(
+                ORDER,
+                USER,
+                TOTAL,
+                "pm_card_visa",
+                null,
+                null,
+                "b5fa67618d2b5c6de0feada58567e42a6297150e2aeaec8470b9a7da039c256c");
+
+        given(new Order.AwaitingCredit(keyed, anOrderAwaitingCredit().progress(), LATER))
+                .when(new CreditReserved(ORDER, USER, TOTAL))
+                .expectPublished(new PublishedEvent(request, 2, LATER));
+    }
+
+    @Test
     void reserved_credit_requests_the_payment_and_starts_its_deadline() {
         given(anOrderAwaitingCredit())
                 .when(new CreditReserved(ORDER, USER, TOTAL))

@@ -21,7 +21,8 @@ public record Bill(
         Money amount,
         String method,
         Instant requestedAt,
-        @Nullable String returnUrl) {
+        @Nullable String returnUrl,
+        @Nullable String checkoutHash) {
 
     public static Bill of(PaymentRequested order, Instant now) {
         return new Bill(
@@ -31,12 +32,17 @@ public record Bill(
                 order.amount(),
                 order.method(),
                 now,
-                order.returnUrl());
+                order.returnUrl(),
+                order.checkoutHash());
     }
 
     /** Of the first refund that a cancellation asks for; the keys of all others begin so. */
     public String refundKey() {
-        return "refund-" + orderId;
+        return refundKey(orderId);
+    }
+
+    public static String refundKey(OrderId order) {
+        return "refund-" + order;
     }
 
     /** Whether a cancellation asked for the refund, as opposed to an operator or a user of the provider's dashboard. */

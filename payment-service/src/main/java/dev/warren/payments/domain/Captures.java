@@ -10,8 +10,10 @@ import dev.warren.payments.domain.Payment.Unresolved;
 import dev.warren.payments.provider.CaptureAnswer.Stage;
 import dev.warren.payments.provider.CaptureAnswer.Waiting;
 import dev.warren.payments.provider.Charge;
+import dev.warren.payments.provider.Hold;
 import dev.warren.payments.provider.ProviderTerms;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /** The steps of the payment table until the money is taken, or never will be. */
 record Captures(ProviderTerms terms) {
@@ -27,6 +29,11 @@ record Captures(ProviderTerms terms) {
                 : askAnew(
                         new Capturing(it.bill(), reference, it.attempt(), it.isCancelled(), it.sequence(), it.asking()),
                         now);
+    }
+
+    /** Once a reference is stored, this is the late answer to an earlier call. */
+    static Decision<Payment, ProviderCall> hold(Capturing it, Hold reason, Instant now) {
+        return it.reference() != null ? Decision.ignore() : Decision.become(new Unresolved(it, now, reason));
     }
 
     Decision<Payment, ProviderCall> waiting(Capturing it, int attempt, Waiting answer, Instant now) {
@@ -128,7 +135,16 @@ record Captures(ProviderTerms terms) {
         return call(it.asking(Asking.first(now, terms)), now);
     }
 
+    /** The review applies to this one call. If its outcome is unknown, the payment may be held again. */
+    Decision<Payment, ProviderCall> retry(Capturing it, @Nullable Hold reviewed, Instant now) {
+        return call(it.asking(Asking.first(now, terms)), reviewed, now);
+    }
+
     private Decided<Payment, ProviderCall> call(Capturing it, Instant now) {
+        return call(it, null, now);
+    }
+
+    private Decided<Payment, ProviderCall> call(Capturing it, @Nullable Hold reviewed, Instant now) {
         Attempt attempt = it.attempt();
         if (needsAnother(it, now)) {
             // The provider has no more to tell of a declined method, which must not be tried twice.
@@ -142,12 +158,13 @@ record Captures(ProviderTerms terms) {
                 attempt.number(),
                 it.reference(),
                 it.bill().returnUrl(),
-                attempt.stage() != Stage.PROVIDER);
+                attempt.stage() != Stage.PROVIDER,
+                it.bill().checkoutHash());
         return Decision.<Payment, ProviderCall>become(it)
                 .perform(
                         it.reference() != null && isOver(it, now)
                                 ? new ProviderCall.Cancel(it.orderId(), it.reference(), attempt.number())
-                                : new ProviderCall.Capture(charge, validUntil(it)));
+                                : new ProviderCall.Capture(charge, validUntil(it), reviewed));
     }
 
     /** A reference is never forgotten. */

@@ -3,6 +3,7 @@ package dev.warren.payments.domain;
 import dev.warren.events.OrderId;
 import dev.warren.events.PaymentEvent;
 import dev.warren.events.PaymentRefusal;
+import dev.warren.payments.provider.Hold;
 import dev.warren.payments.provider.Returns;
 import java.time.Instant;
 import java.util.HashMap;
@@ -223,16 +224,22 @@ public sealed interface Payment {
 
     /**
      * The provider gave no certain answer for as long as it knows our key: asking again might move the money twice. Somebody
-     * has to look at the provider's books.
+     * has to look at the provider's books. The same applies if an earlier payment of the order cannot simply be adopted.
+     *
+     * @param hold why a charge is held; null for a refund
      */
-    record Unresolved(Active was, Instant since) implements Billed {
+    record Unresolved(Active was, Instant since, @Nullable Hold hold) implements Billed {
+        public Unresolved(Active was, Instant since) {
+            this(was, since, was instanceof Capturing ? Hold.CAPTURE_UNKNOWN : null);
+        }
+
         @Override
         public Bill bill() {
             return was.bill();
         }
 
         Unresolved cancelled() {
-            return new Unresolved(was.cancelled(), since);
+            return new Unresolved(was.cancelled(), since, hold);
         }
     }
 }

@@ -28,10 +28,13 @@ import dev.warren.payments.domain.PaymentInput.RepaymentRecorded;
 import dev.warren.payments.domain.PaymentInput.RetryAsked;
 import dev.warren.payments.domain.PaymentInput.Signalled;
 import dev.warren.payments.domain.PaymentInput.Wish;
+import dev.warren.payments.provider.CaptureAnswer.Adopted;
+import dev.warren.payments.provider.CaptureAnswer.Held;
 import dev.warren.payments.provider.CaptureAnswer.Opened;
 import dev.warren.payments.provider.CaptureAnswer.Refused;
 import dev.warren.payments.provider.CaptureAnswer.Taken;
 import dev.warren.payments.provider.CaptureAnswer.Waiting;
+import dev.warren.payments.provider.Hold;
 import dev.warren.payments.provider.ProviderTerms;
 import dev.warren.payments.provider.Refund.RefundStatus;
 import java.time.Instant;
@@ -62,7 +65,8 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
                         it.userId(),
                         it.amount(),
                         Objects.requireNonNullElse(it.exactToken(), it.paymentMethod()),
-                        it.returnUrl());
+                        it.returnUrl(),
+                        it.checkoutHash());
             case OrderEvent.OrderCancelled it -> new OrderCancelled(it.orderId(), it.userId(), it.total());
             default ->
                 throw new IllegalArgumentException("payment-service does not consume "
@@ -116,6 +120,8 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
                             case Opened opened -> captures.opened(it, opened.reference(), now);
                             case Waiting waiting -> captures.waiting(it, result.attempt(), waiting, now);
                             case Taken taken -> refunds.captured(it, taken.reference(), now);
+                            case Adopted earlier -> refunds.adopted(it, earlier, now);
+                            case Held held -> Captures.hold(it, held.reason(), now);
                             case Refused refused -> Captures.declined(it, now);
                         };
                     case CaptureUnknown result -> captures.backOff(it, now);
@@ -164,6 +170,10 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
             case Unresolved it ->
                 switch (input) {
                     case PaymentRequested again -> ignore();
+                    // The earlier refund may have been for this very cancellation.
+                    case OrderCancelled order
+                    when it.hold() == Hold.EARLIER_PAYMENT_RETURNED && it.was() instanceof Capturing was ->
+                        captures.askAnew(was.cancelled(), now);
                     case OrderCancelled order -> Decision.become(it.cancelled());
                     case CaptureUnknown late -> ignore();
                     case RefundUnknown late -> ignore();
@@ -173,7 +183,7 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
                     // Somebody answers for it that the provider still knows the key, or has never done it.
                     case RetryAsked wish ->
                         switch (it.was()) {
-                            case Capturing was -> captures.askAnew(was, now);
+                            case Capturing was -> captures.retry(was, it.hold(), now);
                             case Captured was -> refunds.askAnew(was, now);
                         };
                     case Wish wish -> refused(it, wish);

@@ -26,10 +26,12 @@ public sealed interface PaymentInput {
             UserId userId,
             Money amount,
             String method,
-            @Nullable String returnUrl) implements OrderNews {
+            @Nullable String returnUrl,
+            @Nullable String checkoutHash)
+            implements OrderNews {
 
         public PaymentRequested(OrderId orderId, UserId userId, Money amount, String method) {
-            this(orderId, userId, amount, method, null);
+            this(orderId, userId, amount, method, null, null);
         }
     }
 

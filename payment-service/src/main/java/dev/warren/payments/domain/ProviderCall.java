@@ -2,8 +2,10 @@ package dev.warren.payments.domain;
 
 import dev.warren.events.OrderId;
 import dev.warren.payments.provider.Charge;
+import dev.warren.payments.provider.Hold;
 import java.time.Instant;
 import org.joda.money.Money;
+import org.jspecify.annotations.Nullable;
 
 /** What the provider is to do. Asking again is an equal call, which the provider does once. */
 public sealed interface ProviderCall {
@@ -15,7 +17,14 @@ public sealed interface ProviderCall {
         return Instant.MAX;
     }
 
-    record Capture(Charge charge, Instant validUntil) implements ProviderCall {
+    /** @param reviewed the hold that an operator has just reviewed and retried; otherwise null */
+    record Capture(
+            Charge charge, Instant validUntil, @Nullable Hold reviewed) implements ProviderCall {
+
+        public Capture(Charge charge, Instant validUntil) {
+            this(charge, validUntil, null);
+        }
+
         @Override
         public OrderId orderId() {
             return charge.orderId();

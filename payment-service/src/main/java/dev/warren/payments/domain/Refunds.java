@@ -9,6 +9,8 @@ import dev.warren.payments.domain.Payment.Capturing;
 import dev.warren.payments.domain.Payment.Receipt;
 import dev.warren.payments.domain.Payment.Unresolved;
 import dev.warren.payments.domain.PaymentInput.RefundAsked;
+import dev.warren.payments.provider.CaptureAnswer.Adopted;
+import dev.warren.payments.provider.Hold;
 import dev.warren.payments.provider.ProviderTerms;
 import dev.warren.payments.provider.Refund;
 import dev.warren.payments.provider.Refund.RefundStatus;
@@ -37,6 +39,22 @@ record Refunds(ProviderTerms terms) {
             return answerAgain(it);
         }
         return cancel(it, now).publish(it.event(), it.sequence(), now);
+    }
+
+    /** Records the capture and what has gone back in one step, so that the order is never shipped in between. */
+    Decision<Payment, ProviderCall> adopted(Capturing was, Adopted payment, Instant now) {
+        if (was.reference() != null && !was.reference().equals(payment.reference())) {
+            return Decision.ignore();
+        }
+        if (payment.onlyIfCancelled() && !was.isCancelled()) {
+            return Captures.hold(was, Hold.EARLIER_PAYMENT_RETURNED, now);
+        }
+        var it = new Captured(was.bill(), payment.reference(), new Answer(was.sequence() + 1, now));
+        Captured known = it.with(payment.returns(), now);
+        var next = follow(it, was.isCancelled() ? known.cancelled() : known, now);
+        var events = new ArrayList<>(next.published());
+        events.addFirst(new PublishedEvent(it.event(), it.sequence(), now));
+        return Decided.of(next.state(), events, next.effects());
     }
 
     /** A cancelled order has no use for the news of its capture. */

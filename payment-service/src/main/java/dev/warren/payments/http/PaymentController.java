@@ -168,8 +168,9 @@ class PaymentController {
     /**
      * Retries a payment that is UNRESOLVED or REFUND_FAILED. For an UNRESOLVED payment, the call to the provider is
      * repeated with the same idempotency key. First check in the provider's records that the key has not expired or
-     * that the call was never carried out; otherwise the customer may be charged or refunded twice. For a failed
-     * refund, a new refund is created.
+     * that the call was never carried out; otherwise the customer may be charged or refunded twice. If the reason is
+     * EARLIER_PAYMENT_RETURNED or EARLIER_PAYMENT_MISMATCH, the retry accepts the earlier payment with its refunds, or
+     * charges a repeated checkout if nothing remains of that payment. For a failed refund, a new refund is created.
      */
     @Post("/{id}/retry")
     @Consumes(MediaType.ALL)

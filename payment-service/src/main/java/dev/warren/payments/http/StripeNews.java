@@ -10,6 +10,7 @@ import dev.warren.payments.domain.PaymentInput.Signalled;
 import dev.warren.payments.provider.OutcomeUnknownException;
 import dev.warren.payments.provider.stripe.StripeEvents;
 import dev.warren.payments.storage.Payments;
+import dev.warren.payments.storage.Restores;
 import io.micronaut.context.annotation.Requires;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
@@ -49,12 +50,14 @@ final class StripeNews {
 
     private final StripeEvents events;
     private final Payments payments;
+    private final Restores restores;
     private final Commands<PaymentInput, Payment> commands;
     private Instant swept;
 
-    StripeNews(StripeEvents events, Payments payments, Commands<PaymentInput, Payment> commands) {
+    StripeNews(StripeEvents events, Payments payments, Restores restores, Commands<PaymentInput, Payment> commands) {
         this.events = events;
         this.payments = payments;
+        this.restores = restores;
         this.commands = commands;
         this.swept = events.clock().instant().minus(StripeEvents.KEPT);
     }
@@ -88,7 +91,9 @@ final class StripeNews {
     void sweep() {
         Instant begun = events.clock().instant();
         try {
-            for (var signal : events.since(swept.minus(OVERLAP))) {
+            var lost = restores.all();
+            for (var signal :
+                    events.since(swept.minus(OVERLAP), time -> lost.stream().anyMatch(it -> it.covers(time)))) {
                 look(signal).join();
             }
             swept = begun;

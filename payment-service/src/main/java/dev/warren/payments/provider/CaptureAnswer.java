@@ -6,8 +6,17 @@ import org.jspecify.annotations.Nullable;
 /** How a charge stands, for certain. */
 public sealed interface CaptureAnswer {
 
-    /** No money has moved: ask again with the reference, once that is stored. */
-    record Opened(String reference) implements CaptureAnswer {}
+    /**
+     * This call has moved no money: ask again with the reference, once that is stored.
+     *
+     * @param isReplayed whether an earlier call created the payment, which may have been paid and refunded since
+     */
+    record Opened(String reference, boolean isReplayed) implements CaptureAnswer {
+
+        public Opened(String reference) {
+            this(reference, false);
+        }
+    }
 
     /**
      * Neither taken nor over.
@@ -23,6 +32,17 @@ public sealed interface CaptureAnswer {
 
     /** @param reference what the provider calls the capture */
     record Taken(String reference) implements CaptureAnswer {}
+
+    /**
+     * The money was taken earlier, and this service had lost its record.
+     *
+     * @param returns what has gone back since
+     * @param onlyIfCancelled whether the payment needs an operator unless its order is cancelled
+     */
+    record Adopted(String reference, Returns returns, boolean onlyIfCancelled) implements CaptureAnswer {}
+
+    /** Nothing was tried, because that could charge the customer twice. */
+    record Held(Hold reason) implements CaptureAnswer {}
 
     /** Nothing was taken, and nothing will be. */
     record Refused() implements CaptureAnswer {}

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param reference what the provider has opened for the order; null before that
  * @param returnUrl where the customer returns after authenticating; null for the default
  * @param isSubmitted whether the provider has already answered this attempt, so that only its progress is wanted
+ * @param checkoutHash is stored with the payment at the provider before money moves; null if the order has none
  */
 public record Charge(
         OrderId orderId,
@@ -22,11 +23,12 @@ public record Charge(
         int attempt,
         @Nullable String reference,
         @Nullable String returnUrl,
-        boolean isSubmitted) {
+        boolean isSubmitted,
+        @Nullable String checkoutHash) {
 
     public Charge(
             OrderId orderId, UserId userId, Money amount, String method, int attempt, @Nullable String reference) {
-        this(orderId, userId, amount, method, attempt, reference, null, false);
+        this(orderId, userId, amount, method, attempt, reference, null, false, null);
     }
 
     /** The idempotency key until there is a reference: one for each order, whatever becomes of this service's memory. */

@@ -29,4 +29,17 @@ public interface PaymentProvider {
 
     /** What has become of a capture, also behind our back. Changes nothing. */
     Returns look(String captureReference);
+
+    /** False only if the provider's records are in this service's database, so that a restore cannot separate the two. */
+    default boolean isExternal() {
+        return true;
+    }
+
+    /**
+     * Returns the way to find payments that a restore lost. Without one, the payment of an order that is older than
+     * {@link ProviderTerms#keysValidFor} is held for an operator.
+     */
+    default Optional<PaymentRecords> records() {
+        return Optional.empty();
+    }
 }

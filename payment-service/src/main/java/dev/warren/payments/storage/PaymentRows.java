@@ -22,6 +22,7 @@ import dev.warren.payments.domain.Payment.Receipt;
 import dev.warren.payments.domain.Payment.Tombstone;
 import dev.warren.payments.domain.Payment.Unresolved;
 import dev.warren.payments.domain.PaymentStatus;
+import dev.warren.payments.provider.Hold;
 import dev.warren.payments.provider.Refund.RefundStatus;
 import java.sql.SQLException;
 import java.util.function.Function;
@@ -46,6 +47,7 @@ final class PaymentRows {
                     ofBill("method", "text", Bill::method),
                     ofBill("requested_at", "timestamptz", Bill::requestedAt),
                     ofBill("return_url", "text", Bill::returnUrl),
+                    ofBill("checkout_hash", "text", Bill::checkoutHash),
                     column("status", "text", PaymentStatus::of),
                     column("reason", "text", PaymentRows::reason),
                     column("updated_at", "timestamptz", Payment::since),
@@ -95,8 +97,9 @@ final class PaymentRows {
                         row.flag("is_abandoned"));
             case CAPTURED, REFUNDING, REFUND_PENDING, REFUNDED, REFUND_FAILED, DISPUTED -> captured(row);
             case UNRESOLVED ->
-                new Unresolved(
-                        row.text("capture_reference") == null ? capturing(row) : captured(row), row.time("updated_at"));
+                row.text("capture_reference") == null
+                        ? new Unresolved(capturing(row), row.time("updated_at"), row.constant(Hold.class, "reason"))
+                        : new Unresolved(captured(row), row.time("updated_at"));
         };
     }
 
@@ -141,7 +144,8 @@ final class PaymentRows {
                 Money.ofMinor(CurrencyUnit.of(row.text("currency")), row.number("amount_minor")),
                 row.text("method"),
                 row.time("requested_at"),
-                row.text("return_url"));
+                row.text("return_url"),
+                row.text("checkout_hash"));
     }
 
     private static Asking asking(Row row) throws SQLException {
@@ -161,7 +165,8 @@ final class PaymentRows {
         return switch (payment) {
             case Declined it -> it.reason().name();
             case Captured it -> it.returns().has(RefundStatus.FAILED) ? "REFUND_REFUSED" : null;
-            case Unresolved it -> it.was() instanceof Capturing ? "CAPTURE_UNKNOWN" : "REFUND_UNKNOWN";
+            case Unresolved it ->
+                it.hold() == null ? "REFUND_UNKNOWN" : it.hold().name();
             case Tombstone it -> null;
             case Capturing it -> null;
         };

@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param reason why the payment was declined ({@code DECLINED_BY_PROVIDER}, {@code ORDER_CANCELLED}, or
  *     {@code ABANDONED} if the customer did not complete a step such as 3-D Secure) or needs an operator
- *     ({@code REFUND_REFUSED}, {@code CAPTURE_UNKNOWN}, {@code REFUND_UNKNOWN}); otherwise null
+ *     ({@code REFUND_REFUSED}, {@code CAPTURE_UNKNOWN}, {@code REFUND_UNKNOWN}, {@code EARLIER_PAYMENT_RETURNED},
+ *     {@code EARLIER_PAYMENT_MISMATCH}); otherwise null
  * @param providerReference the provider's id for the refund of a cancelled order, or else for the capture; null if
  *     there is neither
  * @param updatedAt when the status of the payment, or of one of its refunds or disputes, last changed

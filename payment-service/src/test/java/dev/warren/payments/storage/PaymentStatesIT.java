@@ -24,6 +24,7 @@ import dev.warren.payments.domain.PaymentInput.RetryAsked;
 import dev.warren.payments.provider.CaptureAnswer;
 import dev.warren.payments.provider.CaptureAnswer.Stage;
 import dev.warren.payments.provider.DeclineReason;
+import dev.warren.payments.provider.Hold;
 import dev.warren.payments.provider.Refund.RefundStatus;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -73,7 +74,12 @@ class PaymentStatesIT {
                 Fixtures.after(
                         null,
                         new PaymentInput.PaymentRequested(
-                                ORDER, Fixtures.USER, Fixtures.TOTAL, "ctoken_1", "https://shop.example/paid"),
+                                ORDER,
+                                Fixtures.USER,
+                                Fixtures.TOTAL,
+                                "ctoken_1",
+                                "https://shop.example/paid",
+                                "c".repeat(64)),
                         Fixtures.capture(new CaptureAnswer.Opened("pi_1")),
                         Fixtures.capture(new CaptureAnswer.Waiting(Stage.ANOTHER_METHOD, DeclineReason.EXPIRED_CARD))),
                 Fixtures.aDeclinedPayment(),
@@ -86,6 +92,7 @@ class PaymentStatesIT {
                 Fixtures.aRefundedPayment(),
                 Fixtures.aPaymentThatCouldNotBeRefunded(),
                 Fixtures.aCaptureThatNobodyAnswered(),
+                new Payment.Unresolved(Fixtures.aPaymentBeingCaptured(), LATER, Hold.EARLIER_PAYMENT_RETURNED),
                 new Payment.Unresolved(Fixtures.aPaymentBeingCapturedForACancelledOrder(), LATER),
                 Fixtures.aRefundThatNobodyAnswered());
     }

@@ -135,6 +135,11 @@ public final class SimulatedProvider implements PaymentProvider {
         return ledger.returns(captureReference);
     }
 
+    @Override
+    public boolean isExternal() {
+        return false;
+    }
+
     private static CaptureAnswer answer(Entry entry, Money amount) {
         FailPoint.EFFECT_UNANSWERED.reached();
         if (!entry.amount().abs().equals(amount) && !entry.isDeclined()) {

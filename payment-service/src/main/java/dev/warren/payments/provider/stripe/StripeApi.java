@@ -60,7 +60,7 @@ public final class StripeApi {
         this(settings, timeout, new Paced(settings.requestsPerSecond()));
     }
 
-    V1Services v1() {
+    public V1Services v1() {
         return services;
     }
 
@@ -125,7 +125,7 @@ public final class StripeApi {
         return status(e) == 401 || status(e) == 403;
     }
 
-    static OutcomeUnknownException unknown(StripeException e) {
+    public static OutcomeUnknownException unknown(StripeException e) {
         return new OutcomeUnknownException(
                 (isAboutKey(e) ? "STRIPE_KEY_REFUSED: check payments.stripe.key and its permissions; " : "")
                         + inWords(e));
@@ -150,7 +150,7 @@ public final class StripeApi {
                 .longValueExact();
     }
 
-    static Money money(long minor, String currency) {
+    public static Money money(long minor, String currency) {
         var unit = CurrencyUnit.of(currency.toUpperCase(Locale.ROOT));
         return Money.of(unit, BigDecimal.valueOf(minor, decimals(unit)), RoundingMode.UNNECESSARY);
     }

@@ -15,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Stripe's events, pushed or asked for. Of each only the payment that it names counts, so order and repetition do not. Thread-safe. */
 public record StripeEvents(StripeApi api, StripeSettings settings, Clock clock) {
@@ -59,8 +60,11 @@ public record StripeEvents(StripeApi api, StripeSettings settings, Clock clock) 
         }
     }
 
-    /** @throws OutcomeUnknownException if Stripe does not tell */
-    public Set<Signal> since(Instant time) {
+    /**
+     * @param isLost whether a restore has lost what this service did at a time
+     * @throws OutcomeUnknownException if Stripe does not tell
+     */
+    public Set<Signal> since(Instant time, Predicate<Instant> isLost) {
         var signals = new LinkedHashSet<Signal>();
         var which = EventListParams.builder()
                 .addAllType(UNAWAITED)
@@ -74,7 +78,9 @@ public record StripeEvents(StripeApi api, StripeSettings settings, Clock clock) 
                 // As it came: the library binds the objects of its own API version only.
                 for (JsonNode event :
                         JSON.readTree(page.getLastResponse().body()).path("data")) {
-                    if (!isExpected(event)) {
+                    if (!isExpected(event)
+                            || isLost.test(
+                                    Instant.ofEpochSecond(event.path("created").asLong()))) {
                         signals.add(Signal.of(event));
                     }
                 }

@@ -13,6 +13,7 @@ import dev.warren.payments.provider.CaptureAnswer.Waiting;
 import dev.warren.payments.provider.DeclineReason;
 import dev.warren.payments.provider.NextAction;
 import dev.warren.payments.provider.OutcomeUnknownException;
+import dev.warren.payments.provider.PaymentRecords.Progress;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -40,6 +41,15 @@ final class StripeIntents {
     static boolean takesMethod(PaymentIntent intent) {
         return Set.of("requires_payment_method", "requires_confirmation", "requires_action")
                 .contains(intent.getStatus());
+    }
+
+    static Progress progress(PaymentIntent intent) {
+        return switch (intent.getStatus()) {
+            case "succeeded" -> Progress.PAID;
+            case "requires_payment_method" -> intent.getLastPaymentError() == null ? Progress.UNUSED : Progress.UNPAID;
+            case "requires_confirmation", "canceled" -> Progress.UNPAID;
+            default -> Progress.PENDING;
+        };
     }
 
     /** Of an intent that was confirmed, or that Stripe refuses to confirm. */

@@ -10,6 +10,7 @@ import com.stripe.param.PaymentIntentConfirmParams;
 import com.stripe.param.PaymentIntentCreateParams;
 import com.stripe.param.PaymentIntentUpdateParams;
 import com.stripe.service.PaymentIntentService;
+import dev.warren.events.OrderId;
 import dev.warren.events.Provider;
 import dev.warren.messaging.FailPoint;
 import dev.warren.payments.provider.CaptureAnswer;
@@ -18,15 +19,22 @@ import dev.warren.payments.provider.CaptureAnswer.Refused;
 import dev.warren.payments.provider.CaptureAnswer.Stage;
 import dev.warren.payments.provider.CaptureAnswer.Waiting;
 import dev.warren.payments.provider.Charge;
+import dev.warren.payments.provider.Hold;
 import dev.warren.payments.provider.NextAction;
 import dev.warren.payments.provider.PaymentProvider;
+import dev.warren.payments.provider.PaymentRecords;
+import dev.warren.payments.provider.PaymentRecords.Progress;
+import dev.warren.payments.provider.PaymentRecords.Recorded;
 import dev.warren.payments.provider.Refund;
 import dev.warren.payments.provider.Returns;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.joda.money.Money;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,12 +52,14 @@ public final class StripeProvider implements PaymentProvider {
     private final StripeApi api;
     private final PaymentIntentService intents;
     private final StripeReturns returns;
+    private final StripeRecords records;
     private final String returnUrl;
 
     public StripeProvider(StripeApi api, StripeSettings settings) {
         this.api = api;
         this.intents = api.v1().paymentIntents();
         this.returns = new StripeReturns(api);
+        this.records = new StripeRecords(api);
         this.returnUrl = Objects.requireNonNull(settings.returnUrl());
     }
 
@@ -69,8 +79,8 @@ public final class StripeProvider implements PaymentProvider {
 
     @Override
     public CaptureAnswer capture(Charge charge) {
-        return certain(() ->
-                charge.reference() == null ? open(charge) : confirm(charge, intents.retrieve(charge.reference())));
+        return certain(
+                () -> charge.reference() == null ? open(charge) : confirm(charge, read(charge, charge.reference())));
     }
 
     /**
@@ -87,17 +97,71 @@ public final class StripeProvider implements PaymentProvider {
                 .setAutomaticPaymentMethods(PaymentIntentCreateParams.AutomaticPaymentMethods.builder()
                         .setEnabled(true)
                         .build())
-                .putMetadata("order_id", charge.orderId().toString())
+                // Adding a parameter would break the key for the instances of earlier releases.
+                .putMetadata(StripeRecords.ORDER_ID, charge.orderId().toString())
                 .build();
         try {
-            // An intent whose id was lost is never confirmed. The key is not charge.key(), which Stripe may have stored
-            // with the parameters of an instance that runs an earlier release.
-            return new Opened(StripeApi.insist("intent-" + charge.orderId(), key -> intents.create(intent, key))
-                    .getId());
+            // The key is not charge.key(), which Stripe may have stored with the parameters of an earlier release.
+            return create("intent-" + charge.orderId(), intent, charge.orderId());
         } catch (StripeException e) {
             StripeApi.requireRefusal(e, charge.key());
             return new Refused();
         }
+    }
+
+    private CaptureAnswer create(String key, PaymentIntentCreateParams intent, OrderId order) throws StripeException {
+        StripeApi.Write<PaymentIntent> create = options -> intents.create(intent, options);
+        try {
+            PaymentIntent created = StripeApi.write(key, create);
+            return new Opened(created.getId(), StripeApi.isReplayed(created.getLastResponse()));
+        } catch (StripeException e) {
+            if (!StripeApi.isStoredFailure(e)) {
+                throw e;
+            }
+        }
+        // A key that got a 500 leads to no intent. Before a restore, one may have been created with another key and
+        // paid.
+        Optional<List<String>> earlier = records.find(order);
+        Optional<Recorded> used = earlier.orElse(List.of()).stream()
+                .map(records::read)
+                .filter(it -> it.progress() != Progress.UNUSED)
+                .max(Comparator.comparing(Recorded::progress));
+        if (used.isPresent()) {
+            return new Opened(used.get().reference(), true);
+        }
+        if (earlier.isEmpty()) {
+            return new CaptureAnswer.Held(Hold.CAPTURE_UNKNOWN);
+        }
+        // An intent whose id was lost is never confirmed.
+        return new Opened(StripeApi.write(key + "-" + UUID.randomUUID(), create).getId());
+    }
+
+    /**
+     * Before a confirmation, the request that reads the intent also stores the checkout's hash. The hash cannot be part
+     * of the creation, whose key is also used without it: by earlier releases, and for their payment requests.
+     */
+    private PaymentIntent read(Charge charge, String reference) throws StripeException {
+        if (charge.checkoutHash() == null || charge.isSubmitted()) {
+            return intents.retrieve(reference);
+        }
+        var hash = PaymentIntentUpdateParams.builder()
+                .putMetadata(StripeRecords.CHECKOUT_HASH, charge.checkoutHash())
+                .build();
+        try {
+            // A new key each time, because a replayed response would be outdated.
+            return StripeApi.write("checkout-" + UUID.randomUUID(), key -> intents.update(reference, hash, key));
+        } catch (StripeException e) {
+            StripeApi.requireRefusal(e, reference);
+            return intents.retrieve(reference);
+        }
+    }
+
+    /**
+     * A restore turns the count of attempts back, so a later attempt's number can recur with another method. The first
+     * attempt always has the order's method.
+     */
+    private static String attemptKey(String step, Charge charge, int attempt, @Nullable String method) {
+        return step + "-" + charge.orderId() + "-" + attempt + (attempt > 1 ? "-" + method : "");
     }
 
     /** A saved method can be charged again and again by whoever knows its id, so it must name its user. */
@@ -133,7 +197,7 @@ public final class StripeProvider implements PaymentProvider {
         return submit(
                 charge,
                 intent,
-                charge.attempt(),
+                attemptKey("confirm", charge, charge.attempt(), charge.method()),
                 PaymentIntentConfirmParams.builder().setConfirmationToken(charge.method()));
     }
 
@@ -150,22 +214,25 @@ public final class StripeProvider implements PaymentProvider {
                     .putMetadata(ATTEMPT, Integer.toString(charge.attempt()))
                     .build();
             intent = StripeApi.insist(
-                    "method-" + charge.orderId() + "-" + charge.attempt(),
+                    attemptKey("method", charge, charge.attempt(), charge.method()),
                     key -> intents.update(found.getId(), next, key));
         }
         return intent.getStatus().equals("requires_confirmation")
-                ? submit(charge, intent, attemptOf(intent), PaymentIntentConfirmParams.builder())
+                ? submit(
+                        charge,
+                        intent,
+                        attemptKey("confirm", charge, attemptOf(intent), intent.getPaymentMethod()),
+                        PaymentIntentConfirmParams.builder())
                 : standing(intent);
     }
 
     private CaptureAnswer submit(
-            Charge charge, PaymentIntent intent, int attempt, PaymentIntentConfirmParams.Builder method)
+            Charge charge, PaymentIntent intent, String attemptKey, PaymentIntentConfirmParams.Builder method)
             throws StripeException {
         var confirmation = method.setReturnUrl(Objects.requireNonNullElse(charge.returnUrl(), returnUrl))
                 .build();
-        PaymentIntent confirmed = StripeApi.insist(
-                "confirm-" + charge.orderId() + "-" + attempt,
-                key -> intents.confirm(intent.getId(), confirmation, key));
+        PaymentIntent confirmed =
+                StripeApi.insist(attemptKey, key -> intents.confirm(intent.getId(), confirmation, key));
         // A replayed response shows the intent as it was at the first request.
         return standing(
                 StripeApi.isReplayed(confirmed.getLastResponse()) ? intents.retrieve(intent.getId()) : confirmed);
@@ -206,5 +273,10 @@ public final class StripeProvider implements PaymentProvider {
     @Override
     public Returns look(String captureReference) {
         return certain(() -> returns.look(captureReference));
+    }
+
+    @Override
+    public Optional<PaymentRecords> records() {
+        return Optional.of(records);
     }
 }

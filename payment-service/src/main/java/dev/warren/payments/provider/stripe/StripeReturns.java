@@ -23,7 +23,6 @@ import org.slf4j.LoggerFactory;
 record StripeReturns(StripeApi api) {
     private static final Logger log = LoggerFactory.getLogger(StripeReturns.class);
     static final String KEY = "warren_key";
-    private static final long PAGE = 100;
 
     Refund refund(String key, String intent, Money amount) throws StripeException {
         if (!intent.startsWith("pi_")) {
@@ -92,7 +91,7 @@ record StripeReturns(StripeApi api) {
                 .disputes()
                 .list(DisputeListParams.builder()
                         .setPaymentIntent(intent)
-                        .setLimit(PAGE)
+                        .setLimit(StripePages.SIZE)
                         .build());
         return new Returns(
                 refunds(intent).refunds(),
@@ -101,15 +100,12 @@ record StripeReturns(StripeApi api) {
 
     private Returns refunds(String intent) throws StripeException {
         var all = new ArrayList<Refund>();
-        var which = RefundListParams.builder().setPaymentIntent(intent).setLimit(PAGE);
-        while (true) {
-            var page = api.v1().refunds().list(which.build());
-            page.getData().forEach(it -> all.add(read(it)));
-            if (!page.getHasMore()) {
-                return new Returns(all.reversed(), List.of());
-            }
-            which.setStartingAfter(page.getData().getLast().getId());
-        }
+        var which = RefundListParams.builder().setPaymentIntent(intent).setLimit(StripePages.SIZE);
+        StripePages.read(
+                null,
+                after -> api.v1().refunds().list(which.setStartingAfter(after).build()),
+                page -> all.addAll(page.stream().map(StripeReturns::read).toList()));
+        return new Returns(all.reversed(), List.of());
     }
 
     private static Refund read(com.stripe.model.Refund it) {

@@ -232,7 +232,7 @@ class StripeProviderTest extends ProviderContract {
         String intent = paid("pm_card_visa");
         stripe.books().cancelRefund(provider.refund("part", intent, TEN).reference());
 
-        assertThat(events.since(now)).containsExactly(new StripeEvents.Signal(intent, true));
+        assertThat(events.since(now, time -> false)).containsExactly(new StripeEvents.Signal(intent, true));
         assertThat(provider.look(intent).refunds(RefundStatus.CANCELLED)).hasSize(1);
     }
 
@@ -273,7 +273,7 @@ class StripeProviderTest extends ProviderContract {
         assertThat(sparse.look("pi_1").refunds())
                 .containsExactly(new Refund("re_1", TEN, RefundStatus.PENDING, "re_1"));
         assertThat(sparse.authentication("pi_1")).contains(new NextAction(null, null, null));
-        assertThat(sparse.capture(new Charge(Fixtures.ORDER, Fixtures.USER, TEN, "pm_1", 1, "pi_1", null, true)))
+        assertThat(sparse.capture(new Charge(Fixtures.ORDER, Fixtures.USER, TEN, "pm_1", 1, "pi_1", null, true, null)))
                 .isEqualTo(new Waiting(Stage.AUTHENTICATION));
     }
 
@@ -297,12 +297,13 @@ class StripeProviderTest extends ProviderContract {
     void a_late_failure_is_found_without_its_webhook() {
         String intent = paid("pm_card_refundFail");
         var refund = provider.refund("part", intent, TEN);
-        assertThat(events.since(now)).isEmpty();
+        assertThat(events.since(now, time -> false)).isEmpty();
+        assertThat(events.since(now, now::equals)).as("in a lost period").hasSize(1);
 
         stripe.books().decide(refund.reference(), false);
 
-        assertThat(events.since(now)).containsExactly(new StripeEvents.Signal(intent, true));
-        assertThat(events.since(now.plusSeconds(1))).isEmpty();
+        assertThat(events.since(now, time -> false)).containsExactly(new StripeEvents.Signal(intent, true));
+        assertThat(events.since(now.plusSeconds(1), time -> false)).isEmpty();
     }
 
     @Test
