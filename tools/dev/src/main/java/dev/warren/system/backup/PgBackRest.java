@@ -192,7 +192,7 @@ record PgBackRest(Path folder) {
         var words = new ArrayList<>(List.of("timeout", "--verbose", "90"));
         words.addAll(command());
         words.addAll(List.of(arguments));
-        words.addAll(List.of("--output=json", "--log-level-stderr=error"));
+        words.addAll(List.of("--output=json", "--log-level-stderr=error", "--io-timeout=15"));
         Outcome outcome = new Command(Cluster.asOwner(words), Map.of()).run();
         if (!outcome.succeeded()) {
             throw unreachable(outcome.tail());
