@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -195,10 +197,20 @@ public record TestBroker(String host, int port, RabbitAdmin admin, boolean endsW
     }
 
     /** Starts a node with further lines of {@code rabbitmq.conf}, which is restarted if it breaks, and ends with this JVM. */
-    static synchronized TestBroker start(RabbitInstallation installation, String settings) {
+    static TestBroker start(RabbitInstallation installation, String settings) {
+        return start(installation, settings, new CompletableFuture<>());
+    }
+
+    /** @param unneeded ends the node earlier */
+    static synchronized TestBroker start(
+            RabbitInstallation installation, String settings, CompletionStage<?> unneeded) {
         RabbitNode node = dedicatedNode(installation, settings);
         var watchdog = new BrokerWatchdog(node, installation, System.err::println).start(BrokerWatchdog.INTERVAL);
         AtExit.run(watchdog::close);
+        unneeded.thenRun(() -> {
+            watchdog.close();
+            node.kill();
+        });
         watched = true;
         return new TestBroker("127.0.0.1", node.amqpPort(), node.admin(), true);
     }

@@ -5,6 +5,8 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -12,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
@@ -102,7 +106,10 @@ public final class WithTestBroker {
                     leftOut.remove(leftOutFor(TestTool.RABBITMQ));
                 });
         oldest.ifPresent(installation -> {
-            servers.add(() -> share(TestBroker.start(installation, ""), OLDEST, "Version-dependent tests run again"));
+            servers.add(() -> share(
+                    TestBroker.start(installation, "", oldestIsUnneeded(build)),
+                    OLDEST,
+                    "Version-dependent tests run again"));
             environment.put(OLDEST + "PATH", pathWith(installation));
         });
         Together.ask(servers.size(), index -> servers.get(index).get()).forEach(environment::putAll);
@@ -118,6 +125,23 @@ public final class WithTestBroker {
         } catch (IOException e) {
             throw new LocalException("COMMAND_FAILED", build.getFirst() + " could not be run: " + e.getMessage(), e);
         }
+    }
+
+    /**
+     * The oldest broker keeps the queues of all its tests, which take CPU time even when they are idle. The tests that
+     * run alone at the end use that broker only in a long run.
+     */
+    private static CompletionStage<?> oldestIsUnneeded(List<String> build) {
+        var unneeded = new CompletableFuture<Boolean>();
+        String queueDone = System.getProperty("warren.test.queue-done");
+        if (queueDone != null && build.stream().noneMatch(it -> it.contains("warren.long"))) {
+            Thread.ofPlatform().name("queue-done").daemon().start(() -> {
+                if (Await.until(Duration.ofDays(1), () -> Files.exists(Path.of(queueDone)))) {
+                    unneeded.complete(true);
+                }
+            });
+        }
+        return unneeded;
     }
 
     private static String leftOutFor(TestTool tool) {

@@ -1,6 +1,9 @@
 package dev.warren.build;
 
 import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -69,6 +72,7 @@ final class TestQueue implements Builder {
             for (Future<?> run : runs) {
                 run.get();
             }
+            reportQueueDone(session);
             for (ProjectSegment module : modules) {
                 if (runsAlone(module)
                         && !(session.getResult().getBuildSummary(module.getProject()) instanceof BuildFailure)) {
@@ -78,6 +82,18 @@ final class TestQueue implements Builder {
         } finally {
             threads.shutdown();
             session.getRequest().setReactorFailureBehavior(MavenExecutionRequest.REACTOR_FAIL_AT_END);
+        }
+    }
+
+    /** The test kit's {@code WithTestBroker} then stops the broker that the remaining tests do not use. */
+    private static void reportQueueDone(MavenSession session) {
+        String file = session.getUserProperties().getProperty("warren.test.queue-done");
+        if (file != null) {
+            try {
+                Files.write(Path.of(file), new byte[0]);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
     }
 
