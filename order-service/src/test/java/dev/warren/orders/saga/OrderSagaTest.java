@@ -87,6 +87,19 @@ class OrderSagaTest {
     }
 
     @Test
+    void an_earlier_event_is_published_again_with_its_sequence_and_time_unless_it_is_a_request() {
+        var order = new Order.Confirmed(aPurchase(), new Progress(3, START, START));
+        var placed = new OrderInput.EarlierEvent("order.placed.v2", 1, START);
+        var request = new OrderInput.EarlierEvent("order.payment-requested.v1", 2, START);
+
+        given(order)
+                .when(new OrderInput.ResendRequest(ORDER, placed))
+                .expectState(order)
+                .expectPublished(new PublishedEvent(aPurchase().placed(), 1, START));
+        given(order).when(new OrderInput.ResendRequest(ORDER, request)).expectIgnored();
+    }
+
+    @Test
     void a_deadline_that_was_moved_or_belonged_to_the_state_before_is_ignored() {
         var waiting = anOrderAwaitingPayment();
         given(waiting)

@@ -8,6 +8,7 @@ import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.Running;
 import dev.warren.system.launcher.ToolsContainer;
 import dev.warren.system.topology.Listeners;
+import dev.warren.system.topology.SavedListeners;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -71,6 +72,7 @@ public final class ListenerCommand extends WritingCommand {
         String consumer = consumer(language, queue);
         Listeners listeners = listeners(which);
         Optional<String> password = listeners.add(name, types, newPassword);
+        save(which, listeners);
         out().print(consumer);
         out().flush();
         err().printf("The queue %s is bound to %s.%n", queue, String.join(", ", types));
@@ -158,9 +160,18 @@ public final class ListenerCommand extends WritingCommand {
             @Mixin Which which,
             @Parameters(paramLabel = "NAME", description = "The listener name, as shown by listener list.")
                     String name) {
-        listeners(which).remove(name);
+        Listeners listeners = listeners(which);
+        listeners.remove(name);
+        save(which, listeners);
         out().println(name + " was removed.");
         return 0;
+    }
+
+    /** A copy of {@code .warren} lacks the data of a broker in Docker. For containers, the backup saves the listeners. */
+    private static void save(Which which, Listeners listeners) {
+        if (!which.isCompose() && !new ForeignBroker(Home.here(), System.getenv()).isNamed()) {
+            SavedListeners.save(listeners.admin(), Home.here().secrets().resolve(SavedListeners.FILE));
+        }
     }
 
     private static Listeners listeners(Which which) {

@@ -58,7 +58,12 @@ record GeneratedCompose(
         containers.put("postgres", with(Map.of("POSTGRES_PASSWORD", passwords.get("postgres/POSTGRES_PASSWORD"))));
         containers.put("databases", with(Map.of("DATABASES", databases())));
         containers.put("setup", Map.of("command", setup()));
-        containers.put("prometheus", with(Map.of("CONFIGURATION", YAML.writeValueAsString(monitoring.prometheus()))));
+        List<Service> added = services.stream().filter(Service::isGuest).toList();
+        if (!added.isEmpty()) {
+            containers.put(AddedServiceMetrics.CONTAINER, exporter(added));
+        }
+        containers.put(
+                "prometheus", with(Map.of("CONFIGURATION", YAML.writeValueAsString(monitoring.prometheus(added)))));
         containers.put(
                 "alertmanager", with(Map.of("CONFIGURATION", YAML.writeValueAsString(monitoring.alertmanager()))));
         containers.put("tools", with(ofTools(settings, passwords)));
@@ -114,6 +119,37 @@ record GeneratedCompose(
             volumes.add("../../production/live-settings:/etc/warren/settings:ro,z");
         }
         entry.put("volumes", volumes);
+        return entry;
+    }
+
+    /** It gets only the added services' own logins to their databases. */
+    private Map<String, Object> exporter(List<Service> added) {
+        var environment = new TreeMap<String, String>();
+        for (Service service : added) {
+            variables.of(service).forEach((name, value) -> {
+                if (AddedServiceMetrics.VARIABLES.contains(name)) {
+                    environment.put(AddedServiceMetrics.variable(service.label(), name), value);
+                }
+            });
+        }
+        var entry = new TreeMap<>(template);
+        entry.putAll(with(environment));
+        entry.remove("healthcheck");
+        entry.put("image", "warren-system:production");
+        entry.put("mem_limit", "160m");
+        entry.put(
+                "entrypoint",
+                List.of(
+                        "java",
+                        "-Xmx32m",
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+ExitOnOutOfMemoryError",
+                        "-Dlogback.configurationFile=launcher-logback.xml",
+                        "-cp",
+                        "app.jar",
+                        AddedServiceMetrics.class.getName()));
+        entry.put("command", added.stream().map(Service::label).toList());
         return entry;
     }
 

@@ -24,7 +24,7 @@ record Monitoring(SettingsFile settings, Passwords passwords, Path mailFiles) {
     /** Every start of the shop renews it. It must not expire on a server that is left alone. */
     private static final Duration TOKEN_LIFETIME = Duration.ofDays(3650);
 
-    Map<String, Object> prometheus() {
+    Map<String, Object> prometheus(List<Service> added) {
         var shop = job(
                 "warren", Service.ALL.stream().map(it -> it.label() + ":8080").toList());
         shop.put("metrics_path", "/prometheus");
@@ -38,7 +38,25 @@ record Monitoring(SettingsFile settings, Passwords passwords, Path mailFiles) {
                 "global", Map.of("scrape_interval", "15s", "evaluation_interval", "15s"),
                 "rule_files", List.of("/etc/warren/*-alerts.yml"),
                 "alerting", Map.of("alertmanagers", List.of(targets(List.of("alertmanager:9093")))),
-                "scrape_configs", List.of(shop, job("server", List.of("node-exporter:9100"))));
+                "scrape_configs", List.of(shop, addedJob(added), job("server", List.of("node-exporter:9100"))));
+    }
+
+    /** The labels make each added service look like one of the shop's own to the alerts. */
+    private static Map<String, Object> addedJob(List<Service> added) {
+        var targets = added.stream()
+                .map(it -> Map.of(
+                        "targets",
+                        List.of(AddedServiceMetrics.CONTAINER + ":8080"),
+                        "labels",
+                        Map.of(
+                                "job",
+                                "warren",
+                                "instance",
+                                it.label() + ":8080",
+                                "__metrics_path__",
+                                AddedServiceMetrics.path(it.label()))))
+                .toList();
+        return Map.of("job_name", "added", "static_configs", targets);
     }
 
     private static Map<String, Object> job(String name, List<String> addresses) {

@@ -119,7 +119,7 @@ public final class AfterRestore {
         throw new LocalException(
                 "NOT_REACHED",
                 ("the virtual host %s lacks the shop's queues. Import the broker's definitions first, which the"
-                                + " container or Job named setup does.")
+                                + " container or Job named setup does, or ./warren topology --import.")
                         .formatted(vhost));
     }
 

@@ -3,6 +3,7 @@ package dev.warren.system.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -14,5 +15,12 @@ class ToolsContainerTest {
         var server = Map.of("WARREN_TOOLS_SECRETS", "secrets", "WARREN_TOOLS_ADDED_SERVICES", "services");
 
         assertThat(ToolsContainer.of(server).orElseThrow().offers(command)).isTrue();
+    }
+
+    @Test
+    void the_trial_can_finish_a_restore() {
+        var trial = ToolsContainer.of(Map.of("WARREN_TOOLS_SECRETS", "secrets")).orElseThrow();
+
+        assertThat(trial.offers("after-restore")).isTrue();
     }
 }

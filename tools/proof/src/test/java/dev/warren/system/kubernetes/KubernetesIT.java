@@ -137,6 +137,13 @@ class KubernetesIT {
     }
 
     @Test
+    void the_job_after_a_restore_is_valid() throws IOException {
+        String job = Files.readString(PROJECT.resolve("deploy/kubernetes/after-restore.yaml"));
+
+        assertThat(Manifests.read(job).all(Job.class)).hasSize(1);
+    }
+
+    @Test
     void a_field_that_came_later_is_refused() throws Exception {
         String newer = yaml.replace("enableServiceLinks:", "evictionResponders: []\n      enableServiceLinks:");
 

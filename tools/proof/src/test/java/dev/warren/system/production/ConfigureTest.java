@@ -163,8 +163,9 @@ class ConfigureTest {
                 .containsExactly("postgres");
         for (String service : List.of("order-service", "stock")) {
             for (String name : List.of("RABBITMQ", "DATASOURCES_DEFAULT", "MESSAGING_MIGRATIONS")) {
+                boolean isOfExporter = service.equals("stock") && name.equals("DATASOURCES_DEFAULT");
                 assertThat(having(folder.password(service + "/" + name + "_PASSWORD"), containers))
-                        .containsExactly(service);
+                        .isEqualTo(isOfExporter ? List.of("added_metrics", service) : List.of(service));
             }
         }
         assertThat(having("passwords:", containers)).isEmpty();

@@ -93,6 +93,17 @@ class ProductionFilesIT {
     }
 
     @Test
+    void an_added_service_is_scraped_through_its_exporter() throws IOException {
+        JsonNode containers = containers(REQUIRED);
+
+        assertThat(variable(containers, "prometheus", "CONFIGURATION"))
+                .contains("added_metrics:8080", "/stock/metrics", "stock:8080");
+        assertThat(containers.at("/added_metrics/command/0").asText()).isEqualTo("stock");
+        assertThat(variable(containers, "added_metrics", "STOCK_DATASOURCES_DEFAULT_PASSWORD"))
+                .isEqualTo(variable(containers, "stock", "DATASOURCES_DEFAULT_PASSWORD"));
+    }
+
+    @Test
     void the_servers_alerts_fire_when_they_should() {
         run(TestTool.PROMTOOL, "test", "rules", DEPLOYMENT + "/alerts-test.yml");
     }
