@@ -168,8 +168,12 @@ services:
     pull_policy: never
     profiles: [tools]
     command: ["help"]
+    # reconcile and check read Stripe's records.
+    env_file:
+      - deploy/docker/environment/payment-service.env
     environment:
       LC_ALL: C.UTF-8
+      PAYMENTS_PROVIDER:
       WARREN_TOOLS_SECRETS: /secrets
       WARREN_TOOLS_SHOP_URL: http://localhost:8080
     volumes:

@@ -3176,6 +3176,10 @@ components:
           type: string
           description: The page to which the customer returns after authenticating the payment. Absent if the shop's default applies.
           pattern: "^[!-~]{1,2000}$"
+        checkoutHash:
+          type: string
+          description: A SHA-256 hash of the user and the order's idempotency key. An order that is placed again after a restore lost it has the same hash. Absent if the order has no key.
+          pattern: "^[0-9a-f]{64}$"
     order.confirmed.v1:
       title: Order confirmed
       description: "The order was confirmed because its payment was captured, or because its total is zero."

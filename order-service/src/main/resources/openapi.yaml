@@ -2159,7 +2159,7 @@ paths:
   /payments/{id}/retry:
     post:
       summary: Retries a payment that is UNRESOLVED or REFUND_FAILED.
-      description: "Retries a payment that is UNRESOLVED or REFUND_FAILED. For an UNRESOLVED payment, the call to the provider is repeated with the same idempotency key. First check in the provider's records that the key has not expired or that the call was never carried out; otherwise the customer may be charged or refunded twice. For a failed refund, a new refund is created."
+      description: "Retries a payment that is UNRESOLVED or REFUND_FAILED. For an UNRESOLVED payment, the call to the provider is repeated with the same idempotency key. First check in the provider's records that the key has not expired or that the call was never carried out; otherwise the customer may be charged or refunded twice. If the reason is EARLIER_PAYMENT_RETURNED or EARLIER_PAYMENT_MISMATCH, the retry accepts the earlier payment with its refunds, or charges a repeated checkout if nothing remains of that payment. For a failed refund, a new refund is created."
       operationId: retryPayment
       parameters:
         - $ref: "#/components/parameters/id"
@@ -5148,7 +5148,7 @@ components:
           type:
             - string
             - "null"
-          description: "why the payment was declined (`DECLINED_BY_PROVIDER`, `ORDER_CANCELLED`, or `ABANDONED` if the customer did not complete a step such as 3-D Secure) or needs an operator (`REFUND_REFUSED`, `CAPTURE_UNKNOWN`, `REFUND_UNKNOWN`); otherwise null"
+          description: "why the payment was declined (`DECLINED_BY_PROVIDER`, `ORDER_CANCELLED`, or `ABANDONED` if the customer did not complete a step such as 3-D Secure) or needs an operator (`REFUND_REFUSED`, `CAPTURE_UNKNOWN`, `REFUND_UNKNOWN`, `EARLIER_PAYMENT_RETURNED`, `EARLIER_PAYMENT_MISMATCH`); otherwise null"
         providerReference:
           type:
             - string

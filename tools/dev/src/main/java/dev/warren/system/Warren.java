@@ -15,6 +15,7 @@ import dev.warren.system.commands.LogsCommand;
 import dev.warren.system.commands.NewCommand;
 import dev.warren.system.commands.OrdersCommand;
 import dev.warren.system.commands.PricesCommand;
+import dev.warren.system.commands.ReconcileCommand;
 import dev.warren.system.commands.RecordCommand;
 import dev.warren.system.commands.ReplayCommand;
 import dev.warren.system.commands.Restart;
@@ -64,6 +65,7 @@ import picocli.CommandLine.Spec;
             LogsCommand.class,
             SettingsCommand.class,
             CheckCommand.class,
+            ReconcileCommand.class,
             OrdersCommand.class,
             PricesCommand.class,
             EmailsCommand.class,

@@ -108,7 +108,7 @@ record StripeReturns(StripeApi api) {
         return new Returns(all.reversed(), List.of());
     }
 
-    private static Refund read(com.stripe.model.Refund it) {
+    static Refund read(com.stripe.model.Refund it) {
         var status = switch (Objects.toString(it.getStatus(), "pending")) {
             case "succeeded" -> RefundStatus.SUCCEEDED;
             case "canceled" -> RefundStatus.CANCELLED;
@@ -123,7 +123,7 @@ record StripeReturns(StripeApi api) {
                 it.getId());
     }
 
-    private static Dispute read(com.stripe.model.Dispute it) {
+    static Dispute read(com.stripe.model.Dispute it) {
         var outcome = switch (it.getStatus()) {
             case "lost" -> PaymentStep.Outcome.LOST;
             case "won", "warning_closed" -> PaymentStep.Outcome.WON;

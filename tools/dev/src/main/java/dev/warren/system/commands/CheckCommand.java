@@ -73,6 +73,7 @@ public final class CheckCommand extends WritingCommand {
                 report(violation);
             }
         });
+        StripeCheck.run(system, which.isCompose(), this::report, out(), err());
         PrintWriter out = out();
         outcome.lost().forEach(order -> out.println("Lost by a restore: order " + order));
         if (waits.orders() > 0) {

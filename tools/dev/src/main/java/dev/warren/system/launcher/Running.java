@@ -158,7 +158,7 @@ public final class Running implements DeadLetterSource {
                 broker.vhost(),
                 administrator(),
                 new SinkMails(URI.create(state.mail().url())),
-                new StripePart(home)::books,
+                List::of,
                 edges,
                 Map.of());
     }

@@ -1,15 +1,12 @@
 package dev.warren.system.launcher;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.local.Jvm;
 import dev.warren.local.LocalException;
 import dev.warren.local.Ports;
 import dev.warren.local.PrivateFile;
 import dev.warren.local.RunningProcess;
 import dev.warren.local.StartupWait;
-import dev.warren.local.stripe.StripeBooks;
 import dev.warren.local.stripe.StripeStandIn;
-import dev.warren.system.load.Edge;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -114,11 +111,5 @@ public record StripePart(Home home) {
 
     public static boolean stop(RunningProcess process) {
         return process.stop(STOP);
-    }
-
-    List<StripeBooks.Line> books() {
-        return isWanted()
-                ? List.of(new ObjectMapper().convertValue(new Edge(url()).read("/books"), StripeBooks.Line[].class))
-                : List.of();
     }
 }

@@ -59,6 +59,7 @@ public final class ToolsContainer extends Containers implements DeadLetterSource
                     "listener",
                     "orders",
                     "prices",
+                    "reconcile",
                     "replay",
                     "token" -> true;
             // A live shop must not get sample orders, and only it mounts the live settings for writing.
