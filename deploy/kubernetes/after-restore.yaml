@@ -7,7 +7,6 @@ metadata:
   namespace: warren
 spec:
   backoffLimit: 0
-  ttlSecondsAfterFinished: 60
   template:
     metadata:
       labels:
