@@ -126,16 +126,20 @@ class AdoptionIT {
         assertThat(shop.ledger()).containsExactly(4250L);
     }
 
-    @Test
-    void an_attempt_whose_number_was_lost_can_have_another_method() throws SQLException {
-        pay(order, "ctoken_card_chargeDeclined_1");
+    @ParameterizedTest
+    @CsvSource({
+        "ctoken_card_chargeDeclined_1, ctoken_card_chargeDeclined_2, ctoken_card_visa_3",
+        "pm_card_chargeDeclined, pm_card_chargeDeclinedInsufficientFunds, pm_card_visa"
+    })
+    void an_attempt_whose_number_was_lost_can_have_another_method(String first, String lost, String next)
+            throws SQLException {
+        pay(order, first);
         Payment backup = shop.payments.get(order);
-        shop.submit(new MethodChosen(order, "ctoken_card_chargeDeclined_2"));
+        shop.submit(new MethodChosen(order, lost));
         shop.restore();
         shop.payments.put(order, backup);
 
-        assertThat(shop.submit(new MethodChosen(order, "ctoken_card_visa_3")).status())
-                .isEqualTo(CAPTURED);
+        assertThat(shop.submit(new MethodChosen(order, next)).status()).isEqualTo(CAPTURED);
     }
 
     @ParameterizedTest

@@ -47,6 +47,9 @@ public final class StripeProvider implements PaymentProvider {
     /** Set together with a PaymentMethod: it tells an attempt that was declined from one that was not made yet. */
     private static final String ATTEMPT = "attempt";
 
+    /** Followed by the number of an attempt after the first, it names that attempt's PaymentMethod. */
+    private static final String METHOD = "method_";
+
     private static final String CONFIRMATION_TOKEN = "ctoken_";
 
     private final StripeApi api;
@@ -203,7 +206,7 @@ public final class StripeProvider implements PaymentProvider {
 
     private CaptureAnswer confirmMethod(Charge charge, PaymentIntent found) throws StripeException {
         PaymentIntent intent = found;
-        if (attemptOf(found) < charge.attempt()) {
+        if (isUntried(charge, found)) {
             PaymentMethod method = api.v1().paymentMethods().retrieve(charge.method());
             if (!mayPay(method, charge)) {
                 return StripeIntents.afterUnusableMethod(found);
@@ -211,11 +214,14 @@ public final class StripeProvider implements PaymentProvider {
             var next = PaymentIntentUpdateParams.builder()
                     .setPaymentMethod(charge.method())
                     .setCustomer(method.getCustomer())
-                    .putMetadata(ATTEMPT, Integer.toString(charge.attempt()))
-                    .build();
+                    .putMetadata(ATTEMPT, Integer.toString(charge.attempt()));
+            // Earlier releases use the first attempt's key too, so its parameters must stay as they are.
+            if (charge.attempt() > 1) {
+                next.putMetadata(METHOD + charge.attempt(), charge.method());
+            }
             intent = StripeApi.insist(
                     attemptKey("method", charge, charge.attempt(), charge.method()),
-                    key -> intents.update(found.getId(), next, key));
+                    key -> intents.update(found.getId(), next.build(), key));
         }
         return intent.getStatus().equals("requires_confirmation")
                 ? submit(
@@ -236,6 +242,12 @@ public final class StripeProvider implements PaymentProvider {
         // A replayed response shows the intent as it was at the first request.
         return standing(
                 StripeApi.isReplayed(confirmed.getLastResponse()) ? intents.retrieve(intent.getId()) : confirmed);
+    }
+
+    /** An attempt that a restore lost may have had the same number and another method. */
+    private static boolean isUntried(Charge charge, PaymentIntent intent) {
+        String tried = StripeApi.metadata(intent.getMetadata(), METHOD + charge.attempt());
+        return attemptOf(intent) < charge.attempt() || tried != null && !tried.equals(charge.method());
     }
 
     private static int attemptOf(PaymentIntent intent) {
