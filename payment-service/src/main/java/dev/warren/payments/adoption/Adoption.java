@@ -29,6 +29,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,11 +56,11 @@ public final class Adoption {
     public CaptureAnswer capture(Capture call) {
         return call.charge().reference() == null
                 ? open(call)
-                : withLostReturns(call.orderId(), provider.capture(call.charge()));
+                : withLostReturns(call.orderId(), call.reviewed(), provider.capture(call.charge()));
     }
 
     public CaptureAnswer cancel(Cancel call) {
-        return withLostReturns(call.orderId(), provider.cancel(call.reference()));
+        return withLostReturns(call.orderId(), call.reviewed(), provider.cancel(call.reference()));
     }
 
     /** The provider's records have the refund's key for longer than it honors the key. */
@@ -87,7 +88,7 @@ public final class Adoption {
         CaptureAnswer answer = provider.capture(charge);
         return answer instanceof Opened it && it.isReplayed()
                 ? adopt(call, List.of(it.reference())).orElse(answer)
-                : withLostReturns(charge.orderId(), answer);
+                : withLostReturns(charge.orderId(), call.reviewed(), answer);
     }
 
     /** The time of the payment request is no guide, because a restore may have lost an earlier one. */
@@ -98,15 +99,29 @@ public final class Adoption {
     }
 
     /** A payment that was unfinished in the backup may have been completed and refunded in the lost period. */
-    private CaptureAnswer withLostReturns(OrderId order, CaptureAnswer answer) {
-        return answer instanceof Taken it && lost.mayAffect(order)
-                ? new Adopted(it.reference(), look(it.reference()), false)
-                : answer;
+    private CaptureAnswer withLostReturns(OrderId order, @Nullable Hold reviewed, CaptureAnswer answer) {
+        if (!(answer instanceof Taken it) || !lost.mayAffect(order)) {
+            return answer;
+        }
+        Returns returns = look(it.reference());
+        boolean needsReview = EarlierPayment.isReturned(returns) && !isReviewed(reviewed);
+        return needsReview && !wasCancelled(order, returns)
+                ? new Held(Hold.EARLIER_PAYMENT_RETURNED, it.reference())
+                : new Adopted(it.reference(), returns, needsReview);
+    }
+
+    /** The review of an unknown outcome does not cover a payment that is found afterwards. */
+    private static boolean isReviewed(@Nullable Hold reviewed) {
+        return reviewed != null && reviewed != Hold.CAPTURE_UNKNOWN;
+    }
+
+    private static boolean wasCancelled(OrderId order, Returns returns) {
+        return returns.refund(Bill.refundKey(order)).isPresent();
     }
 
     /** Empty if none of the payments stands in the way of a new one. */
     private Optional<CaptureAnswer> adopt(Capture call, Collection<String> references) {
-        boolean isReviewed = call.reviewed() != null && call.reviewed() != Hold.CAPTURE_UNKNOWN;
+        boolean isReviewed = isReviewed(call.reviewed());
         List<EarlierPayment> earlier =
                 relevant(references.stream().map(it -> read(it, call.charge())).toList(), isReviewed);
         if (earlier.isEmpty()) {
@@ -145,10 +160,8 @@ public final class Adoption {
         if (!it.payment().amount().equals(charge.amount())) {
             return isSettled ? new Refused() : new Held(Hold.EARLIER_PAYMENT_MISMATCH);
         }
-        boolean needsReview = it.isReturned() && !isReviewed;
-        boolean wasCancelled =
-                it.returns().refund(Bill.refundKey(charge.orderId())).isPresent();
-        if (needsReview && !wasCancelled) {
+        boolean needsReview = EarlierPayment.isReturned(it.returns()) && !isReviewed;
+        if (needsReview && !wasCancelled(charge.orderId(), it.returns())) {
             return new Held(Hold.EARLIER_PAYMENT_RETURNED);
         }
         Claim claim = lost.claim(it.reference(), charge.orderId());

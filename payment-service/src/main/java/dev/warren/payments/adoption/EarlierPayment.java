@@ -27,7 +27,7 @@ record EarlierPayment(Recorded payment, Returns returns, boolean isOwn) {
     }
 
     /** A failed refund counts, because the shop still owes it. */
-    boolean isReturned() {
+    static boolean isReturned(Returns returns) {
         return returns.refunds().stream().anyMatch(it -> it.status() != RefundStatus.CANCELLED)
                 || returns.disputes().stream().anyMatch(it -> it.outcome() != PaymentStep.Outcome.WON);
     }

@@ -7,6 +7,7 @@ import dev.warren.messaging.Decision.Decided;
 import dev.warren.payments.domain.Payment.Capturing;
 import dev.warren.payments.domain.Payment.Declined;
 import dev.warren.payments.domain.Payment.Unresolved;
+import dev.warren.payments.provider.CaptureAnswer.Held;
 import dev.warren.payments.provider.CaptureAnswer.Stage;
 import dev.warren.payments.provider.CaptureAnswer.Waiting;
 import dev.warren.payments.provider.Charge;
@@ -31,9 +32,11 @@ record Captures(ProviderTerms terms) {
                         now);
     }
 
-    /** Once a reference is stored, this is the late answer to an earlier call. */
-    static Decision<Payment, ProviderCall> hold(Capturing it, Hold reason, Instant now) {
-        return it.reference() != null ? Decision.ignore() : Decision.become(new Unresolved(it, now, reason));
+    /** Once a reference is stored, a hold without it is the late answer to an earlier call. */
+    static Decision<Payment, ProviderCall> hold(Capturing it, Held held, Instant now) {
+        return it.reference() == null || it.reference().equals(held.reference())
+                ? Decision.become(new Unresolved(it, now, held.reason()))
+                : Decision.ignore();
     }
 
     Decision<Payment, ProviderCall> waiting(Capturing it, int attempt, Waiting answer, Instant now) {
@@ -163,7 +166,7 @@ record Captures(ProviderTerms terms) {
         return Decision.<Payment, ProviderCall>become(it)
                 .perform(
                         it.reference() != null && isOver(it, now)
-                                ? new ProviderCall.Cancel(it.orderId(), it.reference(), attempt.number())
+                                ? new ProviderCall.Cancel(it.orderId(), it.reference(), attempt.number(), reviewed)
                                 : new ProviderCall.Capture(charge, validUntil(it), reviewed));
     }
 

@@ -121,7 +121,7 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
                             case Waiting waiting -> captures.waiting(it, result.attempt(), waiting, now);
                             case Taken taken -> refunds.captured(it, taken.reference(), now);
                             case Adopted earlier -> refunds.adopted(it, earlier, now);
-                            case Held held -> Captures.hold(it, held.reason(), now);
+                            case Held held -> Captures.hold(it, held, now);
                             case Refused refused -> Captures.declined(it, now);
                         };
                     case CaptureUnknown result -> captures.backOff(it, now);

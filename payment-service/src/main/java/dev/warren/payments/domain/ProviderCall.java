@@ -31,7 +31,17 @@ public sealed interface ProviderCall {
         }
     }
 
-    record Cancel(OrderId orderId, String reference, int attempt) implements ProviderCall {}
+    /** @param reviewed as for {@link Capture}, because the payment may turn out to be paid */
+    record Cancel(
+            OrderId orderId,
+            String reference,
+            int attempt,
+            @Nullable Hold reviewed) implements ProviderCall {
+
+        public Cancel(OrderId orderId, String reference, int attempt) {
+            this(orderId, reference, attempt, null);
+        }
+    }
 
     record GiveBack(OrderId orderId, String key, String captureReference, Money amount, Instant validUntil)
             implements ProviderCall {}

@@ -10,6 +10,7 @@ import dev.warren.payments.domain.Payment.Receipt;
 import dev.warren.payments.domain.Payment.Unresolved;
 import dev.warren.payments.domain.PaymentInput.RefundAsked;
 import dev.warren.payments.provider.CaptureAnswer.Adopted;
+import dev.warren.payments.provider.CaptureAnswer.Held;
 import dev.warren.payments.provider.Hold;
 import dev.warren.payments.provider.ProviderTerms;
 import dev.warren.payments.provider.Refund;
@@ -47,7 +48,7 @@ record Refunds(ProviderTerms terms) {
             return Decision.ignore();
         }
         if (payment.onlyIfCancelled() && !was.isCancelled()) {
-            return Captures.hold(was, Hold.EARLIER_PAYMENT_RETURNED, now);
+            return Captures.hold(was, new Held(Hold.EARLIER_PAYMENT_RETURNED, payment.reference()), now);
         }
         var it = new Captured(was.bill(), payment.reference(), new Answer(was.sequence() + 1, now));
         Captured known = it.with(payment.returns(), now);

@@ -41,8 +41,17 @@ public sealed interface CaptureAnswer {
      */
     record Adopted(String reference, Returns returns, boolean onlyIfCancelled) implements CaptureAnswer {}
 
-    /** Nothing was tried, because that could charge the customer twice. */
-    record Held(Hold reason) implements CaptureAnswer {}
+    /**
+     * An operator must decide, because the customer could be charged twice or has got money back.
+     *
+     * @param reference the order's own payment, if that is what is held; otherwise null
+     */
+    record Held(Hold reason, @Nullable String reference) implements CaptureAnswer {
+
+        public Held(Hold reason) {
+            this(reason, null);
+        }
+    }
 
     /** Nothing was taken, and nothing will be. */
     record Refused() implements CaptureAnswer {}

@@ -70,7 +70,11 @@ final class Details {
     }
 
     static <T extends Record> @Nullable String write(T details, T usual) {
-        return details.equals(usual) ? null : JSON.valueToTree(details).toString();
+        return details.equals(usual) ? null : write(details);
+    }
+
+    static String write(Record details) {
+        return JSON.valueToTree(details).toString();
     }
 
     static <T extends Record> T read(@Nullable String details, T usual) {

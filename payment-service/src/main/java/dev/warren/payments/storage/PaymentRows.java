@@ -98,6 +98,7 @@ final class PaymentRows {
             case CAPTURED, REFUNDING, REFUND_PENDING, REFUNDED, REFUND_FAILED, DISPUTED -> captured(row);
             case UNRESOLVED ->
                 row.text("capture_reference") == null
+                                || Hold.EARLIER_PAYMENT_RETURNED.name().equals(row.text("reason"))
                         ? new Unresolved(capturing(row), row.time("updated_at"), row.constant(Hold.class, "reason"))
                         : new Unresolved(captured(row), row.time("updated_at"));
         };
@@ -218,9 +219,13 @@ final class PaymentRows {
                             it.withheld().getAmountMinorLong()),
                     Details.OfCaptured.usual(it.bill(), it.receipt(), PaymentStatus.of(payment)));
         }
-        return payment instanceof Capturing it
-                ? Details.write(
-                        new Details.OfCapturing(it.attempt(), it.sequence()), Details.OfCapturing.usual(it.bill()))
-                : null;
+        if (known(payment) instanceof Capturing it) {
+            var details = new Details.OfCapturing(it.attempt(), it.sequence());
+            // Without details, an UNRESOLVED row with a reference implies a refund.
+            return payment instanceof Unresolved && it.reference() != null
+                    ? Details.write(details)
+                    : Details.write(details, Details.OfCapturing.usual(it.bill()));
+        }
+        return null;
     }
 }

@@ -29,6 +29,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.joda.money.Money;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -181,16 +182,49 @@ class AdoptionIT {
         assertThat(shop.ledger()).containsExactly(4250L, -4250L);
     }
 
-    @Test
-    void a_payment_that_was_unfinished_in_the_backup_is_captured_with_its_lost_refunds() throws SQLException {
+    /** The backup has a payment that waits for 3-D Secure, which the customer completed in the lost period. */
+    private void givenLostAuthentication(Consumer<String> afterwards) throws SQLException {
         String intent = pay(order, "pm_card_threeDSecure2Required").captureReference();
         Payment backup = shop.payments.get(order);
         shop.books.decide(intent, true);
-        shop.books.refundInDashboard(intent, 4250);
+        shop.submit(new Signalled(order, false));
+        afterwards.accept(intent);
         shop.restore();
         shop.payments.put(order, backup);
+    }
 
-        assertThat(shop.submit(new Signalled(order, false)).status()).isEqualTo(REFUNDED);
+    @Test
+    void a_payment_that_was_unfinished_in_the_backup_is_captured_if_no_money_went_back() throws SQLException {
+        givenLostAuthentication(intent -> {});
+
+        assertThat(shop.retryAtDeadline(order).status()).isEqualTo(CAPTURED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 48})
+    void a_payment_that_was_unfinished_in_the_backup_and_refunded_since_is_held_until_a_retry(int hours)
+            throws SQLException {
+        givenLostAuthentication(intent -> shop.books.refundInDashboard(intent, 1000));
+        shop.now = shop.now.plus(Duration.ofHours(hours));
+
+        var held = shop.submit(new Signalled(order, false));
+        assertThat(held.reason()).isEqualTo(RETURNED);
+
+        var adopted = retry(held);
+        assertThat(adopted.status()).isEqualTo(CAPTURED);
+        assertThat(adopted.refunds()).hasSize(1);
+        assertThat(shop.ledger()).containsExactly(4250L, -1000L);
+    }
+
+    @Test
+    void a_payment_that_was_unfinished_in_the_backup_and_cancelled_since_is_held_until_it_is_cancelled_again()
+            throws SQLException {
+        var cancellation = new OrderCancelled(order, USER, TOTAL);
+        givenLostAuthentication(intent -> shop.submit(cancellation));
+
+        assertThat(shop.retryAtDeadline(order).reason()).isEqualTo(RETURNED);
+        assertThat(shop.submit(cancellation).status()).isEqualTo(REFUNDED);
+        assertThat(shop.ledger()).containsExactly(4250L, -4250L);
     }
 
     @Test

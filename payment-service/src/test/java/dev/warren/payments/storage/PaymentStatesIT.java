@@ -93,6 +93,15 @@ class PaymentStatesIT {
                 Fixtures.aPaymentThatCouldNotBeRefunded(),
                 Fixtures.aCaptureThatNobodyAnswered(),
                 new Payment.Unresolved(Fixtures.aPaymentBeingCaptured(), LATER, Hold.EARLIER_PAYMENT_RETURNED),
+                new Payment.Unresolved(
+                        (Payment.Active) Fixtures.aPaymentWaitingFor(Stage.AUTHENTICATION),
+                        LATER,
+                        Hold.EARLIER_PAYMENT_RETURNED),
+                new Payment.Unresolved(
+                        (Payment.Active) Fixtures.after(
+                                Fixtures.aPaymentBeingCaptured(), Fixtures.capture(new CaptureAnswer.Opened("pi_1"))),
+                        LATER,
+                        Hold.EARLIER_PAYMENT_RETURNED),
                 new Payment.Unresolved(Fixtures.aPaymentBeingCapturedForACancelledOrder(), LATER),
                 Fixtures.aRefundThatNobodyAnswered());
     }
