@@ -15,10 +15,13 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,8 +49,8 @@ public final class ReconcileCommand extends WritingCommand {
     @Option(
             names = "--from",
             paramLabel = "TIME",
-            description = "The start of the period, such as 2026-11-21T18:00:00Z (default: 7 days before its end, or if"
-                    + " the shop was restored in those days, an hour before the time to which it was restored).")
+            description = "The start of the period, such as 2026-11-21T18:00:00Z (default: 7 days before its end, or an"
+                    + " hour before what restores in those days lost).")
     private @Nullable Instant from;
 
     @Option(names = "--to", paramLabel = "TIME", description = "The end of the period (default: now).")
@@ -55,8 +58,8 @@ public final class ReconcileCommand extends WritingCommand {
 
     @Option(
             names = "--refund",
-            description = "Offer to refund each payment whose order a restore lost. Requires a terminal, where you"
-                    + " confirm each refund.")
+            description = "Offer to refund each payment that a restore lost, if its order is lost too or cancelled."
+                    + " Requires a terminal, where you confirm each refund.")
     private boolean refunds;
 
     @Override
@@ -93,7 +96,11 @@ public final class ReconcileCommand extends WritingCommand {
         Predicate<String> confirms = refunds ? operator.get() : question -> false;
         Instant end =
                 to == null ? clock.instant().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1) : to;
-        Instant start = announceStart(end, shop.restores());
+        List<Restore> recent = shop.restores().stream()
+                .filter(it -> it.restoredAt().isAfter(end.minus(RECENT))
+                        && it.restoredTo().isBefore(end))
+                .toList();
+        Instant start = announceStart(end, recent);
         var summary = Reconciliation.run(
                 stripe,
                 shop,
@@ -113,21 +120,25 @@ public final class ReconcileCommand extends WritingCommand {
         out().println("payments %s, in progress %s, of other systems %s, differences %s"
                 .formatted(summary.payments(), summary.inProgress(), summary.ofOtherSystems(), summary.differences()));
         int refunded = offers == null ? 0 : offers.offer(confirms, out());
+        if (summary.inProgress() > 0 && !recent.isEmpty()) {
+            out().println("Payments are still in progress. Run reconcile again when their orders have ended, because a"
+                    + " payment that the restore lost is not refunded automatically if its order is cancelled.");
+        }
         return summary.differences() == refunded ? 0 : 1;
     }
 
-    private Instant announceStart(Instant end, List<Restore> restores) {
+    private Instant announceStart(Instant end, List<Restore> recent) {
         Instant start = end.minus(RECENT);
         String reason = " (%s days)".formatted(RECENT.toDays());
-        Restore latest = restores.isEmpty() ? null : restores.getLast();
         if (from != null) {
             start = from;
             reason = "";
-        } else if (latest != null
-                && latest.restoredAt().isAfter(start)
-                && latest.restoredTo().isBefore(end)) {
-            start = latest.restoredTo().minus(BEFORE_RESTORE).truncatedTo(ChronoUnit.SECONDS);
-            reason = " (a restore lost the time from %s to %s)".formatted(latest.restoredTo(), latest.restoredAt());
+        } else if (!recent.isEmpty()) {
+            Restore earliest = Collections.min(recent, Comparator.comparing(Restore::restoredTo));
+            start = earliest.restoredTo().minus(BEFORE_RESTORE).truncatedTo(ChronoUnit.SECONDS);
+            reason = recent.stream()
+                    .map(it -> "from %s to %s".formatted(it.restoredTo(), it.restoredAt()))
+                    .collect(Collectors.joining(", and another ", " (a restore lost the time ", ")"));
         }
         if (!start.isBefore(end)) {
             throw new LocalException("BAD_OPTION", "--from must be before %s but was %s".formatted(end, start));

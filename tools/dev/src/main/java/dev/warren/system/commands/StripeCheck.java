@@ -84,7 +84,7 @@ final class StripeCheck {
 
     private void judge(Difference it) {
         switch (it.kind()) {
-            case NO_ORDER -> lost++;
+            case NO_ORDER, HELD -> lost++;
             case NOT_AT_STRIPE -> unknownToAccount++;
             case NOT_RECORDED -> {
                 if (restores.stream().anyMatch(restore -> restore.lost(it))) {

@@ -71,8 +71,6 @@ final class Comparison {
 
     private void withoutOrder(@Nullable StoredPayment payment) {
         if (holdsMoney()) {
-            boolean isRefundable =
-                    isPaid() && payment == null && orderId.equals(intent.order()) && !atStripe.hasOpenDispute();
             differences.add(new Difference(
                     Kind.NO_ORDER,
                     orderId,
@@ -80,7 +78,7 @@ final class Comparison {
                     intent.created(),
                     payment == null ? "no such order" : "no such order, but " + payment.inWords(),
                     intentInWords(),
-                    isRefundable ? left() : null));
+                    payment == null ? refundable() : null));
         }
     }
 
@@ -91,16 +89,27 @@ final class Comparison {
         if (payment == null ? order.isOpen() : payment.isCapturing() && payment.reference() == null) {
             isInProgress = true;
         } else {
-            add(
+            differences.add(new Difference(
                     Kind.NOT_RECORDED,
+                    orderId,
+                    intent.id(),
+                    intent.created(),
                     "a %s order with %s".formatted(order.status(), payment == null ? "no payment" : payment.inWords()),
-                    intentInWords());
+                    intentInWords(),
+                    order.isCancelled() && (payment == null || payment.reference() == null) ? refundable() : null));
         }
+    }
+
+    /** Returns null unless the intent is paid and undisputed, and no other order has adopted it. */
+    private @Nullable Money refundable() {
+        return isPaid() && orderId.equals(intent.order()) && !atStripe.hasOpenDispute() ? left() : null;
     }
 
     private void recorded(StoredOrder order, StoredPayment payment) {
         if (payment.isCapturing()) {
             isInProgress = true;
+        } else if (payment.isHeld()) {
+            add(Kind.HELD, "a %s order with %s".formatted(order.status(), payment.inWords()), intentInWords());
         } else if (payment.status().equals("DECLINED")) {
             if (holdsMoney()) {
                 add(Kind.STATUS, payment.inWords(), intentInWords());

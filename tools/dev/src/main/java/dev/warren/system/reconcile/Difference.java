@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param payment the ID of the PaymentIntent; null if the order has none
  * @param created when Stripe created the PaymentIntent; null if Stripe has none
- * @param refundable what Stripe holds of a paid, undisputed payment that belongs to no order and to no payment record;
- *     otherwise null
+ * @param refundable what Stripe holds of a paid, undisputed payment that the shop has not recorded, if its order is
+ *     missing or cancelled; otherwise null
  */
 public record Difference(
         Kind kind,
@@ -25,6 +25,7 @@ public record Difference(
     public enum Kind {
         NO_ORDER("Payment without an order"),
         NOT_RECORDED("Payment not recorded"),
+        HELD("Payment held"),
         NOT_AT_STRIPE("Payment not at Stripe"),
         NOT_PAID("Order not paid"),
         NOT_REFUNDED("Order not refunded"),

@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import org.joda.money.Money;
 
-/** Refunds the payments whose orders a restore lost, each after the operator has confirmed it. */
+/** Refunds the lost payments of lost or cancelled orders, each after the operator has confirmed it. */
 public final class LostPaymentRefunds {
     private final StripeReader stripe;
     private final ShopRecords shop;
@@ -55,12 +55,13 @@ public final class LostPaymentRefunds {
             String payment = Objects.requireNonNull(it.payment());
             Money amount = Objects.requireNonNull(it.refundable());
             out.flush();
-            if (!confirms.test("Refund %s of %s from %s, for the lost order %s?"
-                    .formatted(amount, payment, it.created(), it.order()))) {
+            String state = it.kind() == Difference.Kind.NO_ORDER ? "lost" : "cancelled";
+            if (!confirms.test("Refund %s of %s from %s, for the %s order %s?"
+                    .formatted(amount, payment, it.created(), state, it.order()))) {
                 continue;
             }
             if (!shop.claim(payment, it.order())) {
-                out.println("Not refunded, because a repeated checkout has adopted %s meanwhile.".formatted(payment));
+                out.println("Not refunded, because an order has adopted %s.".formatted(payment));
                 continue;
             }
             Refund refund = stripe.refund("reconcile-" + payment, payment, amount);

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.warren.events.ContractModule;
 import dev.warren.messaging.database.Row;
+import dev.warren.payments.provider.Hold;
 import dev.warren.payments.provider.Refund;
 import dev.warren.payments.provider.Refund.RefundStatus;
 import dev.warren.payments.provider.Returns;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * A row of {@code payments}. It uses only columns that a database of an earlier release has too.
  *
  * @param amount null for a tombstone
+ * @param isHeld whether the charge waits for an operator, because money went back before the shop recorded it
  * @param keptMinor what rightly stays at Stripe after a cancellation
  */
 record StoredPayment(
@@ -27,11 +29,12 @@ record StoredPayment(
         String status,
         @Nullable Money amount,
         boolean isCancelled,
+        boolean isHeld,
         Returns returns,
         long keptMinor) {
 
     static final String SELECT = """
-            select order_id, capture_reference, status, amount_minor, currency, is_cancelled, refund_reference,
+            select order_id, capture_reference, status, reason, amount_minor, currency, is_cancelled, refund_reference,
                 details::json ->> 'returns' as returns, (details::json ->> 'keptMinor')::bigint as kept_minor
             from payments
             """;
@@ -50,6 +53,7 @@ record StoredPayment(
                 row.text("status"),
                 amount,
                 row.flag("is_cancelled"),
+                Hold.EARLIER_PAYMENT_RETURNED.name().equals(row.text("reason")),
                 amount == null ? Returns.NONE : returns(row, amount),
                 row.number("kept_minor"));
     }

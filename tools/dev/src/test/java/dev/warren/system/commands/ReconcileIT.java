@@ -239,6 +239,76 @@ class ReconcileIT {
         assertThat(questions).singleElement().asString().contains(declined);
     }
 
+    @Test
+    void a_second_restore_does_not_hide_the_payments_that_the_first_one_lost() throws Exception {
+        Instant restoredTo = shop.clock().instant();
+        String first = shop.charge(shop.newId(), VISA);
+        shop.recordRestore(restoredTo);
+        shop.pass(Duration.ofDays(1));
+        restoredTo = shop.clock().instant();
+        String second = shop.charge(shop.newId(), VISA);
+        shop.recordRestore(restoredTo);
+
+        assertThat(reconcile()).isOne();
+
+        assertThat(differences())
+                .containsExactly("Payment without an order: " + second, "Payment without an order: " + first);
+    }
+
+    @Test
+    void a_lost_payment_of_a_restored_order_is_refunded_once_that_order_is_cancelled() throws Exception {
+        shop.charge(shop.order("CANCELLED"), VISA);
+        shop.pass(Duration.ofMinutes(1));
+        Instant restoredTo = shop.clock().instant();
+        UUID cancelled = shop.order("CANCELLED");
+        String lost = shop.charge(cancelled, VISA);
+        shop.payment(cancelled, "TOMBSTONE", null);
+        String adoptedMeanwhile = shop.charge(shop.order("CANCELLED"), VISA);
+        shop.charge(shop.order("CANCELLED"), "pm_card_createDispute");
+        shop.charge(shop.order("CANCELLED"), "pm_card_threeDSecure2Required");
+        shop.charge(shop.order("CONFIRMED"), VISA);
+        shop.charge(shop.paid("CANCELLED", VISA).order(), VISA);
+        shop.charge(shop.order("CREDIT_RESERVED"), VISA);
+        reconcile();
+        assertThat(output.toString()).contains("in progress 1").doesNotContain("Run reconcile again");
+        shop.recordRestore(restoredTo);
+        shop.upgrade();
+
+        var questions = new ArrayList<String>();
+        operator = question -> {
+            questions.add(question);
+            if (question.contains(adoptedMeanwhile + " ")) {
+                adopt(adoptedMeanwhile);
+            }
+            return true;
+        };
+        reconcile("--refund");
+
+        assertThat(questions).hasSize(2).first().asString().endsWith("for the cancelled order " + cancelled + "?");
+        assertThat(shop.stripe.books().lines())
+                .filteredOn(it -> it.kind().equals("REFUND"))
+                .extracting(StripeBooks.Line::intent, StripeBooks.Line::amount)
+                .containsExactly(tuple(lost, -1250L));
+        assertThat(output.toString()).contains("Run reconcile again when their orders have ended");
+        reconcile();
+        assertThat(differences()).doesNotContain("Payment not recorded: " + lost);
+    }
+
+    @Test
+    void a_payment_that_is_held_with_its_reference_is_listed_but_breaks_no_money_rule() throws Exception {
+        UUID order = shop.order("CREDIT_RESERVED");
+        String intent = shop.charge(order, VISA);
+        shop.stripe.books().refundInDashboard(intent, 250);
+        shop.payment(order, "UNRESOLVED", intent);
+        shop.inPayments("update payments set reason = 'EARLIER_PAYMENT_RETURNED'");
+        shop.pass(UNTIL_NEWS_IS_OLD);
+        shop.recordRestore(shop.clock().instant());
+
+        assertThat(reconcile()).isOne();
+        assertThat(differences()).containsExactly("Payment held: " + intent);
+        assertThat(check()).isEmpty();
+    }
+
     private void adopt(String intent) {
         try {
             shop.inPayments(
