@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -25,8 +26,9 @@ import org.jspecify.annotations.Nullable;
 public final class ContinuousBackup {
 
     private static final Duration FULL_BACKUP_INTERVAL = Duration.ofDays(1);
-    private static final DateTimeFormatter SERIES_NAME =
-            DateTimeFormatter.ofPattern("'shop-'uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter SERIES_NAME = DateTimeFormatter.ofPattern(
+                    "'shop-'uuuuMMdd'T'HHmmss'Z'", Locale.ROOT)
+            .withZone(ZoneOffset.UTC);
     private static final String FULL_METRIC = "backup";
     private static final String LOG_METRIC = "backup_log";
 

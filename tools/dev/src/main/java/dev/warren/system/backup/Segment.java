@@ -1,5 +1,7 @@
 package dev.warren.system.backup;
 
+import java.util.Locale;
+
 /** A file of PostgreSQL's write-ahead log, of the standard size. */
 record Segment(String timeline, long number) {
 
@@ -18,10 +20,10 @@ record Segment(String timeline, long number) {
 
     /** Returns the folder in which pgBackRest keeps it. */
     String folder() {
-        return "%s%08X".formatted(timeline, number / PER_FOLDER);
+        return String.format(Locale.ROOT, "%s%08X", timeline, number / PER_FOLDER);
     }
 
     String name() {
-        return "%s%08X".formatted(folder(), number % PER_FOLDER);
+        return String.format(Locale.ROOT, "%s%08X", folder(), number % PER_FOLDER);
     }
 }
