@@ -372,14 +372,18 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
         };
     }
 
-    /** Leaves out the requests for approval and payment, which would start work for an order that has ended. */
+    /**
+     * Leaves out the requests for approval and payment, which would start work for an order that has ended. The types
+     * that earlier releases had for free orders become the ordinary ones, and so get new ids.
+     */
     private static Decision<Order, Void> republish(Order it, EarlierEvent earlier) {
         var order = it.purchase();
         Object event = switch (earlier.type()) {
             case "order.placed.v1", "order.placed.v2" -> order.placed();
-            case "order.confirmed.v1" -> confirmation(order);
+            case "order.confirmed.v1", "order.free-confirmed.v1" -> confirmation(order);
             case "order.fulfilled.v1" -> new OrderFulfilled(order.id(), order.userId());
-            case "order.cancelled.v1" -> it instanceof Cancelled cancelled ? cancellation(cancelled) : null;
+            case "order.cancelled.v1", "order.free-cancelled.v1" ->
+                it instanceof Cancelled cancelled ? cancellation(cancelled) : null;
             default -> null;
         };
         return event == null

@@ -100,6 +100,26 @@ class OrderSagaTest {
     }
 
     @Test
+    void the_free_order_events_of_an_earlier_release_are_published_again_as_ordinary_ones() {
+        var free = Fixtures.aFreePurchase();
+        var order = new Cancelled(free, new Progress(2, START, LATER), BY_CUSTOMER, NOTHING, START, null, null, null);
+        var confirmed = new OrderInput.EarlierEvent("order.free-confirmed.v1", 1, START);
+        var cancelled = new OrderInput.EarlierEvent("order.free-cancelled.v1", 2, LATER);
+
+        given(order)
+                .when(new OrderInput.ResendRequest(ORDER, confirmed))
+                .expectPublished(new PublishedEvent(
+                        new OrderConfirmed(
+                                ORDER, USER, free.total(), free.placed().items(), "JP"),
+                        1,
+                        START));
+        given(order)
+                .when(new OrderInput.ResendRequest(ORDER, cancelled))
+                .expectPublished(
+                        new PublishedEvent(new OrderCancelled(ORDER, USER, free.total(), BY_CUSTOMER), 2, LATER));
+    }
+
+    @Test
     void a_deadline_that_was_moved_or_belonged_to_the_state_before_is_ignored() {
         var waiting = anOrderAwaitingPayment();
         given(waiting)
