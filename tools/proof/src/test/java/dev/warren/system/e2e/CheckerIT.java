@@ -176,6 +176,33 @@ class CheckerIT {
     }
 
     @Test
+    void a_deferred_email_is_counted_as_waiting_unless_the_shops_account_is_refused() throws SQLException {
+        UUID order = healthy.books().orders().getFirst().id();
+        String update = "update notifications set %s where order_id = '" + order + "'";
+        var quiescence = new Quiescence(system, Duration.ZERO, true);
+        var found = new ArrayList<Violation>();
+        try (var database = system.databases().connect("notification-service");
+                var sql = database.createStatement()) {
+            sql.execute(update.formatted(
+                    "status = 'SENDING', attempts = 1, deadline = now() + interval '1 hour', put_off_since = now()"));
+            try {
+                assertThat(quiescence.await(REST)).isEmpty();
+                var outcome = Shares.check(system, Limits.DEFAULT, new Settled(Instant.now(), true), found::add);
+                assertThat(found).isEmpty();
+                assertThat(outcome.unchecked()).anyMatch(it -> it.matches("emails that are waiting .* \\(1\\)"));
+
+                sql.execute(update.formatted("is_account_refused = true"));
+                Shares.check(system, Limits.DEFAULT, new Settled(Instant.now(), true), found::add);
+                assertThat(found).singleElement().asString().contains("expected SENT but was SENDING");
+            } finally {
+                sql.execute(
+                        update.formatted(
+                                "status = 'SENT', attempts = null, deadline = null, put_off_since = null, is_account_refused = false"));
+            }
+        }
+    }
+
+    @Test
     void the_evidence_for_one_customer_has_all_orders_of_that_customer_and_no_other() {
         var first = healthy.books().orders().getFirst();
 

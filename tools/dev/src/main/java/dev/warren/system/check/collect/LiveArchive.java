@@ -159,6 +159,10 @@ final class LiveArchive implements Archive {
                 .orElse(Coverage.Activity.NONE));
     }
 
+    DeferredEmails deferredEmails() {
+        return DeferredEmails.in(database("notification-service"));
+    }
+
     /** A payment names its provider only by the form of its reference. This ledger is the simulated provider's. */
     @Override
     public boolean hasLedgerOf(Payment payment) {

@@ -10,6 +10,7 @@ final class Omissions {
 
     enum Kind {
         ORDERS_IN_PROGRESS("orders that changed during the check"),
+        DEFERRED_EMAILS("emails that are waiting because the recipient's server defers them"),
         EVENTS_OF_ORDERS("the events of orders from before a restore, or whose events have expired or were lost with a"
                 + " broker"),
         EVENTS_OF_USERS("the events and past credit limits of users from before a restore or the journal's start"),

@@ -32,7 +32,7 @@ public final class Quiescence {
         this(system, interval, false);
     }
 
-    /** @param allowsWaiting whether the system is quiet although it has a {@link WaitingOrder} */
+    /** @param allowsWaiting whether the system is quiet although it has a {@link WaitingOrder} or {@link DeferredEmails} */
     public Quiescence(LiveSystem system, Duration interval, boolean allowsWaiting) {
         this.allowsWaiting = allowsWaiting;
         this.system = system;
@@ -126,7 +126,8 @@ public final class Quiescence {
                     limit);
             count(
                     "unsent notifications in",
-                    "select count(*) from notifications where status in ('WAITING_FOR_ADDRESS', 'SENDING')",
+                    "select count(*) from notifications where status in ('WAITING_FOR_ADDRESS', 'SENDING') and not (%s)"
+                            .formatted(allowsWaiting ? DeferredEmails.CONDITION : "false"),
                     "notification-service",
                     counts,
                     limit);

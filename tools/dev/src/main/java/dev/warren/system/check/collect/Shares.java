@@ -102,12 +102,23 @@ public final class Shares implements AutoCloseable {
         }
     }
 
-    /** The same for a system that may be at work. Whatever has changed since it had settled is left out. */
+    /**
+     * The same for a system that may be at work. Whatever has changed since it had settled is left out, and
+     * {@link DeferredEmails} are only counted.
+     */
     public static Outcome check(LiveSystem system, Limits limits, Settled settled, Consumer<Violation> found) {
         try (var archive = new LiveArchive(system, limits)) {
             Coverage coverage = archive.coverage(Optional.of(settled));
             Evidence rest = archive.restBefore(coverage.activity().since());
-            try (var shares = new Shares(archive, rest, coverage, SIZE, found)) {
+            DeferredEmails deferred = archive.deferredEmails();
+            Consumer<Violation> unlessDeferred = violation -> {
+                if (!deferred.explain(violation)) {
+                    found.accept(violation);
+                }
+            };
+            try (var shares = new Shares(archive, rest, coverage, SIZE, unlessDeferred)) {
+                shares.omissions.add(
+                        Omissions.Kind.DEFERRED_EMAILS, deferred.names().size());
                 return shares.check();
             }
         }
