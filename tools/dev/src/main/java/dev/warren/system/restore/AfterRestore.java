@@ -206,8 +206,13 @@ public final class AfterRestore {
         ServiceDatabase orders = database(ORDERS);
         Instant restoredAt = orders.recorded(restoredTo).orElse(orders.now());
         orders.record(restoredAt, restoredTo, republishFrom);
-        database(PAYMENTS).record(restoredAt, restoredTo, null);
-        report.accept("Recorded the restore. The lost period is from %s to %s.".formatted(restoredTo, restoredAt));
+        // This record allows refunds for the payments of the period.
+        if (restored.containsKey(ORDERS) || restored.containsKey(PAYMENTS)) {
+            database(PAYMENTS).record(restoredAt, restoredTo, null);
+            report.accept("Recorded the restore. The lost period is from %s to %s.".formatted(restoredTo, restoredAt));
+        } else {
+            report.accept("Recorded the restore. No order or payment was lost.");
+        }
         report.accept("At its start, order-service resends the requests of the waiting orders.");
         if (republishFrom != null) {
             report.accept(("The journal does not have the events since %s, so order-service also publishes its own"
