@@ -1,6 +1,7 @@
 package dev.warren.notifications.domain;
 
 import dev.warren.notifications.domain.NotificationInput.DeadlinePassed;
+import dev.warren.notifications.domain.NotificationInput.MailAccepted;
 import dev.warren.notifications.domain.NotificationInput.UserNotFound;
 import java.time.Instant;
 
@@ -14,6 +15,10 @@ public record Notify(Notice notice, Instant since, boolean isRetry) {
 
     public SendMail to(String name, String email) {
         return new SendMail(notice, name, email, since, isRetry);
+    }
+
+    public MailAccepted alreadySent() {
+        return new MailAccepted(notice.orderId(), notice.userId(), notice.topic());
     }
 
     public UserNotFound userNotFound() {

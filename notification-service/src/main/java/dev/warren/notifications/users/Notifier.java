@@ -3,24 +3,31 @@ package dev.warren.notifications.users;
 import dev.warren.events.UserId;
 import dev.warren.events.UserLookup;
 import dev.warren.messaging.Effects;
+import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.requests.RequestException;
 import dev.warren.messaging.requests.RequestException.Reason;
 import dev.warren.notifications.domain.NotificationChannel;
 import dev.warren.notifications.domain.NotificationInput;
 import dev.warren.notifications.domain.Notify;
+import dev.warren.notifications.storage.SentBeforeRestore;
 import jakarta.inject.Singleton;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Looks up the user before every attempt, and passes the notification to the channel. A failed lookup counts neither as
- * an attempt nor as an outage of the channel. Thread-safe.
+ * an attempt nor as an outage of the channel. What was {@link SentBeforeRestore} is not sent again. Thread-safe.
  */
 @Singleton
 public final class Notifier implements Effects<NotificationInput, Notify> {
+
+    private static final Logger log = LoggerFactory.getLogger(Notifier.class);
 
     /** A postponed notification waits for up to 30 seconds, so a short outage is bridged here. */
     private static final Duration RETRY_PERIOD = Duration.ofSeconds(20);
@@ -33,18 +40,29 @@ public final class Notifier implements Effects<NotificationInput, Notify> {
 
     private final UserDirectory users;
     private final NotificationChannel channel;
+    private final SentBeforeRestore sent;
     private final CountDownLatch stopped = new CountDownLatch(1);
 
-    Notifier(UserDirectory users, NotificationChannel channel) {
+    Notifier(UserDirectory users, NotificationChannel channel, SentBeforeRestore sent) {
         this.users = users;
         this.channel = channel;
+        this.sent = sent;
     }
 
     @Override
     public NotificationInput perform(Notify effect) {
         Optional<UserLookup.Found> user;
         try {
+            if (sent.contains(effect.notice().id())) {
+                return effect.alreadySent();
+            }
             user = findWithRetries(effect.notice().userId());
+        } catch (SQLException e) {
+            log.info(
+                    "Notification {} is postponed, because the database cannot be read: {}",
+                    effect.notice().id(),
+                    Failures.reason(e));
+            return effect.postponed();
         } catch (RequestException alreadyLogged) {
             return effect.postponed();
         } catch (InterruptedException e) {

@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class AfterRestore {
 
     static final String ORDERS = "order-service";
+    static final String NOTIFICATIONS = "notification-service";
     private static final String PAYMENTS = "payment-service";
 
     /** Allows for clocks, and for the time of a backup that was noted by hand. */
@@ -195,6 +196,11 @@ public final class AfterRestore {
         missed.delivered()
                 .forEach((queue, count) ->
                         report.accept("Delivered %s events from the journal to %s.".formatted(count, queue)));
+        if (!missed.sentEmails().isEmpty()) {
+            database(NOTIFICATIONS).recordSentEmails(missed.sentEmails());
+            report.accept("The journal shows that %s emails were sent. They are not sent again."
+                    .formatted(missed.sentEmails().size()));
+        }
         for (var it : waiting.entrySet()) {
             long removed = queues.filter(it.getKey(), it.getValue(), lost);
             report.accept("Removed %s of the %s messages in %s.".formatted(removed, it.getValue(), it.getKey()));

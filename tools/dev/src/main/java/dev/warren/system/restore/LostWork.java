@@ -66,6 +66,10 @@ record LostWork(Instant restoredTo, Set<String> restored, ServiceDatabase orders
         return uuid(message.attribute("correlationid"));
     }
 
+    static Optional<UUID> subject(Told message) {
+        return uuid(message.attribute("subject"));
+    }
+
     static Optional<UUID> id(Told message) {
         return uuid(message.attribute("id"));
     }

@@ -1,5 +1,8 @@
 package dev.warren.system.restore;
 
+import static dev.warren.system.restore.AfterRestore.NOTIFICATIONS;
+import static dev.warren.system.restore.AfterRestore.ORDERS;
+
 import dev.warren.local.RabbitAdmin.BindingView;
 import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.consume.SagaOrigin;
@@ -11,9 +14,11 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -29,7 +34,9 @@ final class MissedEvents {
     private final LostWork lost;
     private final List<Subscription> subscriptions = new ArrayList<>();
     private final SortedMap<String, Long> delivered = new TreeMap<>();
+    private final Set<UUID> sentEmails = new HashSet<>();
     private final Instant since;
+    private final Instant emailsSince;
     private boolean hasEarlierEvent;
 
     /** @param restored the databases that have an inbox, by the name of the service */
@@ -43,6 +50,8 @@ final class MissedEvents {
             backlogs.put(database.service(), database.backlogSince(lost.restoredTo()));
         }
         since = backlogs.values().stream().min(Comparator.naturalOrder()).orElse(lost.restoredTo());
+        // A restored order can end again in another way, which its customer must learn under the same notification id.
+        emailsSince = restored.containsKey(ORDERS) ? Instant.MAX : backlogs.getOrDefault(NOTIFICATIONS, Instant.MAX);
         for (BindingView binding : shop.admin().bindings(shop.broker().getVirtualHost())) {
             String queue = binding.destination();
             ServiceDatabase database = restored.get(EventQueues.serviceOf(queue));
@@ -63,6 +72,11 @@ final class MissedEvents {
     /** Returns the number of delivered events by queue. */
     SortedMap<String, Long> delivered() {
         return delivered;
+    }
+
+    /** Returns the ids of the sent notifications that the delivered events could cause again. */
+    Set<UUID> sentEmails() {
+        return sentEmails;
     }
 
     /** Returns whether the journal reaches back to {@link #since}. */
@@ -90,6 +104,9 @@ final class MissedEvents {
             return;
         }
         hasEarlierEvent |= at.isBefore(lost.restoredTo());
+        if (event.type().equals("notification.sent.v1") && !at.isBefore(emailsSince)) {
+            LostWork.subject(event).ifPresent(sentEmails::add);
+        }
         for (Subscription it : subscriptions) {
             if (it.type().equals(event.type())
                     && !at.isBefore(it.since())

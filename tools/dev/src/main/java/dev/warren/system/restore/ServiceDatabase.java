@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -103,10 +104,7 @@ record ServiceDatabase(String service, Connection connection) {
 
     /** @param republishFrom only for order-service, and null if it need not publish its events again */
     void record(Instant restoredAt, Instant restoredTo, @Nullable Instant republishFrom) throws SQLException {
-        connection.setAutoCommit(false);
-        // The service's migration must be able to alter the table, and its other role to read it.
-        exists(
-                "select set_config('role', pg_get_userbyid(relowner), true) from pg_class where oid = 'inbox'::regclass");
+        beginAsOwner();
         Sql.update(
                 connection,
                 "create table if not exists restores (restored_at timestamptz primary key, restored_to timestamptz not null)");
@@ -123,6 +121,28 @@ record ServiceDatabase(String service, Connection connection) {
                     republishFrom,
                     restoredAt);
         }
+        commit();
+    }
+
+    /** Only for notification-service. */
+    void recordSentEmails(Set<UUID> notifications) throws SQLException {
+        beginAsOwner();
+        Sql.update(connection, "create table if not exists sent_before_restore (notification_id uuid primary key)");
+        Sql.update(
+                connection,
+                "insert into sent_before_restore select unnest(?::uuid[]) on conflict do nothing",
+                Sql.ids(notifications));
+        commit();
+    }
+
+    /** The service's migration must be able to alter a new table, and its other role to read it. */
+    private void beginAsOwner() throws SQLException {
+        connection.setAutoCommit(false);
+        exists(
+                "select set_config('role', pg_get_userbyid(relowner), true) from pg_class where oid = 'inbox'::regclass");
+    }
+
+    private void commit() throws SQLException {
         connection.commit();
         connection.setAutoCommit(true);
     }

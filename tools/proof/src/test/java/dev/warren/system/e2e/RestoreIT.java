@@ -164,6 +164,9 @@ class RestoreIT {
                 listeners.add("points", Set.of("order.confirmed.v1"), false).orElseThrow();
         SavedListeners.save(admin, vhost, savedListeners);
         loseTheDisk();
+        // Here, because another start of the services would make the test much slower.
+        long emails = emailsAbout(confirmed);
+        prepareOnlyNotificationService();
         admin.deleteUser("points.listener");
         admin.deleteVhost(vhost);
         admin.createVhost(vhost);
@@ -173,6 +176,7 @@ class RestoreIT {
         rig.start();
 
         assertThat(wrong()).isEmpty();
+        assertThat(emailsAbout(confirmed)).isPositive().isEqualTo(emails);
         awaitNoGaps();
         var asListener = rig.broker().administrator().clone();
         asListener.setUsername("points.listener");
@@ -195,13 +199,30 @@ class RestoreIT {
         }
     }
 
-    private static List<String> afterRestore(Instant restoredTo) throws Exception {
+    private static void prepareOnlyNotificationService() throws Exception {
+        // As in a backup of an earlier release.
+        try (Connection database = rig.database().connect("notification-service");
+                Statement statement = database.createStatement()) {
+            statement.execute(
+                    "drop table sent_before_restore; delete from service_schema_history where script like 'V014__create_sent%'");
+        }
+        assertThat(afterRestore(backedUp, "notification-service")).anyMatch(it -> it.endsWith("not sent again."));
+        assertThat(ask("payment-service", "select restored_at from restores")).isEmpty();
+    }
+
+    private static long emailsAbout(String order) {
+        return rig.live().mails().get().stream()
+                .filter(it -> order.equals(String.valueOf(it.order())))
+                .count();
+    }
+
+    private static List<String> afterRestore(Instant restoredTo, String... only) throws Exception {
         var databases = new HashMap<String, RestoredShop.Database>();
         SERVICES.forEach(it -> databases.put(it, () -> rig.database().connect(it)));
         var shop = new RestoredShop(
                 rig.broker().admin(), rig.broker().administrator(), databases, Optional.of(savedListeners));
         var report = new ArrayList<String>();
-        new AfterRestore(shop, restoredTo, report::add).run(Set.of());
+        new AfterRestore(shop, restoredTo, report::add).run(Set.of(only));
         return report;
     }
 
