@@ -219,6 +219,7 @@ public final class AfterRestore {
         } else {
             report.accept("Recorded the restore. No order or payment was lost.");
         }
+        orders.allowTimeForAnswers();
         report.accept("At its start, order-service resends the requests of the waiting orders.");
         if (republishFrom != null) {
             report.accept(("The journal does not have the events since %s, so order-service also publishes its own"

@@ -19,6 +19,9 @@ record ServiceDatabase(String service, Connection connection) {
     /** The library allows this for deliveries that were not acknowledged, and for clocks. */
     private static final Duration USUAL_BACKLOG = Duration.ofHours(1);
 
+    /** The default of orders.credit-deadline, which leaves the other services time to start. */
+    private static final Duration TIME_TO_ANSWER = Duration.ofMinutes(5);
+
     /** An inbox remembers at least eight days. */
     private static final Duration LONGEST_BACKLOG = Duration.ofDays(7);
 
@@ -122,6 +125,17 @@ record ServiceDatabase(String service, Connection connection) {
                     restoredAt);
         }
         commit();
+    }
+
+    /**
+     * Only for order-service. At its start it extends the deadlines by the time since {@code last_at}, which alone
+     * leaves each order just the time that it had left.
+     */
+    void allowTimeForAnswers() throws SQLException {
+        Optional<Instant> earliest = time("publishing", "max(last_at)").map(it -> it.plus(TIME_TO_ANSWER));
+        if (earliest.isPresent()) {
+            Sql.update(connection, "update orders set deadline = ? where deadline < ?", earliest.get(), earliest.get());
+        }
     }
 
     /** Only for notification-service. */

@@ -171,6 +171,7 @@ class RestoreIT {
         admin.deleteVhost(vhost);
         admin.createVhost(vhost);
         rig.broker().importDefinitions();
+        letTheDeadlinesPassDuringTheOutage();
 
         afterRestore(backedUp);
         rig.start();
@@ -208,6 +209,14 @@ class RestoreIT {
         }
         assertThat(afterRestore(backedUp, "notification-service")).anyMatch(it -> it.endsWith("not sent again."));
         assertThat(ask("payment-service", "select restored_at from restores")).isEmpty();
+    }
+
+    /** The outage has lasted an hour, and each waiting order had a millisecond left when it began. */
+    private static void letTheDeadlinesPassDuringTheOutage() throws SQLException {
+        assertThat(ask("order-service", """
+                        with outage as (update publishing set last_at = last_at - interval '1 hour' returning last_at)
+                        update orders set deadline = last_at + interval '1 millisecond'
+                        from outage where deadline is not null returning id""")).isNotEmpty();
     }
 
     private static long emailsAbout(String order) {
