@@ -52,10 +52,10 @@ public final class Requests implements AutoCloseable {
     private final Formats formats;
     private final Outstanding outstanding;
     private final Tracing tracing;
-    private final CompositeMeterRegistry meters = new CompositeMeterRegistry();
     private final ExclusiveQueue replyQueue =
             new ExclusiveQueue("Sending requests", Definitions.REPLIES, name -> name, Map.of());
     private final Listener replies;
+    private volatile MeterRegistry meters = new CompositeMeterRegistry();
     private volatile boolean stopped;
     private volatile @Nullable Line line;
 
@@ -251,7 +251,7 @@ public final class Requests implements AutoCloseable {
 
     /** Registers the {@code warren.requests} metrics. Called by Warren. */
     public void measure(MeterRegistry meters) {
-        this.meters.add(meters);
+        this.meters = meters;
         Gauge.builder("warren.requests.outstanding", outstanding, Outstanding::count)
                 .description("Requests that are waiting for a reply")
                 .register(meters);
