@@ -48,7 +48,11 @@ public final class ContinuousBackup {
     /** Stops backing up. The backups at the earlier destination stay. */
     public void disable() throws IOException {
         ArchiveCommand.discardLog(cluster);
-        maintain();
+        try (FileChannel ignored = lock()) {
+            // The operator has chosen to have no destination, so a backup is never late.
+            report(FULL_METRIC, "+Inf");
+            report(LOG_METRIC, "+Inf");
+        }
     }
 
     /**
@@ -61,6 +65,8 @@ public final class ContinuousBackup {
         Optional<ArchiveCommand> before = ArchiveCommand.of(cluster);
         if (before.isEmpty()) {
             ArchiveCommand.discardLog(cluster);
+            // Raises the alert if this destination is refused and the shop runs nevertheless.
+            report(LOG_METRIC, "0");
         }
         PgBackRest pgBackRest = PgBackRest.of(destination, server.configurations());
         boolean isInEffect =
@@ -86,6 +92,7 @@ public final class ContinuousBackup {
             pgBackRest.run(command.series(), cluster, "stanza-create");
             command.apply(cluster);
             deleteOtherConfigurations(pgBackRest);
+            makeRoom(all, command);
             maintain(command);
         }
         watch();
@@ -99,9 +106,6 @@ public final class ContinuousBackup {
                 maintain(command.get());
             } else {
                 log = null;
-                // The operator has chosen to have no destination, so a backup is never late.
-                report(FULL_METRIC, "+Inf");
-                report(LOG_METRIC, "+Inf");
             }
         }
     }
@@ -112,6 +116,7 @@ public final class ContinuousBackup {
         Optional<String> reason = reasonForFullBackup(all, command);
         if (reason.isPresent()) {
             out.accept("Making a full backup, because %s …".formatted(reason.get()));
+            makeRoom(all, command);
             pgBackRest.run(command.series(), cluster, "stanza-create");
             pgBackRest.backUp(command.series(), cluster);
             // A restore to a stated time needs a commit after that time.
@@ -121,6 +126,14 @@ public final class ContinuousBackup {
             out.accept("The full backup is complete and verified.");
         }
         deleteExpiredSeries(all, pgBackRest);
+    }
+
+    /** Deletes what has expired without waiting for a new backup, which a full destination would refuse. */
+    private void makeRoom(List<Series> all, ArchiveCommand command) throws IOException {
+        deleteExpiredSeries(all, command.pgBackRest());
+        if (own(all, command).flatMap(Series::newestVerified).isPresent()) {
+            command.pgBackRest().expire(command.series());
+        }
     }
 
     private Optional<String> reasonForFullBackup(List<Series> all, ArchiveCommand command) throws IOException {
@@ -144,7 +157,6 @@ public final class ContinuousBackup {
         LogWatch watched = log;
         if (newest.isEmpty()) {
             log = null;
-            // Replaces what a shop without a destination has reported.
             report(LOG_METRIC, "0");
         } else {
             if (watched == null || !watched.follows(command, newest.get())) {
@@ -184,14 +196,18 @@ public final class ContinuousBackup {
                     "the destination has the backups of another database. To bring that shop back, run"
                             + " deploy/production/shop restore. For a new shop, choose another folder in SHOP_BACKUP_TO.");
         }
-        if (all.stream().anyMatch(it -> it.name().compareTo(command.series()) > 0)) {
+        Optional<Series> successor = all.stream()
+                .filter(it -> it.name().compareTo(command.series()) > 0
+                        && !it.backups().isEmpty())
+                .findFirst();
+        if (successor.isPresent()) {
             log = null;
             throw new LocalException(
-                    "SHOP_REPLACED",
+                    "REPLACED_BY_COPY",
                     ("a restored copy of this shop has gone live (%s), and two copies would both charge and notify"
                                     + " customers. Stop this one with deploy/production/shop compose down. To use this one"
                                     + " instead, stop the copy, and choose another folder in SHOP_BACKUP_TO.")
-                            .formatted(all.getFirst().name()));
+                            .formatted(successor.get().name()));
         }
     }
 

@@ -37,7 +37,9 @@ public record Drill(
     record Seen(String destination, String endOfLog, long at) {
 
         static Seen of(Destination destination, List<Series> all, Clock clock) {
+            // A series without a backup is that of a copy which did not go live.
             String end = all.stream()
+                    .filter(it -> !it.backups().isEmpty())
                     .findFirst()
                     .map(it -> it.name() + " " + it.lastSegment())
                     .orElse("");

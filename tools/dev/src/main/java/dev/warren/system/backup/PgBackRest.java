@@ -146,6 +146,11 @@ record PgBackRest(Path folder) {
                     "BACKUP_FAILED", "the destination did not return what was written to it:\n" + verified.tail());
         }
         run(series, "annotate", set, "--annotation=verified=yes");
+        expire(series);
+    }
+
+    /** Keeps the newest backup that is older than the retention, and all later ones. */
+    void expire(String series) {
         run(series, "expire");
     }
 

@@ -42,10 +42,7 @@ public record Restore(Server server, Clock clock, Consumer<String> out) {
         PgBackRest pgBackRest = PgBackRest.of(destination, server.configurations());
         List<Series> all = pgBackRest.series();
         Drill.Seen seen = Drill.Seen.of(destination, all, clock);
-        Series series = all.stream()
-                .filter(it -> !usable(it, target).isEmpty())
-                .findFirst()
-                .orElseThrow(() -> noBackup(destination, all, target));
+        Series series = choose(destination, all, target);
         try {
             Backup backup = unpack(pgBackRest, series, target);
             new Drill(null, target == null, seen).write(data);
@@ -61,6 +58,18 @@ public record Restore(Server server, Clock clock, Consumer<String> out) {
         } finally {
             Folders.delete(pgBackRest.folder().resolve("spool"));
         }
+    }
+
+    /** Fails as {@link #from} would if the destination has no backup for this moment. It changes no data. */
+    public void requireBackup(Destination destination, @Nullable Instant target) throws IOException {
+        choose(destination, PgBackRest.of(destination, server.configurations()).series(), target);
+    }
+
+    private static Series choose(Destination destination, List<Series> all, @Nullable Instant target) {
+        return all.stream()
+                .filter(it -> !usable(it, target).isEmpty())
+                .findFirst()
+                .orElseThrow(() -> noBackup(destination, all, target));
     }
 
     /** Marks the data folder, into which the backup of this time was unpacked by other means, as a drill. */

@@ -41,9 +41,9 @@ public final class Backups {
             switch (arguments[0]) {
                 case "serve" -> serve();
                 case "start" -> start();
-                case "restore" -> restore(arguments.length > 1 ? time(arguments[1], CLOCK.instant()) : null);
-                case "adopt" ->
-                    new Restore(server(PRODUCTION), CLOCK, Backups::print).adopt(Instant.parse(arguments[1]));
+                case "find" -> restorer(PRODUCTION).requireBackup(source(), target(arguments));
+                case "restore" -> restore(target(arguments));
+                case "adopt" -> adopt(Instant.parse(arguments[1]));
                 case "moment" -> System.out.println(drill().moment());
                 case "approve" -> approve();
                 case "go-live" -> goLive();
@@ -98,6 +98,9 @@ public final class Backups {
     private static void goLive() throws IOException {
         applySettings();
         Drill.end(CLUSTER.data());
+        print(destination()
+                .map(it -> "The shop is backed up to %s.".formatted(it.address()))
+                .orElse("The shop is not backed up, because SHOP_BACKUP_TO is none."));
     }
 
     private static void applySettings() throws IOException {
@@ -139,21 +142,52 @@ public final class Backups {
         System.out.println(moment);
     }
 
-    /** Writes the restored folder {@code production} to standard output, so that the operator owns its files. */
     private static void restore(@Nullable Instant target) throws IOException, InterruptedException {
-        Destination destination = destination()
-                .orElseThrow(() -> new LocalException(
-                        "NO_BACKUP", "SHOP_BACKUP_TO is none. Set the destination, or name the folder of a backup."));
         Path unpacked = Files.createTempDirectory("warren-");
-        Path production = unpacked.resolve("production");
-        Drill drill = new Restore(server(production), CLOCK, Backups::print).from(destination, target);
+        Drill drill = restorer(unpacked.resolve("production")).from(source(), target);
+        handOver(unpacked, drill.moment());
+    }
+
+    /** For a backup in a folder. Standard input has its archive of the folder {@code production}. */
+    private static void adopt(Instant made) throws IOException, InterruptedException {
+        Path unpacked = Files.createTempDirectory("warren-");
+        tar("-xzpf", unpacked);
+        restorer(PRODUCTION).adopt(made);
+        handOver(unpacked, made);
+    }
+
+    /** Writes the restored folder {@code production} to standard output, so that the operator owns its files. */
+    private static void handOver(Path unpacked, Instant moment) throws IOException, InterruptedException {
         // The destination may have moved, or its login changed, since the restored moment.
-        SettingsFile.replaceAll(BackupSettings.PREFIX, production.resolve("settings.conf"), settings());
-        print("The data of %s is in place.".formatted(drill.moment()));
-        Process tar = new ProcessBuilder("tar", "-czf", "-", "-C", unpacked.toString(), "production")
+        if (Files.exists(PRODUCTION.resolve("settings.conf"))) {
+            SettingsFile.override(BackupSettings.PREFIX, unpacked.resolve("production/settings.conf"), settings());
+        }
+        print("The data of %s is in place.".formatted(moment));
+        tar("-czf", unpacked);
+    }
+
+    private static void tar(String operation, Path parent) throws IOException, InterruptedException {
+        Process tar = new ProcessBuilder("tar", operation, "-", "-C", parent.toString(), "production")
                 .inheritIO()
                 .start();
-        System.exit(tar.waitFor());
+        if (tar.waitFor() != 0) {
+            throw new LocalException(
+                    "BACKUP_UNREADABLE", "the folder production was not restored. The cause is above.");
+        }
+    }
+
+    private static Restore restorer(Path production) {
+        return new Restore(server(production), CLOCK, Backups::print);
+    }
+
+    private static Destination source() {
+        return destination()
+                .orElseThrow(() -> new LocalException(
+                        "NO_BACKUP", "SHOP_BACKUP_TO is none. Set the destination, or name the folder of a backup."));
+    }
+
+    private static @Nullable Instant target(String[] arguments) {
+        return arguments.length > 1 ? time(arguments[1], CLOCK.instant()) : null;
     }
 
     static Instant time(String text, Instant now) {

@@ -62,21 +62,19 @@ record SettingsFile(Map<String, String> values, Set<String> written) {
         return new SettingsFile(values, firstLines.keySet());
     }
 
-    /** Gives the file the other settings' values for all names with this prefix. Its other lines and comments stay. */
-    static void replaceAll(String prefix, Path file, SettingsFile other) throws IOException {
-        List<String> wanted = other.lines(prefix);
-        if (!read(file).lines(prefix).equals(wanted)) {
-            Stream<String> kept = new TextFile(file).read().lines().filter(it -> !it.startsWith(prefix));
-            Files.write(file, Stream.concat(kept, wanted.stream()).toList());
-        }
-    }
-
-    private List<String> lines(String prefix) {
-        return values.keySet().stream()
-                .filter(name -> name.startsWith(prefix))
+    /** Gives the file those of the other settings that have this prefix. Its other lines and comments stay. */
+    static void override(String prefix, Path file, SettingsFile other) throws IOException {
+        SettingsFile present = read(file);
+        List<String> changed = other.values.keySet().stream()
+                .filter(name -> name.startsWith(prefix) && !other.get(name).equals(present.get(name)))
                 .sorted()
-                .map(name -> name + "=" + get(name))
                 .toList();
+        if (!changed.isEmpty()) {
+            Stream<String> kept =
+                    new TextFile(file).read().lines().filter(line -> !changed.contains(line.split("=", 2)[0].strip()));
+            Stream<String> added = changed.stream().map(name -> name + "=" + other.get(name));
+            Files.write(file, Stream.concat(kept, added).toList());
+        }
     }
 
     static void refuseIfAny(List<String> problems) {

@@ -101,6 +101,10 @@ class ContinuousBackupIT {
 
     @Test
     void only_one_copy_of_a_shop_goes_live_and_its_backups_replace_the_older_ones_in_time() throws IOException {
+        PgBackRest ofShop = PgBackRest.of(destination, shop.server().configurations());
+        String abandoned = "shop-30000101T000000Z";
+        ofShop.run(abandoned, shop.cluster(), "stanza-create");
+        backup.enable(destination);
         shop.awaitUnsentFiles(0);
         TestServer copy = restore(destination, null);
         shop.place("after the restore");
@@ -108,14 +112,21 @@ class ContinuousBackupIT {
 
         assertThatThrownBy(() -> drillOf(copy).requireOldShopStopped(copy.server(), destination, LATER))
                 .hasMessageContainingAll("OLD_SHOP_RUNNING", "restore again");
+        ofShop.delete(abandoned, shop.cluster());
 
         new ContinuousBackup(copy.server(), LATER, printed::add).enable(destination);
-        assertThatThrownBy(() -> backup.enable(destination)).hasMessageStartingWith("SHOP_REPLACED");
+        assertThatThrownBy(() -> backup.enable(destination)).hasMessageStartingWith("REPLACED_BY_COPY");
         shop.crash();
         PgBackRest reader = PgBackRest.of(destination, copy.server().configurations());
         assertThat(reader.series()).hasSize(2);
 
-        new ContinuousBackup(copy.server(), Clock.offset(NOW, Duration.ofDays(8)), printed::add).maintain();
+        var nextWeek = new ContinuousBackup(copy.server(), Clock.offset(NOW, Duration.ofDays(8)), printed::add);
+        Path full = repository.resolve("backup/" + reader.series().getFirst().name());
+        Files.setPosixFilePermissions(full, PosixFilePermissions.fromString("r-x------"));
+        assertThatThrownBy(nextWeek::maintain).hasMessageStartingWith("BACKUP_FAILED");
+        assertThat(reader.series()).as("the expired series makes room").hasSize(1);
+        Files.setPosixFilePermissions(full, PosixFilePermissions.fromString("rwx------"));
+        nextWeek.maintain();
 
         assertThat(printed).anyMatch(it -> it.contains("the last one is a day old"));
         assertThat(reader.series())
@@ -130,8 +141,10 @@ class ContinuousBackupIT {
 
         TestServer stranger = emptyServer();
         stranger.create();
-        assertThatThrownBy(() -> new ContinuousBackup(stranger.server(), NOW, printed::add).enable(destination))
-                .hasMessageStartingWith("DESTINATION_IN_USE");
+        var refused = new ContinuousBackup(stranger.server(), NOW, printed::add);
+        assertThatThrownBy(() -> refused.enable(destination)).hasMessageStartingWith("DESTINATION_IN_USE");
+        refused.maintain();
+        assertThat(stranger.logMetric()).as("raises the alert").isEqualTo(Instant.EPOCH);
         assertThat(stranger.cluster().sql("show archive_command")).isEqualTo(ArchiveCommand.DISCARD);
     }
 

@@ -80,13 +80,13 @@ class BackupSettingsTest {
 
     @Test
     void a_restore_keeps_the_destination_that_it_was_given_and_the_other_settings_of_the_backup() throws IOException {
-        Path restored =
-                Files.writeString(folder.resolve("restored"), "# Ours\nSHOP_DOMAIN=a.b\nSHOP_BACKUP_S3_KEY=old");
+        Path restored = Files.writeString(
+                folder.resolve("restored"), "# Ours\nSHOP_DOMAIN=a.b\nSHOP_BACKUP_TO=none\nSHOP_BACKUP_DAYS=90");
         Path given = Files.writeString(folder.resolve("given"), "SHOP_DOMAIN=other\nSHOP_BACKUP_TO=s3://new/a");
 
-        SettingsFile.replaceAll(BackupSettings.PREFIX, restored, SettingsFile.read(given));
+        SettingsFile.override(BackupSettings.PREFIX, restored, SettingsFile.read(given));
 
-        assertThat(restored).hasContent("# Ours\nSHOP_DOMAIN=a.b\nSHOP_BACKUP_TO=s3://new/a");
+        assertThat(restored).hasContent("# Ours\nSHOP_DOMAIN=a.b\nSHOP_BACKUP_DAYS=90\nSHOP_BACKUP_TO=s3://new/a");
     }
 
     @Test

@@ -26,6 +26,7 @@ class ShopScriptTest {
               *"$FAILING"*) exit 1 ;;
               "volume inspect"*) test -e "$(dirname "$0")/volumes" ;;
               *"backup-job restore"*) cat "$(dirname "$0")/saved.tar.gz" ;;
+              *"backup-job adopt"*) cat ;;
               *) echo data ;;
             esac
             """;
@@ -138,6 +139,17 @@ class ShopScriptTest {
 
         assertThat(shop("nothing", "restore", backup).tail()).contains("DATA_EXISTS");
         assertThat(calls()).doesNotContain("compose run", "volume rm");
+    }
+
+    @Test
+    void the_operator_is_told_to_delete_the_data_only_if_there_is_a_backup_to_restore() throws IOException {
+        Files.createFile(folder.resolve("volumes"));
+
+        Outcome without = shop("backup-job find 2020-01-01T00:00Z", "restore", "--to", "2020-01-01T00:00Z");
+
+        assertThat(without.succeeded()).isFalse();
+        assertThat(without.tail()).doesNotContain("DATA_EXISTS");
+        assertThat(shop("nothing", "restore").tail()).contains("DATA_EXISTS");
     }
 
     @ParameterizedTest
