@@ -47,11 +47,11 @@ services:
   caddy:
     <<: *server
     image: caddy:2
-    mem_limit: 192m
+    mem_limit: 160m
     # IPv4 only: Docker would show all IPv6 clients under one address, and they would share one rate limit.
     ports: ["0.0.0.0:80:80", "0.0.0.0:443:443"]
     environment:
-      GOMEMLIMIT: 128MiB
+      GOMEMLIMIT: 112MiB
     labels:
       # Compose replaces a container when a label changes, but not when a mounted file does.
       dev.warren.caddyfile: ${WARREN_CADDYFILE_CHECKSUM:?start the shop with deploy/production/shop up}
@@ -93,9 +93,10 @@ services:
     pull_policy: never
     mem_limit: 512m
     shm_size: 128m
-    # A backup to a folder fails if the write-ahead log from its start is gone at its end.
+    # A backup to a folder fails if the write-ahead log from its start is gone at its end. An idle shop
+    # begins a new 16 MB file every 30 seconds, so this allows two hours.
     command:
-      [postgres, -c, "listen_addresses=*", -c, max_connections=150, -c, wal_keep_size=512MB, -c, archive_mode=on]
+      [postgres, -c, "listen_addresses=*", -c, max_connections=150, -c, wal_keep_size=4GB, -c, archive_mode=on]
     # As process 1, PostgreSQL would take the failure of an orphaned upload for a crash, and restart.
     init: true
     stop_grace_period: 60s
@@ -168,7 +169,7 @@ services:
   prometheus:
     <<: *server
     image: prom/prometheus:v3.5.5
-    mem_limit: 256m
+    mem_limit: 192m
     entrypoint:
       - sh
       - -c
@@ -176,7 +177,7 @@ services:
         printf %s "$$CONFIGURATION" >/tmp/prometheus.yml && exec /bin/prometheus --config.file=/tmp/prometheus.yml
         --storage.tsdb.path=/prometheus --storage.tsdb.retention.time=30d --storage.tsdb.retention.size=2GB
     environment:
-      GOMEMLIMIT: 192MiB
+      GOMEMLIMIT: 144MiB
     labels:
       dev.warren.alerts: ${WARREN_ALERTS_CHECKSUM:-}
     volumes:
@@ -190,7 +191,7 @@ services:
   alertmanager:
     <<: *server
     image: prom/alertmanager:v0.28.1
-    mem_limit: 64m
+    mem_limit: 48m
     entrypoint:
       - sh
       - -c
@@ -207,7 +208,7 @@ services:
   node-exporter:
     <<: *server
     image: prom/node-exporter:v1.9.1
-    mem_limit: 32m
+    mem_limit: 24m
     pid: host
     # It sees all processes, so it must not share the user of Prometheus and Alertmanager, whose variables are secret.
     user: "65533:65533"

@@ -136,7 +136,7 @@ record GeneratedCompose(
         entry.putAll(with(environment));
         entry.remove("healthcheck");
         entry.put("image", "warren-system:production");
-        entry.put("mem_limit", "160m");
+        entry.put("mem_limit", "120m");
         entry.put(
                 "entrypoint",
                 List.of(
