@@ -53,6 +53,11 @@ public final class StripeReader {
      */
     public record Reversal(@Nullable Intent intent, Instant created, Returns returns) {}
 
+    /** Blocks between two attempts. The command supplies it, because no thread of the service may sleep. */
+    public interface Sleeper {
+        void sleep(Duration pause) throws InterruptedException;
+    }
+
     private interface Request<T> {
         T send() throws StripeException;
     }
@@ -63,8 +68,10 @@ public final class StripeReader {
 
     private final StripeApi api;
     private final StripeEvents events;
+    private final Sleeper sleeper;
 
-    public StripeReader(StripeSettings settings, Clock clock) {
+    public StripeReader(StripeSettings settings, Clock clock, Sleeper sleeper) {
+        this.sleeper = sleeper;
         this.api = new StripeApi(settings, TIMEOUT);
         this.events = new StripeEvents(api, settings, clock);
     }
@@ -166,7 +173,7 @@ public final class StripeReader {
                 Instant.ofEpochSecond(it.getCreated()));
     }
 
-    private static <T> T answer(Request<T> request) {
+    private <T> T answer(Request<T> request) {
         for (int attempt = 1; ; attempt++) {
             try {
                 return request.send();
@@ -176,7 +183,7 @@ public final class StripeReader {
                 }
             }
             try {
-                Thread.sleep(FIRST_PAUSE.multipliedBy(1L << (attempt - 1)));
+                sleeper.sleep(FIRST_PAUSE.multipliedBy(1L << (attempt - 1)));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new OutcomeUnknownException("Interrupted while waiting for Stripe");
@@ -185,7 +192,7 @@ public final class StripeReader {
     }
 
     /** Each call of {@code next} sends one request. Only the first page can be empty. */
-    private static final class Pages<S extends HasId, T> implements Iterator<List<T>> {
+    private final class Pages<S extends HasId, T> implements Iterator<List<T>> {
         private final PageRequest<S> request;
         private final Function<S, T> reader;
         private @Nullable String last;

@@ -53,7 +53,8 @@ public final class StripeAccount {
                                     1,
                                     value("PAYMENTS_STRIPE_REQUESTS_PER_SECOND", "25", Integer.class) / SHARE_OF_RATE),
                             value("PAYMENTS_STRIPE_SWEEP_INTERVAL", "5m", Duration.class)),
-                    clock);
+                    clock,
+                    Thread::sleep);
         } catch (ConfigurationException e) {
             throw new LocalException(
                     "STRIPE_SETTINGS", String.valueOf(e.getMessage()).replaceFirst("^STRIPE_SETTINGS: ", ""), e);

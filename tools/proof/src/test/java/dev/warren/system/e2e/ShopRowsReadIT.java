@@ -44,10 +44,11 @@ class ShopRowsReadIT {
 
     /** Creates an insert that copies the newest row under new ids, and makes up the required values if the table is empty. */
     private static final String FILL = """
-        select format('insert into %1$s (%2$s) select %3$s from (select lpad(to_hex(n), 32, ''0'')::uuid as id'
+        select format('insert into %1$s (%2$s) select %3$s from (select lpad(to_hex(n), 32, ''0'')::uuid as id, n'
                       ' from generate_series(1, %4$s) as n) as new left join (select * from %1$s order by age(xmin) limit 1) as old on true',
                       attrelid::regclass, string_agg(quote_ident(attname), ','), string_agg(case
             when atttypid = 'uuid'::regtype or attname in ('key', 'key_hash', 'reference', 'sku') then 'new.id'
+            when attname = 'restored_at' then 'to_timestamp(new.n)'
             when not attnotnull then format('old.%I', attname)
             else format('coalesce(old.%I, %L)', attname, case typcategory
                 when 'N' then '1' when 'D' then 'now' when 'A' then '{}' when 'B' then 'false' else 'EUR' end) end, ','), ?::int) as sql
