@@ -238,6 +238,8 @@ services:
     <<: *job
     profiles: [jobs]
     command: [help]
+    # check uses its whole heap on a large shop, and about 120 MB beside it.
+    mem_limit: 448m
     environment:
       WARREN_TOOLS_SECRETS: /secrets
       WARREN_TOOLS_ADDED_SERVICES: /production/services
