@@ -89,7 +89,8 @@ class Operators {
         if (tokens.getJWSKeySelector() == null) {
             throw new HttpStatusException(
                     HttpStatus.SERVICE_UNAVAILABLE,
-                    "This service cannot verify tokens. Set EDGE_SECURITY_SECRET_FILE or EDGE_SECURITY_JWKS_URL");
+                    "This service cannot verify tokens. Set EDGE_SECURITY_SECRET_FILE or EDGE_SECURITY_JWKS_URL."
+                            + " For a shop on one server, set stock.SHOP_SHARE_SIGNING_SECRET=true instead");
         }
         Object roles = claim(verify(request).getClaims(), setting("claims.roles", "roles"));
         if (!(roles instanceof List<?> list && list.contains(setting("claims.operator", "operator")))) {
