@@ -39,6 +39,9 @@ record DescriptionCheck(Description service) {
         written.forEach(it -> EventClassCheck.requireContent(checked, it));
         service.published.stream().filter(it -> !written.contains(it)).forEach(checked::requireFrameworkContent);
         service.routing.destinations.keySet().forEach(checked::publishesToExistingExchange);
+        if (!routes.sources().isEmpty()) {
+            checked.consumesExistingQueue();
+        }
         written.stream()
                 .filter(service.consumed::contains)
                 .forEach(it ->

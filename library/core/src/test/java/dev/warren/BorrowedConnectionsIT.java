@@ -138,16 +138,6 @@ class BorrowedConnectionsIT {
         assertThat(workshop.done()).hasSize(JOBS);
     }
 
-    @Test
-    void a_handler_that_turns_auto_commit_on_gets_no_dead_letter() throws Exception {
-        handleBacklog((job, transaction) -> {
-            Workshop.store(transaction, job.name());
-            transaction.connection().setAutoCommit(true);
-        });
-
-        assertThat(workshop.done()).hasSize(JOBS);
-    }
-
     @ParameterizedTest
     @ValueSource(
             strings = {"autosave=always;cleanupSavepoints=true", "autosave=conservative", "preferQueryMode=simple"})

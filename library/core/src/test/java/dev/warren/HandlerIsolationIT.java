@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -75,6 +76,8 @@ class HandlerIsolationIT {
         TERMINATES_ITS_CONNECTION(
                 "57P01", it -> Sql.select(it, "select pg_terminate_backend(pg_backend_pid())", row -> true)),
         CLOSES_ITS_CONNECTION("closed", Connection::close),
+        COMMITS("must not commit", Connection::commit),
+        TURNS_AUTO_COMMIT_ON("setAutoCommit", it -> it.setAutoCommit(true)),
         ROLLS_BACK_AND_CONTINUES("rolled back", it -> {
             it.rollback();
             Sql.update(it, "insert into done (name) values ('after the rollback')");
@@ -136,7 +139,7 @@ class HandlerIsolationIT {
     }
 
     @Test
-    void an_interrupt_flag_a_savepoint_and_an_early_commit_lose_and_invent_nothing() throws Exception {
+    void an_interrupt_flag_a_savepoint_and_a_commit_statement_lose_and_invent_nothing() throws Exception {
         workshop.start(workshop.service()
                 .retries(Job.class, Retries.times(1, Duration.ofMillis(1)))
                 .on(Note.class, (note, transaction) -> store(transaction, note.name()))
@@ -146,9 +149,9 @@ class HandlerIsolationIT {
                         var savepoint = connection.setSavepoint();
                         transaction.publish(new Note("rolled back"));
                         connection.rollback(savepoint);
-                    } else if (job.name().equals("commit")
-                            && transaction.message().attempt() == 1) {
-                        connection.commit();
+                    } else if (job.name().equals("commit")) {
+                        store(transaction, "commit");
+                        Sql.update(connection, "commit");
                         throw new IllegalStateException("after its own commit");
                     }
                     transaction.publish(
@@ -158,8 +161,28 @@ class HandlerIsolationIT {
 
         workshop.publish(new Job("savepoint"), new Job("commit"), new Job("last"));
 
+        var letter = workshop.awaitDeadLetters(1).getFirst();
+        assertThat(letter.reason()).contains("Remove the commit", "after its own commit");
+        assertThat(letter.attempts()).isOne();
         await().untilAsserted(
                         () -> assertThat(workshop.done()).containsExactlyInAnyOrder("savepoint", "commit", "last"));
+    }
+
+    @Test
+    void a_batch_that_is_committed_by_a_statement_and_then_fails_is_parked_as_a_whole() throws Exception {
+        workshop.start(workshop.service()
+                .handler(
+                        Job.class,
+                        handler -> handler.batch(10, Duration.ofMinutes(1)).transactional((job, transaction) -> {
+                            calls.merge(job.name(), 1, Integer::sum);
+                            Sql.update(transaction.connection(), "commit");
+                            throw new IllegalStateException("after its own commit");
+                        })));
+
+        workshop.publish(IntStream.range(0, 30).mapToObj(it -> new Job("job " + it)).toArray());
+
+        assertThat(workshop.awaitDeadLetters(30)).allMatch(it -> it.reason().contains("Remove the commit"));
+        assertThat(calls.values()).containsOnly(1);
     }
 
     @Test

@@ -150,7 +150,7 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
                     name,
                     new ListenerParameters(context.getConversionService(), name, bean, method).signature(),
                     options,
-                    options.transactional() ? transaction(name, method, options) : USUAL,
+                    options.transactional() ? transaction(name, method) : USUAL,
                     arguments -> ((ExecutableMethod<Object, ?>) method).invoke(context.getBean(bean), arguments));
         } catch (IllegalArgumentException e) {
             throw Listener.invalid(name, e);
@@ -200,7 +200,7 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
         return !options.queues().declared().isEmpty();
     }
 
-    private ListenerTransaction transaction(String name, ExecutableMethod<?, ?> method, ListenerAttributes options) {
+    private ListenerTransaction transaction(String name, ExecutableMethod<?, ?> method) {
         if (!context.containsBean(DataSource.class)) {
             return USUAL;
         }
@@ -217,14 +217,7 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
         }
         String manager = method.stringValue(Transactional.class).orElse("");
         if (!manager.isEmpty() && !transactions.isManager(managerNamed(manager))) {
-            if (hasQueues(options)) {
-                throw ListenerTransaction.notChosen();
-            }
-            log.warn(
-                    "{} uses the transaction manager of another database. Its changes there are committed before the"
-                            + " event is marked as handled, so they can be repeated",
-                    name);
-            return ListenerTransaction.usual(transactions::flush);
+            throw ListenerTransaction.onAnotherDatabase();
         }
         return transactions.forListener(TransactionUtil.getTransactionDefinition(name, method));
     }

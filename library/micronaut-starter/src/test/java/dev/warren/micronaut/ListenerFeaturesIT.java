@@ -149,7 +149,7 @@ class ListenerFeaturesIT {
 
         assertThat(awaitReasons("kept", 2)).anyMatch(it -> it.contains("declined"));
         awaitReasons("kept-by-jakarta", 2);
-        assertThat(notes("kept")).as("once for each attempt").hasSize(2);
+        assertThat(notes("kept")).as("not retried").hasSize(1);
         assertThat(notes("undone")).isEmpty();
         assertThat(notes("jakarta")).containsExactlyInAnyOrder("jakarta 1", "jakarta 2");
     }

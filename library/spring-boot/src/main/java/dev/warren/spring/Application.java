@@ -20,8 +20,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -31,7 +29,6 @@ import org.springframework.transaction.support.TransactionOperations;
 
 /** Derives a service from the application's beans, events and properties. */
 record Application(ConfigurableListableBeanFactory beans, Environment environment, TransactionOperations transactions) {
-    private static final Logger log = LoggerFactory.getLogger(Application.class);
 
     /**
      * Returns a builder that lacks only the database and the broker.
@@ -57,12 +54,13 @@ record Application(ConfigurableListableBeanFactory beans, Environment environmen
         listeners.forEach(listener -> consumed.addAll(listener.signature().events()));
         Class<?>[] published = new DeclaredEvents(beans, environment).published(consumed);
         builder.publishes(published);
+        beans.getBean(DomainEventsConfiguration.BEAN, DomainEvents.class).requireChoice(List.of(published));
         all(ConsumeInterceptor.class).forEach(builder::consumeInterceptor);
         all(PublishInterceptor.class).forEach(builder::publishInterceptor);
         var json = properties.bind("warren.json", ApplicationJson.class).orElse(null);
         ApplicationJson.apply(json, builder, beans);
         if (json == ApplicationJson.APPLICATION) {
-            Stream.of(published).filter(EventSources::hasIncidentalSource).forEach(Application::warnOfSource);
+            Stream.of(published).filter(EventSources::hasIncidentalSource).forEach(Application::refuseSource);
         }
         beans.getBeanProvider(OpenTelemetry.class).ifUnique(builder::tracing);
         Messaging.SETTINGS.stream()
@@ -72,9 +70,12 @@ record Application(ConfigurableListableBeanFactory beans, Environment environmen
                         .ifBound(value -> builder.set(setting.name(), value)));
         all(WarrenCustomizer.class).forEach(it -> it.customize(builder));
         Routes routes = builder.participant().routes();
+        boolean hasExchange = routes.publications().values().stream().anyMatch(it -> it.destination() != null);
         builder.frameworkHeaders(
                 routes.sources().isEmpty() ? Map.of() : typeNames(consumed),
-                json == ApplicationJson.DEFAULT ? FrameworkHeaders.NONE : new TemplateHeaders(beans));
+                hasExchange && (json == null || json == ApplicationJson.APPLICATION)
+                        ? TemplateHeaders.find(beans)
+                        : FrameworkHeaders.NONE);
         builder.keepEarlierJson(json == null ? "format-8" : null);
         if (json == ApplicationJson.FORMAT_8) {
             builder.useJsonOfFormat8();
@@ -91,11 +92,10 @@ record Application(ConfigurableListableBeanFactory beans, Environment environmen
         return names;
     }
 
-    private static void warnOfSource(Class<?> event) {
-        log.warn(
-                "With warren.json=application, {} may be sent with all properties of its source. Override getSource() with"
-                        + " a method that returns only what may be sent, or make the event a record",
-                event.getName());
+    private static void refuseSource(Class<?> event) {
+        throw new IllegalStateException("""
+                With warren.json=application, %s would be sent with all properties of its source. Override getSource() \
+                with a method that returns only what may be sent, or make the event a record""".formatted(event.getName()));
     }
 
     /** Warren parses the management URIs itself, because Spring's errors would show their passwords. */

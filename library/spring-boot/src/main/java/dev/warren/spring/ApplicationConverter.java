@@ -6,6 +6,7 @@ import dev.warren.messaging.encoding.Jackson2Codec;
 import dev.warren.messaging.encoding.MisnamedFieldException;
 import java.io.IOException;
 import java.lang.reflect.Type;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,24 +23,25 @@ import org.springframework.amqp.rabbit.config.AbstractRabbitListenerContainerFac
 import org.springframework.amqp.support.converter.MessageConverter;
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.messaging.converter.CompositeMessageConverter;
 
 /** The converter with which Spring AMQP would read the application's messages. Thread-safe. */
 final class ApplicationConverter {
     private static final Logger log = LoggerFactory.getLogger(ApplicationConverter.class);
+    private static final ObjectMapper TREES = new ObjectMapper();
     private static final String DEFAULT_FACTORY = "rabbitListenerContainerFactory";
 
     private final @Nullable MessageConverter converter;
-    private final int candidates;
+    private final boolean isAmbiguous;
     private final ListenerConfigurers configurers;
     private final Map<Object, Optional<CheckedCodec>> mappers = new ConcurrentHashMap<>();
-    private final Set<String> reportedQueues = ConcurrentHashMap.newKeySet();
     private final Set<Class<?>> toCompare = ConcurrentHashMap.newKeySet();
 
     private ApplicationConverter(
-            @Nullable MessageConverter converter, int candidates, ListenerConfigurers configurers) {
+            @Nullable MessageConverter converter, boolean isAmbiguous, ListenerConfigurers configurers) {
         this.converter = converter;
-        this.candidates = candidates;
+        this.isAmbiguous = isAmbiguous;
         this.configurers = configurers;
     }
 
@@ -59,8 +62,18 @@ final class ApplicationConverter {
         var configurers = ListenerConfigurers.find(beans);
         return all.isEmpty() && configurers.registrars().isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        new ApplicationConverter(all.size() == 1 ? all.getFirst() : usual, all.size(), configurers));
+                : Optional.of(new ApplicationConverter(
+                        all.size() == 1 ? all.getFirst() : usual,
+                        all.size() > 1 && !isPrimary(beans, usual),
+                        configurers));
+    }
+
+    private static boolean isPrimary(ListableBeanFactory beans, @Nullable MessageConverter converter) {
+        return beans instanceof ConfigurableListableBeanFactory definitions
+                && Stream.of(beans.getBeanNamesForType(MessageConverter.class))
+                        .anyMatch(it -> definitions.containsBeanDefinition(it)
+                                && definitions.getBeanDefinition(it).isPrimary()
+                                && beans.getBean(it).equals(converter));
     }
 
     ListenerConfigurers configurers() {
@@ -105,43 +118,39 @@ final class ApplicationConverter {
         return new DirectFieldAccessor(owner).getPropertyValue(name);
     }
 
-    /** Returns null if there are several converters and none is the default. */
+    /** @throws IllegalStateException if a moved listener may have used any of several converters */
     @Nullable
-    MessageConverter forQueue(String queue) {
-        if (candidates > 1 && reportedQueues.add(queue)) {
-            log.warn(
-                    "The application has {} message converters, and the queue {} is read with {}. If another one is"
-                            + " right, pass its mapper to json(…) in a WarrenCustomizer, or set warren.json=default",
-                    candidates,
-                    queue,
-                    converter == null ? "Warren's mapper" : "that of " + DEFAULT_FACTORY);
+    MessageConverter forQueues() {
+        if (isAmbiguous) {
+            throw new IllegalStateException("""
+                    The application has several message converters, so Warren cannot know which one reads its existing \
+                    queues. If it is that of %s, make it a @Primary bean. Otherwise, pass the right mapper to json(…) \
+                    in a WarrenCustomizer, or set warren.json=default""".formatted(DEFAULT_FACTORY));
         }
         return converter;
     }
 
-    /** Makes {@link #compareOnce} check the first event of this class. */
-    void compareFirst(Class<?> event) {
+    /** Makes {@link #requireSameJson} check the events of this class. */
+    void compare(Class<?> event) {
         toCompare.add(event);
     }
 
-    /** Only warns, because the consumers may already expect Warren's JSON. */
-    void compareOnce(Object event, byte[] json, boolean isDefaultMapper) {
-        if (converter != null && toCompare.remove(event.getClass()) && !writesTheSame(converter, event, json)) {
-            log.warn(
-                    "{} is sent to an existing exchange in another form than the application's MessageConverter"
-                            + " gives it, so its consumers may misread it. To keep that form, {}pass the"
-                            + " converter's mapper to json(…) in a WarrenCustomizer",
-                    event.getClass().getName(),
-                    isDefaultMapper ? "set warren.json=application, or " : "");
+    /** The consumers may expect either form. Each event is compared, because the difference can depend on its values. */
+    void requireSameJson(Object event, byte[] json, boolean isDefaultMapper) {
+        if (converter != null && toCompare.contains(event.getClass()) && !writesTheSame(converter, event, json)) {
+            throw new IllegalArgumentException("""
+                    %s would reach its existing exchange in another form than the application's MessageConverter gives \
+                    it. To keep that form, %spass the converter's mapper to json(…) in a WarrenCustomizer. If the \
+                    consumers expect Warren's JSON, set warren.json=default""".formatted(
+                    event.getClass().getName(), isDefaultMapper ? "set warren.json=application, or " : ""));
         }
     }
 
     private static boolean writesTheSame(MessageConverter converter, Object event, byte[] json) {
-        var trees = new ObjectMapper();
         try {
             byte[] converted =
                     converter.toMessage(event, new MessageProperties()).getBody();
-            return trees.readTree(converted).equals(trees.readTree(json));
+            return Arrays.equals(converted, json) || TREES.readTree(converted).equals(TREES.readTree(json));
         } catch (IOException | RuntimeException noJson) {
             return false;
         }

@@ -135,12 +135,12 @@ final class ApplicationTransactions {
         }
     }
 
-    /** Runs the work in the current transaction, or in a new one if there is none or it has already ended. */
+    /** Starts a new transaction if the current one has ended, because Spring would only log an exception there. */
     void inCurrentOrNew(Runnable work) {
-        if (TransactionSynchronizationManager.isActualTransactionActive() && !completed.includesCurrent(database)) {
-            work.run();
-        } else {
+        if (completed.includesCurrent(database)) {
             requiresNew.executeWithoutResult(status -> work.run());
+        } else {
+            work.run();
         }
     }
 

@@ -19,8 +19,8 @@ sealed interface Backend permits OutboxBackend, RecordingBackend {
 
     void publish(Object event, Map<String, String> headers);
 
-    /** Publishes in the current transaction, or in a new one if none is open. */
-    void publishInAnyTransaction(Object event);
+    /** Publishes in the current transaction, or in a new one if that has already ended. */
+    void publishInCurrentOrNext(Object event);
 
     UUID publishAt(Instant due, Object event, Map<String, String> headers);
 
@@ -39,6 +39,6 @@ sealed interface Backend permits OutboxBackend, RecordingBackend {
 
     static IllegalStateException notStarted() {
         return new IllegalStateException("Warren has not started yet; it starts after all beans are initialized. "
-                + "Do not use WarrenTemplate or Sagas in a constructor or a @PostConstruct method");
+                + "Do not publish or use Sagas in a constructor or a @PostConstruct method, but in an ApplicationRunner");
     }
 }

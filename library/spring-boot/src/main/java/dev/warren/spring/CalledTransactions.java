@@ -24,6 +24,7 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAttributeSource;
@@ -87,30 +88,32 @@ final class CalledTransactions implements BeanPostProcessor, SmartInitializingSi
             try {
                 field.set(owner, checked(template, bean));
             } catch (IllegalAccessException inRecordOrConstant) {
-                warnUnchecked(bean);
+                checkInPlace(template, bean);
             }
         }
     }
 
     private static boolean lacksCheck(TransactionTemplate template) {
-        return !(template instanceof CheckedTemplate) && needsCheck(template);
+        return !(template instanceof CheckedTemplate)
+                && !(template.getTransactionManager() instanceof CheckedManager)
+                && needsCheck(template);
     }
 
-    /** Returns a copy, because an application may cast the template's manager, which therefore cannot be wrapped. */
+    /** Returns a copy, because an application may cast the template's manager, which is wrapped only as a last resort. */
     private static TransactionTemplate checked(TransactionTemplate template, String bean) {
         PlatformTransactionManager manager = template.getTransactionManager();
         if (manager == null || template.getClass() != TransactionTemplate.class) {
-            warnUnchecked(bean);
+            checkInPlace(template, bean);
             return template;
         }
         return new CheckedTemplate(manager, template, "The TransactionTemplate of " + bean);
     }
 
-    private static void warnUnchecked(String bean) {
-        log.warn(
-                "The isolation level of the TransactionTemplate of {} is silently ignored in a listener's transaction."
-                        + " Give each @WarrenListener that uses it the same level, or transactional = false",
-                bean);
+    private static void checkInPlace(TransactionTemplate template, String bean) {
+        PlatformTransactionManager manager = template.getTransactionManager();
+        if (manager != null) {
+            template.setTransactionManager(new CheckedManager(manager, "The TransactionTemplate of " + bean));
+        }
     }
 
     private static boolean needsCheck(TransactionDefinition definition) {
@@ -174,6 +177,27 @@ final class CalledTransactions implements BeanPostProcessor, SmartInitializingSi
                     Class.class));
             ReflectionUtils.makeAccessible(choice);
             return ReflectionUtils.invokeMethod(choice, interceptor, attribute, type);
+        }
+    }
+
+    private record CheckedManager(PlatformTransactionManager manager, String caller)
+            implements PlatformTransactionManager {
+        @Override
+        public TransactionStatus getTransaction(@Nullable TransactionDefinition definition) {
+            if (definition != null && needsCheck(definition)) {
+                check(definition, caller, () -> manager);
+            }
+            return manager.getTransaction(definition);
+        }
+
+        @Override
+        public void commit(TransactionStatus status) {
+            manager.commit(status);
+        }
+
+        @Override
+        public void rollback(TransactionStatus status) {
+            manager.rollback(status);
         }
     }
 

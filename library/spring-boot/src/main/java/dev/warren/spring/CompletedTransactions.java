@@ -7,10 +7,11 @@ import java.util.WeakHashMap;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.Ordered;
-import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.JdbcTransactionObjectSupport;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -22,9 +23,6 @@ final class CompletedTransactions implements TransactionExecutionListener {
 
     /** Spring's connection holders, which it discards with their transactions. */
     private final Set<Object> completed = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
-
-    /** A transaction of another manager does not suspend these, and its end is not theirs. */
-    private final Set<Object> open = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
     void observe(ConfigurableTransactionManager manager) {
         // The application may have set an immutable collection.
@@ -42,18 +40,17 @@ final class CompletedTransactions implements TransactionExecutionListener {
                 && (!TransactionSynchronizationManager.isSynchronizationActive() || completed.contains(holder));
     }
 
+    /** Follows only the transaction's own connection, because those of other managers stay bound to the thread. */
     @Override
     public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
         if (failure == null
                 && transaction.isNewTransaction()
-                && TransactionSynchronizationManager.isSynchronizationActive()) {
-            for (Object resource :
-                    TransactionSynchronizationManager.getResourceMap().values()) {
-                if (resource instanceof ConnectionHolder holder && open.add(holder)) {
-                    completed.remove(holder);
-                    TransactionSynchronizationManager.registerSynchronization(new Completion(holder));
-                }
-            }
+                && TransactionSynchronizationManager.isSynchronizationActive()
+                && transaction instanceof DefaultTransactionStatus status
+                && status.getTransaction() instanceof JdbcTransactionObjectSupport jdbc
+                && jdbc.hasConnectionHolder()) {
+            completed.remove(jdbc.getConnectionHolder());
+            TransactionSynchronizationManager.registerSynchronization(new Completion(jdbc.getConnectionHolder()));
         }
     }
 
@@ -77,7 +74,6 @@ final class CompletedTransactions implements TransactionExecutionListener {
 
         @Override
         public void afterCompletion(int status) {
-            open.remove(holder);
             completed.add(holder);
         }
     }

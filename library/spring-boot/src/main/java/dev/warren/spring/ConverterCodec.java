@@ -84,7 +84,7 @@ record ConverterCodec(CheckedCodec own, ApplicationConverter application, boolea
     }
 
     private Object convertOrRead(ForeignMessage message, Type type) throws IOException {
-        MessageConverter converter = application.forQueue(message.queue());
+        MessageConverter converter = application.forQueues();
         Object event = converter == null ? null : convert(converter, message, type);
         if (converter == null
                 || event == null
@@ -166,12 +166,17 @@ record ConverterCodec(CheckedCodec own, ApplicationConverter application, boolea
     @Override
     public byte[] write(Object event) throws IOException {
         byte[] json = own.write(event);
-        application.compareOnce(event, json, own.isDefault());
+        application.requireSameJson(event, json, own.isDefault());
         return json;
     }
 
     @Override
     public void publishesToExistingExchange(Class<?> event) {
-        application.compareFirst(event);
+        application.compare(event);
+    }
+
+    @Override
+    public void consumesExistingQueue() {
+        var unused = application.forQueues();
     }
 }

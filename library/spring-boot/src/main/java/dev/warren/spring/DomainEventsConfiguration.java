@@ -21,6 +21,6 @@ class DomainEventsConfiguration {
     DomainEvents warrenDomainEvents(
             ConfigurableListableBeanFactory beans, Environment environment, EarlyCalls earlyCalls) {
         var mode = Binder.get(environment).bind("warren.domain-events", DomainEvents.Mode.class);
-        return new DomainEvents(beans, mode.orElseGet(() -> DomainEvents.Mode.AUTO), earlyCalls);
+        return new DomainEvents(beans, mode.orElse(null), earlyCalls);
     }
 }

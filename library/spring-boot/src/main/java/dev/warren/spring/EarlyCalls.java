@@ -5,7 +5,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationListener;
@@ -20,18 +19,13 @@ import org.springframework.transaction.support.TransactionTemplate;
  * Lets the application publish before the lifecycle reaches Warren's phase, for example from a listener container of an
  * earlier phase. It is a post-processor so that the thread that refreshes the context creates it. Thread-safe.
  */
-final class EarlyCalls
-        implements BeanPostProcessor,
-                SmartInitializingSingleton,
-                ApplicationListener<ContextRefreshedEvent>,
-                AutoCloseable {
+final class EarlyCalls implements BeanPostProcessor, ApplicationListener<ContextRefreshedEvent>, AutoCloseable {
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
 
     final CompletedTransactions completed = new CompletedTransactions();
     private final ConfigurableListableBeanFactory beans;
     private final Thread refreshing = Thread.currentThread();
     private final CountDownLatch ended = new CountDownLatch(1);
-    private volatile boolean hasSingletons;
     private volatile boolean hasBegun;
     private volatile boolean isOverdue;
     private volatile @Nullable WarrenTemplate startedEarly;
@@ -87,19 +81,9 @@ final class EarlyCalls
         }
     }
 
-    /**
-     * Like {@link #awaitStart}, for a call that does not fail without a start. A bean's initialization may be waiting
-     * for the caller's thread, and each such call would then delay the application by a minute.
-     */
-    void awaitStartUnlessInitializing() {
-        if (hasSingletons || hasBegun || Thread.currentThread().equals(refreshing)) {
-            awaitStart();
-        }
-    }
-
-    @Override
-    public void afterSingletonsInstantiated() {
-        hasSingletons = true;
+    /** Returns whether no start will follow, because a test has replaced the template with a mock. */
+    boolean endedWithoutStart() {
+        return ended.getCount() == 0 && !hasBegun;
     }
 
     private boolean areBeansInitialized() {

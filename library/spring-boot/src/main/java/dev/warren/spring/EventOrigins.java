@@ -1,19 +1,23 @@
 package dev.warren.spring;
 
 import dev.warren.messaging.ConsumeInterceptor;
-import dev.warren.messaging.encoding.KotlinTypes;
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.UUID;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Remembers by which way each event object was first published, for as long as the application holds the object.
- * Objects are compared by identity, because two equal events are still two events. An instance that stands for many
- * events is left to {@link SharedEvents}. Thread-safe.
+ * Remembers by which way each event object was first published or received. Objects are compared by identity, because
+ * two equal events are still two events. Thread-safe.
  */
 final class EventOrigins {
 
@@ -22,66 +26,71 @@ final class EventOrigins {
         SPRING
     }
 
-    private static final ClassValue<Boolean> HAS_SHARED_INSTANCES = new ClassValue<>() {
-        @Override
-        protected Boolean computeValue(Class<?> type) {
-            return Enum.class.isAssignableFrom(type) || KotlinTypes.isObject(type);
-        }
-    };
-
-    /** Stands for the message of an instance that the mapper has returned for several. */
-    private static final UUID SEVERAL = new UUID(0, 0);
-
-    private final Map<Key, Origin> origins = new ConcurrentHashMap<>();
-    private final Map<Key, UUID> messages = new ConcurrentHashMap<>();
+    private final Map<Key, Origin> ever = new ConcurrentHashMap<>();
     private final ReferenceQueue<Object> collected = new ReferenceQueue<>();
-    private final SharedEvents shared = new SharedEvents();
+    private final ThreadLocal<Map<Object, Origin>> inCall = new ThreadLocal<>();
 
+    /** Spring suspends a connection holder with its transaction, and keeps it for the callbacks after the commit. */
+    private final Map<ConnectionHolder, Map<Object, Origin>> inTransaction =
+            Collections.synchronizedMap(new WeakHashMap<>());
+
+    /** Returns whether the object has this origin in the current transaction or listener call. */
     boolean is(Object event, Origin origin) {
-        return isShared(event) ? shared.is(event, origin) : origins.get(new Key(event, null)) == origin;
+        return scopes().stream().anyMatch(it -> it.get(event) == origin);
+    }
+
+    /** Returns whether the object has first taken this way, at any time. */
+    boolean was(Object event, Origin origin) {
+        return ever.get(new Key(event, null)) == origin;
     }
 
     /** Does nothing if the object already has an origin. It is forgotten if the current transaction rolls back. */
     void remember(Object event, Origin origin) {
-        if (isShared(event)) {
-            shared.remember(event, origin);
-        }
-        rememberOrdinary(event, origin);
+        scopes().forEach(scope -> putUntilRollback(scope, event, origin));
+        putUntilRollback(ever, newKey(event), origin);
     }
 
     /** Runs a listener's call with the object that was read from a message. */
-    void receive(Object event, UUID message, ConsumeInterceptor.Next call) throws Exception {
-        messages.merge(new Key(event, collected), message, (first, next) -> first.equals(next) ? first : SEVERAL);
-        rememberOrdinary(event, Origin.WARREN);
-        if (isShared(event)) {
-            // The callbacks of the listener's transaction run after its call.
-            shared.remember(event, Origin.WARREN);
+    void receive(Object event, ConsumeInterceptor.Next call) throws Exception {
+        Map<Object, Origin> outer = inCall.get();
+        inCall.set(new IdentityHashMap<>(2));
+        try {
+            scopes().forEach(scope -> scope.put(event, Origin.WARREN));
+            ever.put(newKey(event), Origin.WARREN);
+            call.proceed();
+        } finally {
+            if (outer == null) {
+                inCall.remove();
+            } else {
+                inCall.set(outer);
+            }
         }
-        shared.inListenerCall(event, call);
     }
 
-    boolean isSharedAndReceived(Object event) {
-        return isShared(event) && messages.containsKey(new Key(event, null));
+    private List<Map<Object, Origin>> scopes() {
+        var scopes = new ArrayList<Map<Object, Origin>>();
+        for (Object resource : TransactionSynchronizationManager.getResourceMap().values()) {
+            if (resource instanceof ConnectionHolder holder) {
+                scopes.add(inTransaction.computeIfAbsent(holder, it -> new IdentityHashMap<>(2)));
+            }
+        }
+        if (inCall.get() != null) {
+            scopes.add(inCall.get());
+        }
+        return scopes;
     }
 
-    /** Returns whether it is a shared instance that has first taken this way, at any time. */
-    boolean isSharedAndWas(Object event, Origin origin) {
-        return isShared(event) && origins.get(new Key(event, null)) == origin;
+    private static <K> void putUntilRollback(Map<K, Origin> origins, K event, Origin origin) {
+        if (origins.putIfAbsent(event, origin) == null) {
+            new TransactionOutcome(() -> origins.remove(event)).follow();
+        }
     }
 
-    private boolean isShared(Object event) {
-        return HAS_SHARED_INSTANCES.get(event.getClass()) || SEVERAL.equals(messages.get(new Key(event, null)));
-    }
-
-    private void rememberOrdinary(Object event, Origin origin) {
+    private Key newKey(Object event) {
         for (Reference<?> gone = collected.poll(); gone != null; gone = collected.poll()) {
-            origins.remove((Key) gone);
-            messages.remove((Key) gone);
+            ever.remove((Key) gone);
         }
-        var key = new Key(event, collected);
-        if (origins.putIfAbsent(key, origin) == null) {
-            new TransactionOutcome(() -> origins.remove(key)).follow();
-        }
+        return new Key(event, collected);
     }
 
     private static final class Key extends WeakReference<Object> {

@@ -168,7 +168,7 @@ record ListenerMethod(
         @Override
         public void around(Object event, Supplier<MessageMetadata> message, ConsumeInterceptor.Next call)
                 throws Exception {
-            beans.getBean(DomainEventsConfiguration.BEAN, DomainEvents.class).receive(event, message, call);
+            beans.getBean(DomainEventsConfiguration.BEAN, DomainEvents.class).receive(event, call);
         }
     }
 }

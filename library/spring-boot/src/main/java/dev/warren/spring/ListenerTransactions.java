@@ -13,8 +13,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.amqp.AmqpRejectAndDontRequeueException;
 import org.springframework.amqp.ImmediateAcknowledgeAmqpException;
 import org.springframework.amqp.ImmediateRequeueAmqpException;
@@ -34,7 +32,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Applies the {@code @Transactional} of each listener to the transaction that marks its event as handled. */
 final class ListenerTransactions {
-    private static final Logger log = LoggerFactory.getLogger(ListenerTransactions.class);
 
     private final ConfigurableListableBeanFactory beans;
     private final ApplicationTransactions transactions;
@@ -65,7 +62,7 @@ final class ListenerTransactions {
         }
         if (!(new Managers().of(attribute, listener.type()) instanceof PlatformTransactionManager manager)
                 || !transactions.isOnDatabase(manager)) {
-            return onAnotherResource(listener, attribute);
+            throw ListenerTransaction.onAnotherDatabase();
         }
         var outer = new EventTemplate(manager, attribute);
         boolean isUsual = transactions.isManager(manager)
@@ -112,21 +109,6 @@ final class ListenerTransactions {
             }
         }
         return Signal.RETRY;
-    }
-
-    private ListenerTransaction onAnotherResource(ListenerMethod listener, TransactionAttribute attribute) {
-        if (attribute.getPropagationBehavior() == TransactionDefinition.PROPAGATION_MANDATORY) {
-            throw new IllegalArgumentException(
-                    "propagation MANDATORY needs a transaction of its own transaction manager. Remove the propagation");
-        }
-        if (listener.hasQueues()) {
-            throw ListenerTransaction.notChosen();
-        }
-        log.warn(
-                "{} uses the transaction manager of another database. Its changes there are committed before the event"
-                        + " is marked as handled, so they can be repeated",
-                listener.name());
-        return usual();
     }
 
     private void rehearse(TransactionTemplate outer, TransactionTemplate listener) {

@@ -89,7 +89,7 @@ final class OutboxBackend implements Backend {
     }
 
     @Override
-    public void publishInAnyTransaction(Object event) {
+    public void publishInCurrentOrNext(Object event) {
         transactions().inCurrentOrNew(() -> publish(event, Map.of()));
     }
 

@@ -100,7 +100,7 @@ final class RecordingBackend implements Backend {
     }
 
     @Override
-    public void publishInAnyTransaction(Object event) {
+    public void publishInCurrentOrNext(Object event) {
         Runnable publish = () -> publish(event, Map.of());
         transactions.obtain().ifPresentOrElse(it -> it.inCurrentOrNew(publish), publish);
     }

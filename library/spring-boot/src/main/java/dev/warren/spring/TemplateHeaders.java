@@ -1,6 +1,5 @@
 package dev.warren.spring;
 
-import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.encoding.FrameworkHeaders;
 import java.util.Arrays;
 import java.util.Collection;
@@ -8,12 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.jspecify.annotations.Nullable;
 import org.springframework.amqp.core.Message;
 import org.springframework.amqp.core.MessagePostProcessor;
 import org.springframework.amqp.core.MessageProperties;
@@ -22,81 +16,54 @@ import org.springframework.amqp.rabbit.support.DefaultMessagePropertiesConverter
 import org.springframework.amqp.rabbit.support.MessagePropertiesConverter;
 import org.springframework.amqp.support.converter.SimpleMessageConverter;
 import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Gives a message for an existing exchange the headers that the application's {@link RabbitTemplate} would add: those of
  * its converter, such as {@code __TypeId__}, and those of its post-processors. Thread-safe.
  */
-final class TemplateHeaders implements FrameworkHeaders {
-    private static final Logger log = LoggerFactory.getLogger(TemplateHeaders.class);
+record TemplateHeaders(@Nullable RabbitTemplate template) implements FrameworkHeaders {
     private static final MessagePropertiesConverter PROPERTIES = new DefaultMessagePropertiesConverter();
 
-    private final Supplier<Optional<RabbitTemplate>> template;
-    private final Set<List<Object>> reported = ConcurrentHashMap.newKeySet();
-
-    TemplateHeaders(ListableBeanFactory beans) {
-        template = SingletonSupplier.of(() -> find(beans))::obtain;
-    }
-
-    private static Optional<RabbitTemplate> find(ListableBeanFactory beans) {
+    /** @throws IllegalStateException if there are several templates and none is primary */
+    static FrameworkHeaders find(ListableBeanFactory beans) {
         String[] names = beans.getBeanNamesForType(RabbitTemplate.class);
         RabbitTemplate unique = beans.getBeanProvider(RabbitTemplate.class).getIfUnique();
         if (unique == null && names.length > 1) {
-            log.warn(
-                    "Events for existing exchanges get no __TypeId__ and no headers of post-processors, because none of"
-                            + " the RabbitTemplate beans {} is primary. Mark one with @Primary",
-                    List.of(names));
+            throw new IllegalStateException("""
+                    Events for existing exchanges get the headers of the application's RabbitTemplate, but none of the \
+                    beans %s is primary. Mark one with @Primary""".formatted(List.of(names)));
         }
-        return Optional.ofNullable(unique);
+        return new TemplateHeaders(unique);
     }
 
+    /** @throws IllegalArgumentException if a post-processor changes anything that Warren cannot send */
     @Override
     public Map<String, Object> of(Object event, String exchange, String routingKey, byte[] body) {
-        RabbitTemplate rabbit = template.get().orElse(null);
-        if (rabbit == null) {
+        if (template == null) {
             return Map.of();
         }
-        MessageProperties properties = converted(rabbit, event);
-        Collection<MessagePostProcessor> processors =
-                Objects.requireNonNullElse(rabbit.getBeforePublishPostProcessors(), List.of());
-        Map<String, Object> headers = headers(properties);
-        try {
-            for (MessagePostProcessor processor : processors) {
-                List<Object> before = fixedProperties(properties);
-                Message sent =
-                        processor.postProcessMessage(new Message(body.clone(), properties), null, exchange, routingKey);
-                if (!Arrays.equals(sent.getBody(), body)) {
-                    report(event, "is sent without the change that a post-processor makes to its body", "");
-                    return headers;
-                }
-                properties = sent.getMessageProperties();
-                if (!before.equals(fixedProperties(properties))) {
-                    report(event, "is sent without the message properties that a post-processor sets", "");
-                }
-                headers = headers(properties);
-            }
-        } catch (RuntimeException e) {
-            report(event, "is sent without the headers of a post-processor that failed", ": " + Failures.inWords(e));
-        }
-        return headers;
-    }
-
-    private MessageProperties converted(RabbitTemplate rabbit, Object event) {
+        var converter = template.getMessageConverter();
         // The default converter adds no header, and would use Java serialization.
-        if (rabbit.getMessageConverter().getClass() != SimpleMessageConverter.class) {
-            try {
-                return rabbit.getMessageConverter()
-                        .toMessage(event, new MessageProperties())
-                        .getMessageProperties();
-            } catch (RuntimeException e) {
-                report(
-                        event,
-                        "is sent without the headers of a converter that failed",
-                        ": " + e.getClass().getName());
-            }
+        MessageProperties properties = converter.getClass() == SimpleMessageConverter.class
+                ? new MessageProperties()
+                : converter.toMessage(event, new MessageProperties()).getMessageProperties();
+        properties.setContentType(MessageProperties.CONTENT_TYPE_JSON);
+        List<Object> before = fixedProperties(properties);
+        var sent = new Message(body.clone(), properties);
+        Collection<MessagePostProcessor> processors =
+                Objects.requireNonNullElse(template.getBeforePublishPostProcessors(), List.of());
+        for (MessagePostProcessor processor : processors) {
+            sent = processor.postProcessMessage(sent, null, exchange, routingKey);
         }
-        return new MessageProperties();
+        boolean hasSameBody = Arrays.equals(sent.getBody(), body);
+        if (!hasSameBody || !before.equals(fixedProperties(sent.getMessageProperties()))) {
+            throw new IllegalArgumentException("""
+                    A post-processor of the RabbitTemplate changes the %s of %s, but Warren can send only its headers. \
+                    If the consumers need that change, keep sending this class with the RabbitTemplate. Otherwise, add \
+                    a @Primary RabbitTemplate without that post-processor""".formatted(
+                    hasSameBody ? "message properties" : "body", event.getClass().getName()));
+        }
+        return headers(sent.getMessageProperties());
     }
 
     private static Map<String, Object> headers(MessageProperties properties) {
@@ -116,17 +83,5 @@ final class TemplateHeaders implements FrameworkHeaders {
                 it.getType(),
                 it.getAppId(),
                 it.getUserId());
-    }
-
-    /** Only warns, because the consumers may not need what is missing. */
-    private void report(Object event, String problem, String cause) {
-        if (reported.add(List.of(event.getClass(), problem))) {
-            log.warn(
-                    "{} {}{}. Warren takes only headers from the application's RabbitTemplate. Add missing headers in a"
-                            + " PublishInterceptor, or keep sending this class with the RabbitTemplate",
-                    event.getClass().getName(),
-                    problem,
-                    cause);
-        }
     }
 }

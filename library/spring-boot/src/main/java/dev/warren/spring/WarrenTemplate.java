@@ -53,7 +53,7 @@ public class WarrenTemplate implements SmartLifecycle {
     /**
      * Stores an event in the outbox as part of the current transaction. The event is sent in the background after the
      * commit, and never after a rollback. {@link Warren#publish(Connection, Object)} describes the guarantees. An
-     * object that was already stored in the outbox as a Spring application event is not stored again.
+     * object that {@code publishEvent} has stored in the same transaction or listener call is not stored again.
      *
      * @throws IllegalStateException if there is no transaction on the application's database, if it is read-only, or if
      *     it has already ended, as in an {@code AFTER_COMMIT} listener

@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.warren.Event;
 import dev.warren.messaging.encoding.Jackson2Codec;
-import dev.warren.spring.contracts.Billing.InvoiceSent;
 import dev.warren.spring.contracts.Billing.PaymentReceived;
 import jakarta.validation.Valid;
 import java.io.IOException;
@@ -20,13 +20,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.springframework.amqp.rabbit.annotation.EnableRabbit;
 import org.springframework.amqp.rabbit.annotation.RabbitListenerConfigurer;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.support.JdbcTransactionManager;
@@ -36,10 +32,9 @@ import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.validation.Validator;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Habits of Spring applications that need neither a broker nor PostgreSQL. */
-@Isolated
-@ExtendWith(OutputCaptureExtension.class)
 class AmqpHabitsTest {
 
     static class Payments {
@@ -72,22 +67,6 @@ class AmqpHabitsTest {
             assertThatThrownBy(() -> warren.deliverFrom("cheques", payment, Map.of()))
                     .hasMessageContaining("cash");
             assertThat(context.getBean(Payments.class).calls).containsExactly("card");
-        });
-    }
-
-    @Test
-    void a_domain_event_that_is_not_sent_is_reported_unless_a_listener_passes_it_on(CapturedOutput log) {
-        onH2().withBean(Payments.class).run(context -> {
-            context.getBean(WarrenTester.class).deliverFrom("cash", new PaymentReceived("Ada"), Map.of());
-            context.publishEvent(new InvoiceSent("Ada"));
-            assertThat(log).doesNotContain("is not sent");
-
-            context.publishEvent(new PaymentReceived("Ada"));
-            context.publishEvent(new PaymentReceived("Grace"));
-
-            assertThat(log.getAll())
-                    .containsOnlyOnce("PaymentReceived is not sent")
-                    .contains("Add \"payment\" to warren.publishes");
         });
     }
 
@@ -193,6 +172,22 @@ class AmqpHabitsTest {
         MailerReplaced(Object source) {
             super(source);
         }
+    }
+
+    @Event("mail.bounced.v1")
+    static class MailBounced extends MailSent {
+        MailBounced(Object source, String recipient) {
+            super(source, recipient);
+        }
+    }
+
+    @Test
+    void the_applications_mapper_is_refused_for_an_event_whose_source_it_would_send() {
+        withoutEvents()
+                .withBean(JsonMapper.class, JsonMapper::new)
+                .withPropertyValues(
+                        "warren.json=application", "warren.event-packages=dev.warren.spring", "warren.publishes=mail")
+                .run(context -> assertThat(context).getFailure().hasStackTraceContaining("Override getSource()"));
     }
 
     @Test

@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.amqp.core.Message;
 import org.springframework.amqp.rabbit.annotation.RabbitListenerAnnotationBeanPostProcessor;
 import org.springframework.amqp.rabbit.annotation.RabbitListenerConfigurer;
@@ -32,8 +31,7 @@ import org.springframework.amqp.support.converter.JacksonJsonMessageConverter;
 import org.springframework.amqp.support.converter.MessageConverter;
 import org.springframework.amqp.support.converter.SimpleMessageConverter;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.ParameterizedTypeReference;
 import org.springframework.messaging.handler.annotation.support.DefaultMessageHandlerMethodFactory;
 import tools.jackson.core.JsonParser;
@@ -46,7 +44,6 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 
 /** The differential test in tools/spring-versions compares the usual cases with Spring AMQP itself. */
-@ExtendWith(OutputCaptureExtension.class)
 class ConverterCodecTest {
     private static final String TYPE = "meter.read.v1";
 
@@ -283,12 +280,16 @@ class ConverterCodecTest {
     }
 
     @Test
-    void the_default_factory_decides_and_other_converters_are_reported(CapturedOutput log) {
+    void several_converters_stop_the_start_unless_that_of_the_default_factory_is_primary() {
         addFactory("other", new SimpleMessageConverter());
         addFactory("rabbitListenerContainerFactory", kebab);
+        assertThatThrownBy(service(null).consumes(Reading.class, from -> from.queue("readings"))::checkEventClasses)
+                .hasMessageContaining("@Primary");
 
+        var primary = new RootBeanDefinition(MessageConverter.class, () -> kebab);
+        primary.setPrimary(true);
+        beans.registerBeanDefinition("kebab", primary);
         assertThat(read(null, "{'meter-id':'m','watt-hours':5}")).isEqualTo(new Reading("m", 5));
-        assertThat(log).contains("2 message converters", "the queue readings");
     }
 
     @Test
@@ -323,26 +324,25 @@ class ConverterCodecTest {
     }
 
     @Test
-    void publishing_in_another_form_than_the_converter_is_reported(CapturedOutput log) {
+    void publishing_in_another_form_than_the_converter_is_refused_until_a_form_is_chosen() {
         beans.registerSingleton("converter", kebab);
-        var service = service(null);
-        service.checkEventClasses();
 
-        byte[] json = service.contract().write().apply(TYPE, new Reading("m", 5));
-
-        assertThat(json).asString(UTF_8).contains("meterId");
-        assertThat(log).contains("Reading is sent to an existing exchange", "warren.json=application");
+        assertThatThrownBy(() -> write(null)).hasMessageContainingAll("Reading would reach", "warren.json=application");
+        assertThat(write(ApplicationJson.DEFAULT)).asString(UTF_8).contains("meterId");
     }
 
     @Test
-    void that_report_does_not_advise_a_setting_that_is_already_set(CapturedOutput log) {
+    void that_refusal_does_not_advise_a_setting_that_is_already_set() {
         beans.registerSingleton("converter", kebab);
         beans.registerSingleton("mapper", new JsonMapper());
-        var service = service(ApplicationJson.APPLICATION);
+
+        assertThatThrownBy(() -> write(ApplicationJson.APPLICATION))
+                .hasMessageContaining("To keep that form, pass the converter's mapper");
+    }
+
+    private byte[] write(@Nullable ApplicationJson setting) {
+        var service = service(setting);
         service.checkEventClasses();
-
-        var unused = service.contract().write().apply(TYPE, new Reading("m", 5));
-
-        assertThat(log).contains("To keep that form, pass the converter's mapper");
+        return service.contract().write().apply(TYPE, new Reading("m", 5));
     }
 }

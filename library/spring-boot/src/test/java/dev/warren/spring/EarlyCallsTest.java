@@ -6,9 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.spring.contracts.Billing.InvoiceSent;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.ApplicationEventPublisher;
@@ -98,19 +99,9 @@ class EarlyCallsTest {
 
     record Importer(ApplicationEventPublisher events) implements InitializingBean {
         @Override
-        public void afterPropertiesSet() throws InterruptedException {
-            // Creates the listeners, for which the thread would otherwise wait.
-            events.publishEvent("starting");
-            var thread = Thread.ofPlatform().start(() -> events.publishEvent(INVOICE));
-            assertThat(thread.join(Duration.ofSeconds(20))).isTrue();
+        public void afterPropertiesSet() {
+            events.publishEvent(INVOICE);
         }
-    }
-
-    @Test
-    void a_spring_event_does_not_block_a_thread_for_which_a_bean_waits() {
-        withoutDatabase()
-                .withBean(Importer.class)
-                .run(context -> assertThat(context).hasNotFailed());
     }
 
     record Initializer(WarrenTemplate warren) implements InitializingBean {
@@ -120,10 +111,11 @@ class EarlyCallsTest {
         }
     }
 
-    @Test
-    void a_call_during_the_creation_of_a_bean_stops_the_start() {
+    @ParameterizedTest
+    @ValueSource(classes = {Initializer.class, Importer.class})
+    void a_call_during_the_creation_of_a_bean_stops_the_start(Class<?> caller) {
         withoutDatabase()
-                .withBean(Initializer.class)
+                .withBean(caller)
                 .run(context -> assertThat(context).getFailure().hasStackTraceContaining("@PostConstruct"));
     }
 }

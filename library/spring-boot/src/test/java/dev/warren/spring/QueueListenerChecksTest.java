@@ -74,13 +74,13 @@ class QueueListenerChecksTest {
     }
 
     static class Elsewhere {
-        @WarrenListener(queues = "cash")
+        @WarrenListener
         @Transactional("archive")
         public void on(PaymentReceived payment) {}
     }
 
     @Test
-    void a_transaction_on_another_database_is_no_such_choice() {
+    void a_transactional_listener_on_another_database_is_refused() {
         var database = new DriverManagerDataSource("jdbc:h2:mem:");
         beans.registerSingleton("archive", new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")));
         beans.registerSingleton("elsewhere", new Elsewhere());

@@ -2,6 +2,7 @@ package dev.warren.spring;
 
 import static dev.warren.spring.DisabledApplication.onH2;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -45,6 +46,11 @@ class SharedEventsTest {
                 public void beforeCommit(boolean readOnly) {
                     context.publishEvent(signal);
                 }
+
+                @Override
+                public void afterCompletion(int status) {
+                    context.publishEvent(signal);
+                }
             });
         }
 
@@ -64,8 +70,11 @@ class SharedEventsTest {
             List.of(Signal.RAISED, Cached.ONLY, Cached.ONLY).forEach(warren::deliver);
             assertThat(warren.published()).isEmpty();
 
-            List.of(Signal.RAISED, Cached.ONLY).forEach(context::publishEvent);
-            assertThat(warren.published()).containsExactly(Signal.RAISED, Cached.ONLY);
+            var transactions = context.getBean(TransactionTemplate.class);
+            transactions.executeWithoutResult(status -> context.publishEvent(Signal.RAISED));
+            assertThat(warren.published()).containsExactly(Signal.RAISED);
+            assertThatThrownBy(() -> transactions.executeWithoutResult(status -> context.publishEvent(Cached.ONLY)))
+                    .hasMessageContaining("Create a new object");
         });
     }
 

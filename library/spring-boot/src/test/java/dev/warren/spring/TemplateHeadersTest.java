@@ -2,21 +2,16 @@ package dev.warren.spring;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.springframework.amqp.core.MessagePostProcessor;
 import org.springframework.amqp.rabbit.core.RabbitTemplate;
 import org.springframework.amqp.support.converter.JacksonJsonMessageConverter;
 import org.springframework.amqp.support.postprocessor.GZipPostProcessor;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 
-@Isolated
-@ExtendWith(OutputCaptureExtension.class)
 class TemplateHeadersTest {
     private static final byte[] BODY = "{\"id\":\"7\"}".getBytes(UTF_8);
     private static final MessagePostProcessor LENGTH = message -> {
@@ -32,50 +27,44 @@ class TemplateHeadersTest {
     private Map<String, Object> headers(MessagePostProcessor... processors) {
         template.setBeforePublishPostProcessors(processors);
         beans.registerSingleton("template", template);
-        return new TemplateHeaders(beans).of(new Sent("7"), "orders", "sent", BODY);
+        return TemplateHeaders.find(beans).of(new Sent("7"), "orders", "sent", BODY);
     }
 
     @Test
-    void the_converter_and_the_post_processors_add_their_headers(CapturedOutput log) {
+    void the_converter_and_the_post_processors_add_their_headers() {
         template.setMessageConverter(new JacksonJsonMessageConverter());
 
         assertThat(headers(LENGTH)).isEqualTo(Map.of("__TypeId__", Sent.class.getName(), "length", BODY.length));
-        assertThat(log).isEmpty();
     }
 
     @Test
-    void a_changed_body_is_reported_and_its_headers_are_left_out(CapturedOutput log) {
-        assertThat(headers(LENGTH, message -> new GZipPostProcessor().postProcessMessage(message)))
-                .containsOnlyKeys("length");
-        assertThat(log).contains("without the change that a post-processor makes to its body");
+    void a_changed_body_is_refused() {
+        assertThatThrownBy(() -> headers(new GZipPostProcessor())).hasMessageContaining("changes the body");
     }
 
     @Test
-    void a_property_is_reported(CapturedOutput log) {
+    void a_changed_property_is_refused() {
         MessagePostProcessor expiring = message -> {
             message.getMessageProperties().setExpiration("1000");
             return message;
         };
 
-        assertThat(headers(expiring, LENGTH)).containsOnlyKeys("length");
-        assertThat(log).contains("without the message properties");
+        assertThatThrownBy(() -> headers(expiring, LENGTH)).hasMessageContaining("changes the message properties");
     }
 
     @Test
-    void a_failure_is_reported_and_does_not_stop_the_event(CapturedOutput log) {
+    void a_failure_stops_the_event_as_it_does_in_the_template() {
         MessagePostProcessor failing = message -> {
             throw new IllegalStateException("no tenant");
         };
 
-        assertThat(headers(LENGTH, failing)).containsOnlyKeys("length");
-        assertThat(log).contains("no tenant");
+        assertThatThrownBy(() -> headers(LENGTH, failing)).hasMessage("no tenant");
     }
 
     @Test
-    void several_templates_are_reported(CapturedOutput log) {
+    void several_templates_are_refused() {
         beans.registerSingleton("other", new RabbitTemplate());
 
-        assertThat(headers(LENGTH)).isEmpty();
-        assertThat(log).contains("@Primary");
+        assertThatThrownBy(() -> headers(LENGTH)).hasMessageContaining("@Primary");
     }
 }

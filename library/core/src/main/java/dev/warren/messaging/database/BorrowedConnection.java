@@ -43,6 +43,7 @@ public final class BorrowedConnection implements AutoCloseable {
     private boolean borrowedAutoCommit;
     private boolean ownsTransaction;
     private boolean returned;
+    private boolean refusesCommits;
     private Driver.@Nullable Statements nextCommit;
 
     private BorrowedConnection(ConnectionWatchdog.Use use, Connection pooled) {
@@ -108,6 +109,14 @@ public final class BorrowedConnection implements AutoCloseable {
     }
 
     private @Nullable Object intercept(Object proxy, Method method, Object[] arguments) throws Throwable {
+        if (refusesCommits
+                && (method.getName().equals("commit")
+                        || (method.getName().equals("setAutoCommit") && arguments[0].equals(true)))) {
+            throw new SQLException(
+                    "A handler must not commit, because Warren commits its changes together with the inbox row. Remove"
+                            + " the call of %s, or make the handler non-transactional".formatted(method.getName()),
+                    "2D000");
+        }
         switch (method.getName()) {
             case "owner" -> {
                 return this;
@@ -136,6 +145,13 @@ public final class BorrowedConnection implements AutoCloseable {
             return method.invoke(pooled, arguments);
         } catch (InvocationTargetException e) {
             throw e.getCause();
+        }
+    }
+
+    /** Has no effect on a connection that the application's transaction manager has borrowed. */
+    public static void refuseCommits(@Nullable Connection transaction, boolean refuses) {
+        if (transaction instanceof Watched it) {
+            it.owner().refusesCommits = refuses;
         }
     }
 

@@ -58,6 +58,9 @@ public interface CheckedCodec {
     /** Is told at startup of each class whose consumers do not use Warren. */
     default void publishesToExistingExchange(Class<?> event) {}
 
+    /** Is told at startup if the service reads messages that another client may have written. */
+    default void consumesExistingQueue() {}
+
     /** Returns the major version of Jackson that converts an event class. */
     int jacksonVersion(Class<?> event);
 

@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -74,8 +73,9 @@ final class Attempt {
 
     private Runnable beforeCall = () -> {};
     private @Nullable Throwable thrown;
-    /** The failure of a handler that asked to keep its changes. */
-    private @Nullable Throwable committedFailure;
+    /** The failure of a handler that asked to keep its changes; null unless the commit succeeds. */
+    @Nullable
+    CommitAndFailException committedFailure;
 
     /** @param chain null to use the service's transactions */
     Attempt(Environment environment, Invoker invoker, List<Task> tasks, @Nullable TransactionChain chain) {
@@ -87,7 +87,7 @@ final class Attempt {
     }
 
     /**
-     * Returns null if the inbox entries are committed, and otherwise why they are not.
+     * Returns the failure, or null. The inbox entries are committed if there is none or a {@link #committedFailure}.
      *
      * @param beforeCall runs when Warren's own statements have succeeded and the handler is called
      */
@@ -139,13 +139,14 @@ final class Attempt {
                 chain.transact(this::inTransaction);
             }
         } catch (Throwable e) {
+            committedFailure = null;
             return withoutBlame(thrown != null ? thrown : e);
         }
         if (called) {
             FailPoint.AFTER_HANDLERS_COMMIT.reached();
             FailPoint.AFTER_COMMIT.reached();
         }
-        return committedFailure;
+        return committedFailure == null ? null : committedFailure.getCause();
     }
 
     /** An expired lease looks like a handler that idled past the server's timeout, but is no fault of the handler. */
@@ -212,9 +213,7 @@ final class Attempt {
                 hasCalled = true;
                 call(task, transaction, claimed);
                 results.add(Optional.of(Outcome.Done.HANDLED));
-                if (committedFailure != null) {
-                    unhandled.add(task.inboxId());
-                } else if (hasOrder) {
+                if (hasOrder) {
                     predecessors.add(task.event().id());
                 }
             }
@@ -256,11 +255,8 @@ final class Attempt {
         Throwable failure = task.handler().execution().batchSize() > 1
                 ? invoker.intercepted(task, () -> invoker.call(task, invocation))
                 : invoker.call(task, invocation);
-        if (failure instanceof CommitAndFailException kept) {
-            committedFailure = Objects.requireNonNull(kept.getCause());
-            if (tasks.size() > 1) {
-                throw committedFailure;
-            }
+        if (failure instanceof CommitAndFailException kept && tasks.size() == 1) {
+            committedFailure = kept;
         } else if (failure != null) {
             throw failure;
         }

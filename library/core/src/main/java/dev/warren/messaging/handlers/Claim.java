@@ -102,7 +102,7 @@ record Claim(Set<UUID> ids, String transactionId, String session, String marker,
         }
     }
 
-    /** Deletes the rows if a handler committed them and then failed; its retry would be skipped as a duplicate. */
+    /** Deletes the rows if a handler committed them and then failed; its redrive would be skipped as a duplicate. */
     int revoke(Connection transaction) throws SQLException {
         String delete = "delete from /*warren.*/inbox where message_id = any(?) and xmin::text = ?";
         return Sql.update(transaction, delete, Sql.ids(ids), transactionId);

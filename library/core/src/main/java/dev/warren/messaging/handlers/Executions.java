@@ -1,5 +1,6 @@
 package dev.warren.messaging.handlers;
 
+import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.consume.Outages;
 import dev.warren.messaging.consume.Outages.AbandonedException;
 import dev.warren.messaging.consume.Outcome;
@@ -7,6 +8,7 @@ import dev.warren.messaging.database.FailurePolicy;
 import dev.warren.messaging.database.FailurePolicy.Action;
 import dev.warren.messaging.database.FailurePolicy.Verdict;
 import dev.warren.messaging.database.FailurePolicy.Work;
+import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.inbox.Suspects;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +54,9 @@ final class Executions {
                 }
                 return Optional.of(notStarted);
             }
-            revokeClaim(attempt, tasks.getFirst());
+            if (parkIfCommitted(attempt, tasks, failure)) {
+                return Optional.of(List.of());
+            }
             log.info(
                     "A batch of {} messages was rolled back, so each message is retried separately: {}",
                     tasks.size(),
@@ -133,16 +137,24 @@ final class Executions {
                 settle(attempt, List.of(task));
                 return;
             }
+            if (attempt.committedFailure != null) {
+                results.committed(1, attempt.published, attempt.released);
+                results.fail(task, attempt.committedFailure, false);
+                return;
+            }
             if (invoker.isAborted()) {
                 break;
             }
             Verdict verdict = policy.classify(failure, attempt.stage(), attempt.called);
             if (verdict.action() == Action.OUTAGE) {
                 outages.await(task.delivery(), verdict, backoff);
-                revokeClaim(attempt, task);
+            }
+            if (parkIfCommitted(attempt, List.of(task), failure)) {
+                return;
+            }
+            if (verdict.action() == Action.OUTAGE) {
                 continue;
             }
-            revokeClaim(attempt, task);
             if (verdict.action() == Action.FAIL) {
                 results.fail(task, failure, attempt.committing);
                 return;
@@ -156,17 +168,26 @@ final class Executions {
         throw new AbandonedException();
     }
 
-    private void revokeClaim(Attempt attempt, Task task) throws AbandonedException {
+    /** Warren cannot prevent a {@code COMMIT} statement, or a commit on a transaction manager's connection. */
+    private boolean parkIfCommitted(Attempt attempt, List<Task> tasks, Throwable failure) throws AbandonedException {
         Claim claim = attempt.claim;
-        if (claim != null
-                && attempt.called
-                && !attempt.committing
-                && outages.transact(task.delivery(), claim::revoke) > 0) {
-            log.error(
-                    "Handler {} committed its transaction and then failed, so a retry repeats what it had committed."
-                            + " Remove the commit from the handler",
-                    task.handler().name());
+        if (claim == null
+                || !attempt.called
+                || attempt.committing
+                || outages.transact(tasks.getFirst().delivery(), claim::revoke) == 0) {
+            return false;
         }
+        var refusal = new NonRetryableException("The handler committed its transaction and then failed, so a redrive"
+                + " repeats what it had committed. Remove the commit. The failure was: " + Failures.reason(failure));
+        refusal.setStackTrace(failure.getStackTrace());
+        for (Task task : tasks) {
+            if (claim.ids().contains(task.inboxId())) {
+                results.fail(task, refusal, false);
+            } else {
+                results.finish(task, Outcome.Done.DUPLICATE);
+            }
+        }
+        return true;
     }
 
     private List<Task> settle(Attempt attempt, List<Task> tasks) {

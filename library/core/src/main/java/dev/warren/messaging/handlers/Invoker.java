@@ -3,6 +3,7 @@ package dev.warren.messaging.handlers;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.consume.StackTraces;
+import dev.warren.messaging.database.BorrowedConnection;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.events.Traces;
 import java.sql.Connection;
@@ -54,6 +55,7 @@ final class Invoker {
     Throwable call(Task task, Invocation invocation) {
         running.put(Thread.currentThread(), invocation);
         Thread.interrupted();
+        BorrowedConnection.refuseCommits(invocation.transaction(), true);
         try (var watched = monitor.watch(task);
                 var traced = Traces.span(invocation.trace()).makeCurrent()) {
             CurrentMessage.callHandler(task, invocation);
@@ -61,6 +63,7 @@ final class Invoker {
         } catch (Throwable e) {
             return describable(e);
         } finally {
+            BorrowedConnection.refuseCommits(invocation.transaction(), false);
             Thread.interrupted();
             running.remove(Thread.currentThread());
         }

@@ -50,6 +50,13 @@ public record ListenerTransaction(
                 propagation and the transaction manager of Warren's database""");
     }
 
+    /** Returns the error for a transactional listener whose changes cannot commit with its inbox row. */
+    public static IllegalArgumentException onAnotherDatabase() {
+        return new IllegalArgumentException("""
+                its transaction manager does not include Warren's database, so a retry or a crash can repeat its \
+                changes. Set transactional = false to accept repeated calls""");
+    }
+
     public interface Call {
         void run() throws Exception;
     }
@@ -73,9 +80,7 @@ public record ListenerTransaction(
 
     private void fail(Exception thrown, boolean commits) throws Exception {
         if (signal.apply(thrown) != Signal.ACKNOWLEDGE) {
-            throw commits
-                    ? new CommitAndFailException(rejectedOr(thrown))
-                    : CalledMethods.explained(rejectedOr(thrown));
+            throw commits ? new CommitAndFailException(thrown) : CalledMethods.explained(rejectedOr(thrown));
         }
         if (!commits) {
             throw new AcknowledgeException(thrown);

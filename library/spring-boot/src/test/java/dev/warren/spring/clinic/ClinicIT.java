@@ -72,7 +72,7 @@ class ClinicIT {
             });
             clinic.getBean(Owners.class).save(Owner.register("Ada"));
             clinic.getBean(Clinic.Visits.class).book();
-            clinic.publishEvent(new Refunded("Grace"));
+            transactions.executeWithoutResult(status -> clinic.publishEvent(new Refunded("Grace")));
             awaitIdle(clinic);
 
             assertThat(clinic.getBean(Reception.class).welcomed).containsExactly("Ada");

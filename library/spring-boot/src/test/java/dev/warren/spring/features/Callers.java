@@ -50,10 +50,12 @@ class Callers {
         private JdbcTemplate database;
 
         private final TransactionTemplate template;
+        private final TransactionTemplate subclass;
 
         Ledger(PlatformTransactionManager manager) {
             template = new TransactionTemplate(manager);
             template.setIsolationLevel(TransactionDefinition.ISOLATION_SERIALIZABLE);
+            subclass = new TransactionTemplate(manager, template) {};
         }
 
         public void note(String id) {
@@ -76,7 +78,7 @@ class Callers {
         }
 
         public void byTemplate(String id) {
-            template.executeWithoutResult(status -> note(id));
+            (id.endsWith("subclass") ? subclass : template).executeWithoutResult(status -> note(id));
         }
 
         @Transactional
@@ -103,7 +105,7 @@ class Callers {
             switch (event.id()) {
                 case "called usual" -> ledger.usual(event.id());
                 case "called separate" -> ledger.separate(event.id());
-                case "called template" -> ledger.byTemplate(event.id());
+                case "called template", "called subclass" -> ledger.byTemplate(event.id());
                 case "called repository" -> counters.count();
                 default -> ledger.repeatable(event.id());
             }

@@ -171,11 +171,11 @@ class ListenerFeaturesIT {
 
     @Test
     void the_isolation_of_a_called_method_is_honoured_or_the_attempt_fails() {
-        Stream.of("usual", "separate", "method", "template", "repository")
+        Stream.of("usual", "separate", "method", "template", "subclass", "repository")
                 .forEach(it -> publish(new Callers.Calling("called " + it)));
         publish(new Callers.CallingStrictly("called strictly"));
 
-        assertThat(awaitReasons("calling", 3))
+        assertThat(awaitReasons("calling", 4))
                 .allMatch(it -> it.contains("transactional = false"))
                 .anyMatch(it -> it.contains("Ledger.repeatable needs the isolation level REPEATABLE_READ"))
                 .anyMatch(it -> it.contains("Counters.count needs"))
@@ -271,13 +271,17 @@ class ListenerFeaturesIT {
     }
 
     @Test
-    void rollback_rules() {
+    void rollback_rules() throws Exception {
         publish(new Features.Kept("kept", true), new Features.Kept("undone", false));
         publish(new Features.KeptByJakarta("jakarta 1"), new Features.KeptByJakarta("jakarta 2"));
 
         assertThat(awaitReasons("kept", 2)).anyMatch(it -> it.contains("declined"));
         awaitReasons("kept-by-jakarta", 2);
-        assertThat(notes("kept")).as("once for each attempt").hasSize(2);
+        for (DeadLetter letter : parked("kept")) {
+            warren.deadLetters().redrive(letter.id(), false, "alice");
+        }
+        warren.warren().awaitIdle(Await.LIMIT);
+        assertThat(notes("kept")).as("neither retried nor redriven").hasSize(1);
         assertThat(notes("undone")).isEmpty();
         assertThat(notes("jakarta")).containsExactlyInAnyOrder("jakarta 1", "jakarta 2");
     }

@@ -86,6 +86,7 @@ class MovingInIT {
                 .web(WebApplicationType.NONE)
                 .properties(
                         "spring.application.name=shop",
+                        "warren.domain-events=never",
                         "spring.autoconfigure.exclude=org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration",
                         "spring.data.jpa.repositories.enabled=false",
                         "spring.datasource.url=" + database.jdbcUrl(),
