@@ -212,6 +212,7 @@
                             </compileSourceRoots>
                             <testIncludes>
                                 <include>dev/warren/spring/**/*.java</include>
+                                <include>dev/warren/console/BothRoles.java</include>
                                 <include>dev/warren/console/Client.java</include>
                                 <include>dev/warren/console/LocalAccess.java</include>
                             </testIncludes>
@@ -223,6 +224,28 @@
     </build>
 
     <profiles>
+        <profile>
+            <!-- Playwright's driver has 200 MB, which Maven would also download for a build that skips the tests. -->
+            <id>browser</id>
+            <activation>
+                <property>
+                    <name>!maven.test.skip</name>
+                </property>
+            </activation>
+            <dependencies>
+                <dependency>
+                    <groupId>com.microsoft.playwright</groupId>
+                    <artifactId>playwright</artifactId>
+                    <scope>test</scope>
+                    <exclusions>
+                        <exclusion>
+                            <groupId>org.slf4j</groupId>
+                            <artifactId>slf4j-simple</artifactId>
+                        </exclusion>
+                    </exclusions>
+                </dependency>
+            </dependencies>
+        </profile>
         <profile>
             <!-- Eclipse and VS Code ignore the compiler's compileSourceRoots. -->
             <id>m2e</id>

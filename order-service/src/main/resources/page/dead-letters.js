@@ -35,7 +35,7 @@ function parkedInAddedServices(status) {
     h("li", {class: "wrapping", "data-key": name},
       h("div", null, h("strong", null, `${plural(parked, "dead letter")} parked in ${name}`),
         detail(isConsoleOpen ? "Repair them in its console, or with ./warren dead-letters." : "To see them, run ./warren dead-letters list.")),
-      isConsoleOpen && h("a", {class: "button", href: `${console}/#/dead-letters`}, "Open its console")))));
+      isConsoleOpen && h("a", {class: "button", href: `${console}#/dead-letters`}, "Open its console")))));
 }
 
 export const allDeadLettersView = ({parameters, status}) => deadLettersView(withAddedServices(source(status).deadLetters, status), {

@@ -26,7 +26,7 @@ export function orderFailures(status, id) {
   }
 
   function failuresOf({name, foreign, console, isConsoleOpen}, {letters, waiting}) {
-    const inConsole = (path, parameters) => isConsoleOpen && `${console}/#/${path}?${query(parameters)}`;
+    const inConsole = (path, parameters) => isConsoleOpen && `${console}#/${path}?${query(parameters)}`;
     return [
       ...letters.filter((it) => it.status === "PARKED").map((it) => ({
         ...it, time: it.lastFailedAt, service: name, isParked: true,

@@ -128,7 +128,7 @@ const addedLetters = ({parked, console, isConsoleOpen}) => [
   parked !== undefined && facts([["Dead letters", parked > 0 ? `${number(parked)} parked` : "0"]]),
   h("div", {class: "padded ruled"}, detail([
     parked === undefined && "Its heartbeats do not count failed messages. ",
-    isConsoleOpen ? ["Repair them in ", h("a", {href: `${console}/#/dead-letters`}, "its console"), ", or with ./warren dead-letters."] : "To see them, run ./warren dead-letters list.",
+    isConsoleOpen ? ["Repair them in ", h("a", {href: `${console}#/dead-letters`}, "its console"), ", or with ./warren dead-letters."] : "To see them, run ./warren dead-letters list.",
   ])),
 ];
 

@@ -46,15 +46,15 @@ public record Main(HikariDataSource database, Warren warren, HttpServer server) 
                 http.sendResponseHeaders(warren.isReady() ? 200 : 503, -1);
             }
         });
-        // Without a password, the console admits only requests from this host, and in a secured shop only its page's.
-        boolean isLocal = password.isEmpty() && Boolean.parseBoolean(settings.get("WARREN_CONSOLE_ENABLED", "true"));
-        if (isLocal || password.isPresent()) {
+        // Without a password, the console admits only the shop: its page, and the link there unless it is secured.
+        boolean isForShop = password.isEmpty() && Boolean.parseBoolean(settings.get("WARREN_CONSOLE_ENABLED", "true"));
+        if (isForShop || password.isPresent()) {
             var console = server.createContext("/warren", WarrenConsole.of(warren).handler((user, role) -> true));
             password.map(Main::login).ifPresent(console::setAuthenticator);
         }
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.start();
-        Map<String, String> links = isLocal ? Map.of("console", "/warren") : Map.of();
+        Map<String, String> links = isForShop ? Map.of("console", "/warren") : Map.of();
         warren.registry().announce(host, server.getAddress().getPort(), "1.0", List.of(), links);
         return new Main(database, warren, server);
     }

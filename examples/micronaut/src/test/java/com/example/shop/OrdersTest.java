@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.warren.console.ConsoleServer;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
 import dev.warren.messaging.deadletters.Filter;
@@ -28,6 +29,7 @@ class OrdersTest {
                         EmbeddedServer.class,
                         Map.of(
                                 "micronaut.server.port", "-1",
+                                "warren.console.port", "0",
                                 "datasources.default.url", database.jdbcUrl(),
                                 "datasources.default.username", database.owner(),
                                 "datasources.default.password", database.password(),
@@ -44,7 +46,8 @@ class OrdersTest {
             assertEquals(3, letters.list(Filter.PARKED, Optional.empty(), 1).getFirst().attempts());
             assertEquals(List.of(book), orders.parcels());
 
-            try (var groups = application.getURI().resolve("/warren/api/dead-letters/groups").toURL().openStream()) {
+            var console = application.getApplicationContext().getBean(ConsoleServer.class).uri();
+            try (var groups = console.resolve("/api/dead-letters/groups").toURL().openStream()) {
                 assertTrue(new String(groups.readAllBytes(), UTF_8).contains("no pen"));
             }
 

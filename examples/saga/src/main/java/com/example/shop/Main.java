@@ -7,6 +7,7 @@ import dev.warren.console.WarrenConsole;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /** Starts the service, places three orders, and serves the console and a readiness probe. */
 public final class Main {
@@ -25,6 +26,7 @@ public final class Main {
         int port = Integer.parseInt(environment.getOrDefault("MICRONAUT_SERVER_PORT", "8080"));
         var server = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0);
         if (Boolean.parseBoolean(environment.getOrDefault("WARREN_CONSOLE_ENABLED", "true"))) {
+            // Without an authenticator, only the link on an unsecured shop's page signs in.
             server.createContext("/warren", WarrenConsole.of(warren).handler((user, role) -> false));
         }
         server.createContext("/health/readiness", http -> {
@@ -33,7 +35,7 @@ public final class Main {
             }
         });
         server.start();
-        warren.registry().announce("127.0.0.1", port, "1.0", List.of());
+        warren.registry().announce("127.0.0.1", port, "1.0", List.of(), Map.of("console", "/warren"));
         Runtime.getRuntime().addShutdownHook(new Thread(warren::stop));
     }
 }

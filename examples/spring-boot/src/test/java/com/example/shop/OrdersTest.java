@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.warren.console.ConsoleServer;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
 import dev.warren.messaging.deadletters.Filter;
@@ -25,6 +26,7 @@ class OrdersTest {
                 var application = new SpringApplicationBuilder(Shop.class)
                         .run(
                                 "--server.port=0",
+                                "--warren.console.port=0",
                                 "--spring.datasource.url=" + database.jdbcUrl(),
                                 "--spring.datasource.username=" + database.owner(),
                                 "--spring.datasource.password=" + database.password(),
@@ -38,10 +40,9 @@ class OrdersTest {
             assertEquals(3, letters.list(Filter.PARKED, Optional.empty(), 1).getFirst().attempts());
             assertEquals(List.of(book), orders.parcels());
 
-            String console = "http://127.0.0.1:" + application.getEnvironment().getProperty("local.server.port") + "/warren";
-            var client = RestClient.create(console);
-            assertTrue(client.get().uri("/api/session").retrieve().body(String.class).contains("shop"));
-            assertTrue(client.get().uri("/api/dead-letters/groups").retrieve().body(String.class).contains("no pen"));
+            var client = RestClient.create(application.getBean(ConsoleServer.class).uri().toString());
+            assertTrue(client.get().uri("api/session").retrieve().body(String.class).contains("shop"));
+            assertTrue(client.get().uri("api/dead-letters/groups").retrieve().body(String.class).contains("no pen"));
 
             orders.restock("pen");
 

@@ -1,41 +1,22 @@
 package dev.warren.console;
 
-import java.util.List;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides who may read and who may change.
  *
  * @param shop null unless the service belongs to a secured shop
+ * @param token null unless the service runs in an unsecured shop on a developer's machine
  */
 record Access(
         String readRole,
         String changeRole,
         boolean readOnly,
-        @Nullable SecuredShop shop) {
+        @Nullable SecuredShop shop,
+        @Nullable DevelopmentToken token) {
 
     /** Another site's page cannot send a custom header without the server's consent. */
     static final String CHANGE_HEADER = "X-Warren-Console";
-
-    /** Names that no DNS server controls, so a page cannot rebind one of them to this machine. */
-    private static final Pattern LOOPBACK_HOST =
-            Pattern.compile("(localhost|127(\\.[0-9]{1,3}){3}|\\[::1])(:[0-9]{1,5})?", Pattern.CASE_INSENSITIVE);
-
-    private static final List<String> PROXY_HEADERS = List.of(
-            "Forwarded",
-            "Via",
-            "X-Forwarded-For",
-            "X-Forwarded-Host",
-            "X-Forwarded-Port",
-            "X-Forwarded-Prefix",
-            "X-Forwarded-Proto",
-            "X-Forwarded-Server",
-            "X-Real-IP",
-            "X-Client-IP",
-            "True-Client-IP",
-            "CF-Connecting-IP",
-            "X-Envoy-External-Address");
 
     /** @param name appears in the audit logs */
     record Operator(String name, boolean mayChange) {}
@@ -43,21 +24,7 @@ record Access(
     Operator admit(ConsoleRequest request) {
         var user = request.user();
         if (user == null) {
-            if (!isLocal(request)) {
-                throw new Problem(
-                        403,
-                        "NOT_LOCAL",
-                        "Without a signed-in user, the console answers only requests to localhost that come directly"
-                                + " from this machine. Protect its path with the application's authentication");
-            }
-            if (shop != null && !shop.hasSigned(request)) {
-                throw new Problem(
-                        403,
-                        "LOGIN_REQUIRED",
-                        "With MICRONAUT_SECURITY_ENABLED, the console needs a signed-in user. Protect its path with the"
-                                + " application's authentication, or use the commands dead-letters and gaps");
-            }
-            return new Operator("localhost", !readOnly && shop == null);
+            return admitWithoutUser(request);
         }
         boolean mayChange = user.hasRole().test(changeRole);
         if (!mayChange && !user.hasRole().test(readRole)) {
@@ -65,6 +32,32 @@ record Access(
                     403, "ROLE_MISSING", "The console requires the role %s or %s".formatted(readRole, changeRole));
         }
         return new Operator(user.name(), mayChange && !readOnly);
+    }
+
+    /** The request's address proves nothing, because a proxy on the same machine makes any request look local. */
+    private Operator admitWithoutUser(ConsoleRequest request) {
+        String remedy;
+        if (shop != null) {
+            if (shop.hasSigned(request)) {
+                return new Operator("shop", false);
+            }
+            remedy = "MICRONAUT_SECURITY_ENABLED also closes its own port. In a secured shop, you can use the commands"
+                    + " dead-letters and gaps instead";
+        } else if (token != null) {
+            if (token.isSentWith(request)) {
+                return new Operator("developer", !readOnly);
+            }
+            remedy = "Under ./warren up, follow the link to the console under Services on the shop's page, or open the"
+                    + " console's page with ?token= and the content of .warren/secrets/console.token";
+        } else {
+            remedy = "For development, set warren.console.port=8000 and open http://localhost:8000/, or in plain Java"
+                    + " call listen(8000)";
+        }
+        throw new Problem(
+                403,
+                "LOGIN_REQUIRED",
+                "The console needs a signed-in user. Protect its path with the application's authentication. "
+                        + remedy);
     }
 
     /** Reads are checked too, because an application's CORS rules could let another site see the response. */
@@ -87,14 +80,6 @@ record Access(
                     "READ_ONLY",
                     readOnly ? "This console is read-only" : "A change requires the role " + changeRole);
         }
-    }
-
-    private static boolean isLocal(ConsoleRequest request) {
-        String host = request.header("Host");
-        return request.isLocalConnection()
-                && host != null
-                && LOOPBACK_HOST.matcher(host).matches()
-                && PROXY_HEADERS.stream().allMatch(name -> request.header(name) == null);
     }
 
     /** Browsers send Sec-Fetch-Site only over HTTPS and to localhost. Other clients send neither header. */

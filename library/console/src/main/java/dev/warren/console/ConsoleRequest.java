@@ -28,17 +28,10 @@ public interface ConsoleRequest {
     @Nullable
     String query();
 
-    /** Returns a header as it arrived, before a framework has applied or removed forwarding headers. */
     @Nullable
     String header(String name);
 
     InputStream body() throws IOException;
-
-    /**
-     * Returns whether both ends of the connection are loopback addresses and the server knows of no proxy. HTTP/1.0
-     * counts as a proxy, because some proxies use it by default and add no header.
-     */
-    boolean isLocalConnection();
 
     @Nullable
     User user();

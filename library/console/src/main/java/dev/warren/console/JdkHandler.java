@@ -4,17 +4,17 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import java.io.IOException;
 import java.io.InputStream;
-import java.security.Principal;
-import java.util.function.BiPredicate;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Adapts the console to the JDK's HTTP server. */
-record JdkHandler(WarrenConsole console, BiPredicate<Principal, String> hasRole) implements HttpHandler {
+record JdkHandler(WarrenConsole console, Function<HttpExchange, ConsoleRequest.@Nullable User> users)
+        implements HttpHandler {
 
     @Override
     public void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
-            ConsoleResponse response = console.handle(new Request(exchange, hasRole));
+            ConsoleResponse response = console.handle(new Request(exchange, users));
             response.headers().forEach(exchange.getResponseHeaders()::set);
             boolean hasBody =
                     response.body().length > 0 && !exchange.getRequestMethod().equals("HEAD");
@@ -25,7 +25,8 @@ record JdkHandler(WarrenConsole console, BiPredicate<Principal, String> hasRole)
         }
     }
 
-    private record Request(HttpExchange exchange, BiPredicate<Principal, String> hasRole) implements ConsoleRequest {
+    private record Request(HttpExchange exchange, Function<HttpExchange, @Nullable User> users)
+            implements ConsoleRequest {
 
         @Override
         public String method() {
@@ -58,16 +59,8 @@ record JdkHandler(WarrenConsole console, BiPredicate<Principal, String> hasRole)
         }
 
         @Override
-        public boolean isLocalConnection() {
-            return exchange.getRemoteAddress().getAddress().isLoopbackAddress()
-                    && exchange.getLocalAddress().getAddress().isLoopbackAddress()
-                    && !exchange.getProtocol().equals("HTTP/1.0");
-        }
-
-        @Override
         public @Nullable User user() {
-            var principal = exchange.getPrincipal();
-            return principal == null ? null : new User(principal.getUsername(), role -> hasRole.test(principal, role));
+            return users.apply(exchange);
         }
     }
 }

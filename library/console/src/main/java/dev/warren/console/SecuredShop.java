@@ -5,8 +5,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The secured shop that this service was added to. There, a local request needs the shop's signature, because a proxy or
- * a tunnel on the same machine makes any request look local.
+ * The secured shop that this service was added to. It signs the reads for its page, because it has no login here.
  *
  * @param secret null if the shop does not share it, so that no request is signed
  */

@@ -21,9 +21,8 @@ import org.jspecify.annotations.Nullable;
  * ConsoleServer console = WarrenConsole.of(warren).listen(8000); // http://localhost:8000/
  * }
  *
- * <p>A user whom the application has authenticated needs a {@linkplain #roles role}. A request without a user is
- * answered only if it comes directly from this machine, and the service does not belong to a secured shop, which sets
- * the environment variable {@code MICRONAUT_SECURITY_ENABLED}.
+ * <p>On the application's own server, a request needs a signed-in user with a {@linkplain #roles role}, whatever its
+ * address. Only {@link #listen} serves the console without a login.
  *
  * @since 0.1.0
  */
@@ -72,9 +71,18 @@ public final class WarrenConsole {
         return of(warren, spans, System.getenv());
     }
 
-    static WarrenConsole of(Supplier<Warren> warren, @Nullable SpanSource spans, Map<String, String> environment) {
+    /**
+     * Like {@link #of(Supplier, SpanSource)}, with the environment variables that a shop sets.
+     *
+     * @hidden
+     */
+    @API(status = INTERNAL)
+    public static WarrenConsole of(
+            Supplier<Warren> warren, @Nullable SpanSource spans, Map<String, String> environment) {
         return new WarrenConsole(
-                new Api(warren, spans), new Access(READ_ROLE, CHANGE_ROLE, false, SecuredShop.of(environment)));
+                new Api(warren, spans),
+                new Access(
+                        READ_ROLE, CHANGE_ROLE, false, SecuredShop.of(environment), DevelopmentToken.of(environment)));
     }
 
     /**
@@ -87,32 +95,38 @@ public final class WarrenConsole {
             throw new IllegalArgumentException(
                     "The console's roles must not be blank but were \"%s\" and \"%s\"".formatted(read, change));
         }
-        return new WarrenConsole(api, new Access(read, change, access.readOnly(), access.shop()));
+        return new WarrenConsole(api, new Access(read, change, access.readOnly(), access.shop(), access.token()));
     }
 
     /** Returns a copy that refuses all changes, or allows them. The default is to allow them. */
     public WarrenConsole readOnly(boolean readOnly) {
-        return new WarrenConsole(api, new Access(access.readRole(), access.changeRole(), readOnly, access.shop()));
+        return new WarrenConsole(
+                api, new Access(access.readRole(), access.changeRole(), readOnly, access.shop(), access.token()));
     }
 
     /**
-     * Starts a server on the loopback interface, without authentication. The caller closes it.
+     * Starts a server on the loopback interface, without authentication. The caller closes it. In a secured shop, which
+     * sets the environment variable {@code MICRONAUT_SECURITY_ENABLED}, this server admits no user.
      *
      * @param port 0 for any free port
      * @throws IOException if the port is in use
      */
     public ConsoleServer listen(int port) throws IOException {
-        return new ConsoleServer(handler((user, role) -> false), port);
+        return new ConsoleServer(new JdkHandler(this, access.shop() == null ? LocalUser::of : exchange -> null), port);
     }
 
     /**
      * Returns a handler for a context of the application's own JDK server, at any path. The user is the one that the
-     * context's {@link com.sun.net.httpserver.Authenticator} has accepted. The handler blocks on the database.
+     * context's {@link com.sun.net.httpserver.Authenticator} has accepted. Without one, requests are refused. The
+     * handler blocks on the database.
      *
      * @param hasRole returns whether a user has a role
      */
     public HttpHandler handler(BiPredicate<Principal, String> hasRole) {
-        return new JdkHandler(this, hasRole);
+        return new JdkHandler(this, exchange -> {
+            var user = exchange.getPrincipal();
+            return user == null ? null : new ConsoleRequest.User(user.getUsername(), role -> hasRole.test(user, role));
+        });
     }
 
     /**
@@ -122,6 +136,11 @@ public final class WarrenConsole {
      */
     @API(status = INTERNAL)
     public ConsoleResponse handle(ConsoleRequest request) {
+        DevelopmentToken token = access.token();
+        ConsoleResponse signedIn = token == null ? null : token.signIn(request);
+        if (signedIn != null) {
+            return signedIn;
+        }
         try {
             Access.Operator operator = access.admit(request);
             if (!request.path().startsWith(API_PATH)) {

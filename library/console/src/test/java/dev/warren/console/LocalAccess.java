@@ -5,10 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.List;
 
-/** What every adapter must do with a request that has no user. */
+/** What the console's own port, and every adapter, must do with a request that has no user. */
 public final class LocalAccess {
 
     private LocalAccess() {}
+
+    /** A proxy on this machine can send exactly this request. */
+    public static void assertALocalRequestNeedsALogin(int port, String api) throws IOException {
+        Client local = Client.of(port).changing();
+        assertThat(local.get(api + "/dead-letters").body()).contains("LOGIN_REQUIRED", "warren.console.port=8000");
+        assertThat(local.post(api + "/dead-letters/redrive", "{}").status()).isEqualTo(403);
+    }
 
     public static void assertOnlyDirectLocalRequestsAreAnswered(int port, String path) throws IOException {
         Client local = Client.of(port);

@@ -11,7 +11,6 @@ import dev.warren.edge.security.SecuritySettings;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.registry.Instance;
 import io.micronaut.core.annotation.Introspected;
-import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpStatus;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Delete;
@@ -33,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /**
- * Reports the failed events and the queues of services without the shop's routes. Their consoles get no token, so they
- * answer only if they run on this machine, and in a secured shop only to a signed request.
+ * Reports the failed events and the queues of services without the shop's routes. Their consoles never get the
+ * operator's token. A secured shop signs each request instead.
  */
 @Hidden
 @Controller("/page/api/added")
@@ -81,7 +80,7 @@ class AddedServicesController {
                 .map(it -> new Service(
                         it.service(),
                         deadLetters.get(it.service()),
-                        consoleOf(it.service()).orElse(null),
+                        consoleOf(it.service()).map(addresses::pageOf).orElse(null),
                         ServiceStatusController.queueOf(it)))
                 .toList();
     }
@@ -107,7 +106,7 @@ class AddedServicesController {
 
     private Mono<JsonNode> read(String name, String path) {
         URI console = consoleOf(name).orElseThrow(() -> ProblemException.notFound("console of the service", name));
-        var request = HttpRequest.GET(console + "/api/" + path);
+        var request = addresses.consoleRequest(console, path);
         security.flatMap(it -> it.sign("console:" + path)).ifPresent(it -> request.header("X-Warren-Signature", it));
         return Mono.from(client.retrieve(request, JsonNode.class))
                 .timeout(TIMEOUT)

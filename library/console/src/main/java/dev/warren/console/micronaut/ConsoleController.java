@@ -21,7 +21,6 @@ import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
 import io.micronaut.security.annotation.Secured;
 import io.micronaut.security.rules.SecurityRule;
-import java.util.Optional;
 
 /** Mounts the console. With Micronaut Security, its routes require a signed-in user, whose roles the console checks. */
 @Controller(value = "${warren.console.path:/warren}", consumes = MediaType.ALL, produces = MediaType.ALL)
@@ -35,27 +34,14 @@ class ConsoleController implements ApplicationEventListener<ServerStartupEvent> 
     private final WarrenConsole console;
     private final String mountPath;
 
-    ConsoleController(WarrenTemplate template, Environment environment, Optional<ConsoleSpans> spans) {
+    ConsoleController(WarrenTemplate template, Environment environment, ConsoleFactory factory) {
         this.template = template;
-        String readOnly = property(environment, "read-only", "false");
-        if (!readOnly.equals("true") && !readOnly.equals("false")) {
-            throw new IllegalArgumentException(
-                    "warren.console.read-only must be true or false but was \"%s\"".formatted(readOnly));
-        }
         mountPath = environment
                         .getProperty("micronaut.server.context-path", String.class, "")
                         .replaceFirst("^/?(?=.)", "/")
                         .replaceFirst("/+$", "")
-                + WarrenConsole.checkedPath(property(environment, "path", "/warren"));
-        console = WarrenConsole.of(template::warren, spans.map(it -> it.source).orElse(null))
-                .roles(
-                        property(environment, "read-role", WarrenConsole.READ_ROLE),
-                        property(environment, "change-role", WarrenConsole.CHANGE_ROLE))
-                .readOnly(readOnly.equals("true"));
-    }
-
-    private static String property(Environment environment, String name, String otherwise) {
-        return environment.getProperty("warren.console." + name, String.class, otherwise);
+                + WarrenConsole.checkedPath(ConsoleFactory.property(environment, "path", "/warren"));
+        console = factory.console();
     }
 
     /** Starts to build the index, and makes a wrong property fail the start instead of the first request. */

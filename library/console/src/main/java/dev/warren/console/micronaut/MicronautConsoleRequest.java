@@ -3,13 +3,9 @@ package dev.warren.console.micronaut;
 import dev.warren.console.ConsoleRequest;
 import io.micronaut.core.reflect.ClassUtils;
 import io.micronaut.http.HttpRequest;
-import io.micronaut.http.HttpRequestWrapper;
-import io.micronaut.http.HttpVersion;
-import io.micronaut.http.server.netty.NettyHttpRequest;
 import io.micronaut.security.authentication.Authentication;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
-import java.net.InetSocketAddress;
 import java.security.Principal;
 import org.jspecify.annotations.Nullable;
 
@@ -18,9 +14,6 @@ record MicronautConsoleRequest(HttpRequest<?> request, String mountPath, byte[] 
 
     private static final boolean HAS_SECURITY = ClassUtils.isPresent(
             "io.micronaut.security.authentication.Authentication", MicronautConsoleRequest.class.getClassLoader());
-
-    private static final boolean HAS_NETTY = ClassUtils.isPresent(
-            "io.micronaut.http.server.netty.NettyHttpRequest", MicronautConsoleRequest.class.getClassLoader());
 
     @Override
     public String method() {
@@ -46,25 +39,6 @@ record MicronautConsoleRequest(HttpRequest<?> request, String mountPath, byte[] 
     @Override
     public InputStream body() {
         return new ByteArrayInputStream(content);
-    }
-
-    @Override
-    public boolean isLocalConnection() {
-        return isLoopback(request.getRemoteAddress()) && isLoopback(request.getServerAddress()) && !isHttp10(request);
-    }
-
-    /** Micronaut's Netty server reports HTTP/1.0 as HTTP/1.1. */
-    private static boolean isHttp10(HttpRequest<?> request) {
-        if (request instanceof HttpRequestWrapper<?> wrapper) {
-            return isHttp10(wrapper.getDelegate());
-        }
-        return HAS_NETTY && request instanceof NettyHttpRequest<?> netty
-                ? netty.getNativeRequest().protocolVersion().text().equals("HTTP/1.0")
-                : request.getHttpVersion() == HttpVersion.HTTP_1_0;
-    }
-
-    private static boolean isLoopback(InetSocketAddress address) {
-        return !address.isUnresolved() && address.getAddress().isLoopbackAddress();
     }
 
     @Override

@@ -2,13 +2,21 @@ package dev.warren.console.micronaut;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Browser;
 import dev.warren.Event;
+import dev.warren.Warren;
+import dev.warren.WarrenBuilder;
+import dev.warren.console.BothRoles;
 import dev.warren.console.Client;
+import dev.warren.console.ConsoleServer;
 import dev.warren.console.LocalAccess;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
+import dev.warren.messaging.Retries;
+import dev.warren.micronaut.WarrenCustomizer;
 import dev.warren.micronaut.WarrenListener;
+import dev.warren.micronaut.WarrenTemplate;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.runtime.server.EmbeddedServer;
@@ -23,6 +31,8 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
 class MicronautConsoleIT {
@@ -35,9 +45,16 @@ class MicronautConsoleIT {
     record Milked(String cow) {}
 
     @Singleton
-    static class Churn {
+    static class Churn implements WarrenCustomizer {
+        @Override
+        public void customize(WarrenBuilder service) {
+            service.publishes(Milked.class).retries(Milked.class, Retries.NONE);
+        }
+
         @WarrenListener(name = "churn")
-        void churn(Milked milked) {}
+        void churn(Milked milked) {
+            throw new IllegalStateException("spoiled milk");
+        }
     }
 
     /** Gives each user the role that has the user's name. */
@@ -55,27 +72,33 @@ class MicronautConsoleIT {
     }
 
     @Test
-    void without_security_the_console_answers_local_requests() throws IOException {
+    void without_security_only_the_consoles_own_port_answers() throws IOException {
         try (var application = start(Map.of(
                 "warren.console.enabled", true,
+                "warren.console.port", 0,
                 "micronaut.security.enabled", false,
-                "warren.console.spans", true,
-                "micronaut.server.context-path", "/dairy"))) {
-            Client client = client(application);
-            assertThat(client.get("/dairy/warren/api/spans?trace=" + "a".repeat(32))
+                "warren.console.spans", true))) {
+            LocalAccess.assertALocalRequestNeedsALogin(client(application).port(), "/warren/api");
+            assertThat(ownPort(application)
+                            .get("/api/spans?trace=" + "a".repeat(32))
                             .body())
                     .isEqualTo("[]");
+        }
+    }
 
-            LocalAccess.assertOnlyDirectLocalRequestsAreAnswered(client.port(), "/dairy/warren/api/overview");
-            assertThat(client.get("/dairy/warren").head()).contains("warren/");
-            assertThat(client.get("/dairy/warren/").body()).contains("<title>Warren console");
-            assertThat(client.get("/dairy/warren/api.js").head()).contains("text/javascript");
-            assertThat(client.post("/dairy/warren/api/handlers/pause", PAUSE).body())
-                    .contains("CROSS_SITE");
-            assertThat(client.changing()
-                            .post("/dairy/warren/api/handlers/pause?name=churn", "")
-                            .status())
-                    .isEqualTo(200);
+    @Test
+    void in_a_browser_both_roles_sign_in_and_only_the_operator_discards() throws Exception {
+        try (var application = start(Map.of(
+                "warren.console.enabled", true,
+                "micronaut.security.redirect.enabled", false,
+                "micronaut.server.context-path", "/dairy"))) {
+            Warren warren = application.getBean(WarrenTemplate.class).warren();
+
+            BothRoles.assertOnlyTheOperatorDiscards(warren, new Milked("Bella"), (browser, user) -> {
+                var page = browser.newPage(new Browser.NewPageOptions().setHttpCredentials(user, "secret"));
+                page.navigate("http://127.0.0.1:" + client(application).port() + "/dairy/warren");
+                return page;
+            });
         }
     }
 
@@ -94,7 +117,7 @@ class MicronautConsoleIT {
                             .body())
                     .contains("READ_ONLY");
             assertThat(remote.as("FARMER")
-                            .post("/ops/api/handlers/pause", PAUSE)
+                            .post("/ops/api/handlers/pause?name=churn", "")
                             .status())
                     .isEqualTo(200);
             assertThat(remote.as("WARREN_READ").get("/ops/api/overview").body()).contains("\"churn\":\"paused\"");
@@ -102,18 +125,28 @@ class MicronautConsoleIT {
     }
 
     @Test
-    void the_console_is_off_by_default() throws IOException {
-        try (var application = start(Map.of("micronaut.security.enabled", false))) {
+    void a_port_alone_serves_the_console_only_there() throws IOException {
+        try (var application = start(Map.of("micronaut.security.enabled", false, "warren.console.port", 0))) {
+            assertThat(ownPort(application).get("/api/session").body()).contains("\"service\":\"dairy\"");
             assertThat(client(application).get("/warren/").status()).isEqualTo(404);
         }
     }
 
-    @Test
-    void the_console_is_off_while_warren_is_disabled() throws IOException {
-        try (var application = start(
-                Map.of("warren.console.enabled", true, "warren.enabled", false, "micronaut.security.enabled", false))) {
+    @ParameterizedTest
+    @CsvSource({"true, false", "false, true"})
+    void the_console_is_off_while_it_or_warren_is_disabled(boolean console, boolean warren) throws IOException {
+        try (var application = start(Map.of(
+                "warren.console.enabled", console,
+                "warren.enabled", warren,
+                "warren.console.port", 0,
+                "micronaut.security.enabled", false))) {
             assertThat(client(application).get("/warren/").status()).isEqualTo(404);
+            assertThat(application.containsBean(ConsoleServer.class)).isFalse();
         }
+    }
+
+    private static Client ownPort(ApplicationContext application) {
+        return Client.of(application.getBean(ConsoleServer.class).uri().getPort());
     }
 
     private static ApplicationContext start(Map<String, Object> more) {

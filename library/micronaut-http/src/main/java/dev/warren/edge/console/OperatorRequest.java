@@ -47,11 +47,6 @@ record OperatorRequest(HttpRequest<?> request, String route, Caller caller, byte
     }
 
     @Override
-    public boolean isLocalConnection() {
-        return false;
-    }
-
-    @Override
     public User user() {
         return new User(caller.name(), role -> true);
     }

@@ -4,6 +4,9 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.registry.Instance;
 import io.micronaut.context.annotation.Value;
+import io.micronaut.http.HttpHeaders;
+import io.micronaut.http.HttpRequest;
+import io.micronaut.http.MutableHttpRequest;
 import jakarta.inject.Singleton;
 import java.net.URI;
 import java.util.Optional;
@@ -18,8 +21,13 @@ public final class Addresses {
     private static final Pattern CONSOLE_PATH = Pattern.compile("(/[\\w-]{1,100}){1,10}");
 
     private final String scheme;
+    private final String consoleToken;
 
-    Addresses(@Value("${micronaut.server.ssl.enabled:false}") boolean encrypted) {
+    /** @param consoleToken the login for the consoles of added services, which only an unsecured ./warren up sets */
+    Addresses(
+            @Value("${micronaut.server.ssl.enabled:false}") boolean encrypted,
+            @Value("${WARREN_DEV_CONSOLE_TOKEN:}") String consoleToken) {
+        this.consoleToken = consoleToken;
         this.scheme = encrypted ? "https" : "http";
     }
 
@@ -35,6 +43,17 @@ public final class Addresses {
                 .filter(path -> !instance.profile().foreign()
                         && CONSOLE_PATH.matcher(path).matches())
                 .map(path -> of(instance).resolve(path));
+    }
+
+    /** Returns the link to a console's page, which signs the browser in if there is a token. */
+    public URI pageOf(URI console) {
+        return URI.create(console + (consoleToken.isEmpty() ? "/" : "/?token=" + consoleToken));
+    }
+
+    /** Returns a request for a call of a console's API, such as {@code search?q=1}. */
+    public MutableHttpRequest<?> consoleRequest(URI console, String call) {
+        var request = HttpRequest.GET(console + "/api/" + call);
+        return consoleToken.isEmpty() ? request : request.header(HttpHeaders.COOKIE, "warren-console=" + consoleToken);
     }
 
     /** An IPv6 address stands in brackets. */

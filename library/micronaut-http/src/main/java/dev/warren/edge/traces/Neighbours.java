@@ -105,7 +105,7 @@ final class Neighbours {
         String signature = security.flatMap(it -> it.sign("spans:" + trace))
                 .map("&signature="::concat)
                 .orElse("");
-        var request = HttpRequest.GET(console + "/api/spans?trace=" + trace + signature);
+        var request = addresses.consoleRequest(console, "spans?trace=" + trace + signature);
         return Mono.from(client.retrieve(request, Argument.listOf(Trace.Step.class)))
                 .map(spans -> new Trace(
                         trace, spans.stream().map(it -> it.recordedBy(instance)).toList(), List.of()));

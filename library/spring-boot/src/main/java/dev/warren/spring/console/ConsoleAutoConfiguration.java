@@ -12,7 +12,6 @@ import org.springframework.boot.actuate.autoconfigure.endpoint.condition.Conditi
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
@@ -20,10 +19,17 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.web.servlet.ServletRegistrationBean;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
 
-/** Mounts the console if {@code warren.console.enabled} is true, and its endpoint if Actuator exposes it. */
+/**
+ * Serves the console in the application's server if {@code warren.console.enabled} is true. Unless it is false, also
+ * serves it on {@code warren.console.port}, and as an endpoint if Actuator exposes that.
+ */
 @AutoConfiguration(afterName = "dev.warren.spring.WarrenAutoConfiguration")
 @ConditionalOnClass(WarrenConsole.class)
 @ConditionalOnBean(WarrenTemplate.class)
@@ -37,9 +43,13 @@ class ConsoleAutoConfiguration {
 
     /** Builds the console's index before the first request needs it. */
     @Bean
-    @ConditionalOnProperty(name = ENABLED, havingValue = "true")
-    ApplicationListener<ApplicationStartedEvent> warrenConsoleStartup(WarrenTemplate template) {
-        return event -> template.warren().operations();
+    ApplicationListener<ApplicationStartedEvent> warrenConsoleStartup(
+            ConsoleProperties properties, WarrenTemplate template, ObjectProvider<ConsoleServer> server) {
+        return event -> {
+            if (server.stream().findAny().isPresent() || properties.enabled()) {
+                template.warren().operations();
+            }
+        };
     }
 
     @Bean
@@ -54,10 +64,8 @@ class ConsoleAutoConfiguration {
         return service -> spans.record(service, telemetry.stream().findAny().isPresent());
     }
 
-    /** Nested classes are processed first, so this condition sees the servlet. */
     @Bean
-    @ConditionalOnProperty(name = ENABLED, havingValue = "true")
-    @ConditionalOnMissingBean(name = "warrenConsoleServlet")
+    @Conditional(NeedsOwnServer.class)
     ConsoleServer warrenConsoleServer(
             ConsoleProperties properties, WarrenTemplate template, ObjectProvider<SpanSource> spans)
             throws IOException {
@@ -65,14 +73,24 @@ class ConsoleAutoConfiguration {
         return properties.console(template, spans).listen(port == null ? DEFAULT_PORT : port);
     }
 
+    static class NeedsOwnServer implements Condition {
+
+        /** Nested configuration classes are processed first, so this condition sees the servlet. */
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata bean) {
+            Environment environment = context.getEnvironment();
+            boolean hasPort = !environment.getProperty("warren.console.port", "").isEmpty();
+            return environment.getProperty(ENABLED, Boolean.class, hasPort)
+                    && (hasPort || !context.getRegistry().containsBeanDefinition("warrenConsoleServlet"));
+        }
+    }
+
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
     @ConditionalOnProperty(name = ENABLED, havingValue = "true")
     static class InApplicationServer {
 
-        /** The condition matches only if no port is set. */
         @Bean
-        @ConditionalOnProperty(name = "warren.console.port", havingValue = "none", matchIfMissing = true)
         ServletRegistrationBean<ConsoleServlet> warrenConsoleServlet(
                 ConsoleProperties properties, WarrenTemplate template, ObjectProvider<SpanSource> spans) {
             return new ServletRegistrationBean<>(
@@ -84,6 +102,7 @@ class ConsoleAutoConfiguration {
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
     @ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
+    @ConditionalOnProperty(name = ENABLED, havingValue = "true", matchIfMissing = true)
     static class InActuator {
 
         @Bean

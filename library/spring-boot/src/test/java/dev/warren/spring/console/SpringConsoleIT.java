@@ -4,13 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.nimbusds.jose.jwk.source.ImmutableSecret;
 import dev.warren.Event;
+import dev.warren.Warren;
+import dev.warren.console.BothRoles;
 import dev.warren.console.Client;
 import dev.warren.console.ConsoleServer;
 import dev.warren.console.LocalAccess;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
+import dev.warren.messaging.Retries;
+import dev.warren.spring.WarrenCustomizer;
 import dev.warren.spring.WarrenListener;
+import dev.warren.spring.WarrenTemplate;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -29,6 +34,7 @@ import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.annotation.Order;
 import org.springframework.security.config.Customizer;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.config.annotation.web.configuration.EnableWebSecurity;
@@ -56,7 +62,9 @@ class SpringConsoleIT {
 
     static class Sacks {
         @WarrenListener(name = "sacks")
-        public void fill(Ground ground) {}
+        public void fill(Ground ground) {
+            throw new IllegalStateException("spoiled grain");
+        }
     }
 
     /** Authenticates users but admits everyone, so that the console's own rules decide. */
@@ -68,6 +76,11 @@ class SpringConsoleIT {
         @Bean
         Sacks sacks() {
             return new Sacks();
+        }
+
+        @Bean
+        WarrenCustomizer noRetries() {
+            return service -> service.publishes(Ground.class).retries(Ground.class, Retries.NONE);
         }
 
         @Bean
@@ -106,11 +119,12 @@ class SpringConsoleIT {
                 "--server.servlet.context-path=/mill",
                 "--server.forward-headers-strategy=framework")) {
             int port = port(application);
-            LocalAccess.assertOnlyDirectLocalRequestsAreAnswered(port, "/mill/warren/api/overview");
-            LocalAccess.assertOnlyDirectLocalRequestsAreAnswered(port, "/mill/actuator/warren/dead-letters/groups");
+            LocalAccess.assertALocalRequestNeedsALogin(port, "/mill/warren/api");
+            LocalAccess.assertALocalRequestNeedsALogin(port, "/mill/actuator/warren");
             assertThat(application.getBeansOfType(ConsoleServer.class)).isEmpty();
             assertThat(Client.of(port).get("/mill/actuator").body()).contains("/actuator/warren");
-            assertThat(Client.of(port).get("/mill/warren").head()).contains("Location: warren/");
+            assertThat(Client.of(port).as("WARREN_READ").get("/mill/warren").head())
+                    .contains("Location: warren/");
 
             Client remote = Client.of(port).with("Host", "mill.example").with("X-Forwarded-For", "203.0.113.9");
             assertThat(remote.as("CUSTOMER").get("/mill/warren/").body()).contains("ROLE_MISSING");
@@ -131,17 +145,42 @@ class SpringConsoleIT {
         }
     }
 
-    @Test
-    void the_page_is_off_by_default_and_an_address_that_tomcat_took_from_a_header_is_not_local() throws IOException {
-        try (var application = start("--server.forward-headers-strategy=native")) {
-            Client client = Client.of(port(application));
+    static class LoginForm {
+        @Bean
+        @Order(1)
+        SecurityFilterChain login(HttpSecurity http) {
+            return http.securityMatcher("/warren/**", "/login")
+                    .authorizeHttpRequests(it -> it.anyRequest().authenticated())
+                    .formLogin(Customizer.withDefaults())
+                    .build();
+        }
+    }
 
-            assertThat(client.as("WARREN_READ").get("/warren/").status()).isEqualTo(404);
+    @Test
+    void in_a_browser_both_roles_sign_in_and_only_the_operator_discards() throws Exception {
+        try (var application =
+                start("--warren.console.enabled=true", "--spring.main.sources=" + LoginForm.class.getName())) {
+            Warren warren = application.getBean(WarrenTemplate.class).warren();
+
+            BothRoles.assertOnlyTheOperatorDiscards(warren, new Ground("rye"), (browser, user) -> {
+                var page = browser.newPage();
+                page.navigate("http://127.0.0.1:" + port(application) + "/warren/");
+                page.fill("[name=username]", user);
+                page.fill("[name=password]", "secret");
+                page.click("button[type=submit]");
+                return page;
+            });
+        }
+    }
+
+    @Test
+    void a_disabled_console_has_no_page_no_port_and_no_endpoint() throws IOException {
+        try (var application = start("--warren.console.enabled=false", "--warren.console.port=0")) {
+            Client operator = Client.of(port(application)).as("WARREN_CHANGE");
+
+            assertThat(operator.get("/warren/").status()).isEqualTo(404);
+            assertThat(operator.get("/actuator/warren").status()).isEqualTo(404);
             assertThat(application.getBeansOfType(ConsoleServer.class)).isEmpty();
-            assertThat(client.with("X-Forwarded-For", "127.0.0.1, 10.0.0.7")
-                            .get("/actuator/warren")
-                            .body())
-                    .contains("NOT_LOCAL");
         }
     }
 
@@ -157,12 +196,13 @@ class SpringConsoleIT {
     }
 
     @Test
-    void a_port_gives_the_console_its_own_server() throws IOException {
-        try (var application = start("--warren.console.enabled=true", "--warren.console.port=0")) {
+    void a_port_alone_gives_the_console_its_own_server_and_an_exposed_endpoint_needs_a_login() throws IOException {
+        try (var application = start("--warren.console.port=0")) {
             int port = application.getBean(ConsoleServer.class).uri().getPort();
 
             assertThat(Client.of(port).get("/api/session").body()).contains("\"service\":\"mill\"");
             assertThat(Client.of(port(application)).get("/warren/").status()).isEqualTo(404);
+            LocalAccess.assertALocalRequestNeedsALogin(port(application), "/actuator/warren");
         }
     }
 
@@ -223,7 +263,7 @@ class SpringConsoleIT {
                 "--spring.application.name=mill",
                 "--server.address=127.0.0.1",
                 "--server.port=0",
-                "--management.endpoints.web.exposure.include=warren",
+                "--management.endpoints.web.exposure.include=*",
                 "--spring.datasource.url=" + database.jdbcUrl(),
                 "--spring.datasource.username=" + database.owner(),
                 "--spring.datasource.password=" + database.password(),

@@ -17,7 +17,7 @@ final class LibraryConfiguration {
             Path.of("library/spring-boot/src/main/resources/META-INF/spring-configuration-metadata.json");
 
     private static final Set<String> SPRING_ONLY =
-            Set.of("warren.console.port", "warren.domain-events", "warren.event-packages", "warren.publishes");
+            Set.of("warren.domain-events", "warren.event-packages", "warren.publishes");
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private LibraryConfiguration() {}

@@ -44,6 +44,7 @@ public final class ConsoleLetters implements Letters {
     private final boolean isActuator;
     private final String service;
     private final Optional<String> authorization;
+    private final Optional<String> cookie;
 
     /**
      * Asks the service for its name, and blocks until it answers.
@@ -64,6 +65,7 @@ public final class ConsoleLetters implements Letters {
             throw new LocalException("BAD_OPTION", AUTHORIZATION + " must be one line, such as: Bearer TOKEN");
         }
         this.authorization = authorization.filter(it -> !it.isBlank());
+        cookie = new ConsoleToken(Home.here()).cookieFor(url);
         String base = "%s://%s%s/"
                 .formatted(
                         url.getScheme(), url.getRawAuthority(), url.getRawPath().replaceFirst("/+$", ""));
@@ -160,6 +162,7 @@ public final class ConsoleLetters implements Letters {
         var request =
                 HttpRequest.newBuilder(URI.create(url)).timeout(READ_TIMEOUT).header("Accept", "application/json");
         authorization.ifPresent(it -> request.header("Authorization", it));
+        cookie.ifPresent(it -> request.header("Cookie", it));
         return request;
     }
 

@@ -44,6 +44,8 @@ record ServiceEnvironment(Home home, DatabasePart databases) {
             if (!service.described().isOfEngine() && System.getenv("TOKEN") == null) {
                 environment.put("TOKEN", new LocalTokens(home).registrant(service.label()));
             }
+        } else {
+            environment.put(ConsoleToken.VARIABLE, new ConsoleToken(home).value());
         }
         environment.put("NOTIFICATIONS_SMTP_HOST", "127.0.0.1");
         environment.put("NOTIFICATIONS_SMTP_PORT", Integer.toString(state.mail().smtpPort()));

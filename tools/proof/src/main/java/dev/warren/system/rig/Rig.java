@@ -11,6 +11,7 @@ import dev.warren.local.stripe.StripeStandIn;
 import dev.warren.messaging.Participant;
 import dev.warren.system.check.collect.LiveSystem;
 import dev.warren.system.check.collect.SinkMails;
+import dev.warren.system.launcher.ConsoleToken;
 import dev.warren.system.load.Edge;
 import dev.warren.system.topology.DescribedService;
 import dev.warren.system.topology.SystemTopology;
@@ -37,6 +38,9 @@ import java.util.stream.Stream;
  * still runs when this JVM ends is ended with it. Thread-safe.
  */
 public final class Rig implements AutoCloseable {
+    /** The login with which the services call the console of an added service. */
+    public static final String CONSOLE_TOKEN = "token-of-the-rig";
+
     /** Enough to check every mail of the longest run. */
     private static final int MAILS = 300_000;
 
@@ -122,6 +126,7 @@ public final class Rig implements AutoCloseable {
                 "NOTIFICATIONS_SMTP_HOST", "127.0.0.1",
                 "NOTIFICATIONS_SMTP_PORT", Integer.toString(mailGate.port())));
         environment.put("WARREN_SETTINGS_FILE", settings().toString());
+        environment.put(ConsoleToken.VARIABLE, CONSOLE_TOKEN);
         environment.put("MESSAGING_MIGRATIONS_BY_OWNER_ONLY", Boolean.toString(rowsOnly));
         if (paysWithStripe()) {
             environment.putAll(StripeStandIn.environment(stripe.uri()));

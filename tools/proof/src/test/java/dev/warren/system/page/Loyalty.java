@@ -9,6 +9,7 @@ import dev.warren.console.SpanSource;
 import dev.warren.console.WarrenConsole;
 import dev.warren.local.TestDatabase;
 import dev.warren.messaging.Retries;
+import dev.warren.system.launcher.ConsoleToken;
 import dev.warren.system.rig.Guest;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.topology.DescribedService;
@@ -65,7 +66,11 @@ final class Loyalty implements AutoCloseable {
         var noteToken = Filter.beforeHandler(
                 "notes tokens",
                 call -> tokens.addAll(call.getRequestHeaders().getOrDefault("Authorization", List.of())));
-        server.createContext("/warren", WarrenConsole.of(() -> warren, spans).handler((user, role) -> false))
+        var environment = secretFile == null
+                ? Map.of(ConsoleToken.VARIABLE, Rig.CONSOLE_TOKEN)
+                : Map.of("MICRONAUT_SECURITY_ENABLED", "true", "EDGE_SECURITY_SECRET_FILE", secretFile.toString());
+        var console = WarrenConsole.of(() -> warren, spans, environment);
+        server.createContext("/warren", console.handler((user, role) -> false))
                 .getFilters()
                 .add(noteToken);
         server.start();

@@ -1,0 +1,65 @@
+package dev.warren.console.micronaut;
+
+import dev.warren.console.ConsoleServer;
+import dev.warren.console.WarrenConsole;
+import dev.warren.micronaut.WarrenTemplate;
+import io.micronaut.context.annotation.Bean;
+import io.micronaut.context.annotation.Context;
+import io.micronaut.context.annotation.Factory;
+import io.micronaut.context.annotation.Property;
+import io.micronaut.context.annotation.Requires;
+import io.micronaut.context.env.Environment;
+import io.micronaut.context.event.ApplicationEventListener;
+import io.micronaut.context.event.StartupEvent;
+import jakarta.inject.Singleton;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Configures the console, and serves it on {@code warren.console.port}. */
+@Factory
+@Requires(property = "warren.console.enabled", value = "true", defaultValue = "true")
+@Requires(property = "warren.enabled", notEquals = "false")
+@Requires(classes = WarrenTemplate.class)
+class ConsoleFactory {
+
+    private final Environment environment;
+    private final WarrenTemplate template;
+    private final Optional<ConsoleSpans> spans;
+
+    ConsoleFactory(Environment environment, WarrenTemplate template, Optional<ConsoleSpans> spans) {
+        this.environment = environment;
+        this.template = template;
+        this.spans = spans;
+    }
+
+    WarrenConsole console() {
+        String readOnly = property(environment, "read-only", "false");
+        if (!readOnly.equals("true") && !readOnly.equals("false")) {
+            throw new IllegalArgumentException(
+                    "warren.console.read-only must be true or false but was \"%s\"".formatted(readOnly));
+        }
+        return WarrenConsole.of(template::warren, spans.map(it -> it.source).orElse(null))
+                .roles(
+                        property(environment, "read-role", WarrenConsole.READ_ROLE),
+                        property(environment, "change-role", WarrenConsole.CHANGE_ROLE))
+                .readOnly(readOnly.equals("true"));
+    }
+
+    static String property(Environment environment, String name, String otherwise) {
+        return environment.getProperty("warren.console." + name, String.class, otherwise);
+    }
+
+    @Context
+    @Bean(preDestroy = "close")
+    @Requires(property = "warren.console.port")
+    ConsoleServer server(@Property(name = "warren.console.port") int port) throws IOException {
+        return console().listen(port);
+    }
+
+    /** Starts to build the index. */
+    @Singleton
+    @Requires(property = "warren.console.port")
+    ApplicationEventListener<StartupEvent> startup() {
+        return event -> template.warren().operations();
+    }
+}
