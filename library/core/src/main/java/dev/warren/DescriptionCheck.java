@@ -83,7 +83,6 @@ record DescriptionCheck(Description service) {
                     "%s has no handler for %s. Add one with on(…), or start the service with a decider"
                             .formatted(service.name, without));
         }
-        Routing.warnOfSharedSources(service.participant().routes(), service.events(), service.declaredHandlers());
     }
 
     private void stopConsuming(Class<?> event) {

@@ -75,6 +75,21 @@ abstract sealed class FrameworkHooks permits WarrenBuilder {
     }
 
     /**
+     * Returns the classes on existing queues and exchanges, unless the application's own codec converts them.
+     *
+     * @hidden
+     */
+    @ApiStatus.Internal
+    public List<Class<?>> plainJsonEvents() {
+        var routes = service.participant().routes();
+        return service.events().definitions().stream()
+                .filter(it -> routes.hasSource(it.name()) || service.routing.destinations.containsKey(it.type()))
+                .filter(it -> service.codec instanceof JacksonCodec)
+                .<Class<?>>map(EventDefinition::type)
+                .toList();
+    }
+
+    /**
      * Returns whether a broker is set.
      *
      * @hidden

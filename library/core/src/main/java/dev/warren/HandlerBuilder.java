@@ -78,6 +78,12 @@ public final class HandlerBuilder<E> {
     private List<String> queues = List.of();
     Limits limits = Limits.NONE;
 
+    /** The {@code bean.method} of a listener without existing queues. */
+    @Nullable
+    String listener;
+
+    boolean hasImplicitName;
+
     HandlerBuilder(@Nullable String name, Class<E> event) {
         if (name != null && !NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
@@ -227,6 +233,10 @@ public final class HandlerBuilder<E> {
     @Nullable
     String name() {
         return name;
+    }
+
+    String storedName() {
+        return name == null ? "" : name;
     }
 
     /**

@@ -2,19 +2,16 @@ package dev.warren;
 
 import dev.warren.messaging.handlers.Listener;
 import dev.warren.messaging.handlers.ListenerAttributes;
+import dev.warren.messaging.instances.Declared;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Turns the listener methods that a framework has found into handlers. */
 record ListenerHandlers(WarrenBuilder builder, Description service) {
-
-    private static final Logger log = LoggerFactory.getLogger(Listener.class);
 
     /** @param replaced these get no handler, but count for the names of the others, which are stored */
     void addAll(List<Listener> listeners, List<Listener> replaced) {
@@ -39,7 +36,8 @@ record ListenerHandlers(WarrenBuilder builder, Description service) {
         listener.signature().genericEvent().ifPresent(this::readAs);
         Consumer<HandlerBuilder<E>> configure = handler -> {
             configure(listener, handler);
-            if (nameOf(listener).isEmpty()) {
+            handler.hasImplicitName = nameOf(listener).isEmpty();
+            if (handler.hasImplicitName) {
                 handler.limits = handler.limits.sharedBy(listener);
             }
         };
@@ -49,15 +47,20 @@ record ListenerHandlers(WarrenBuilder builder, Description service) {
         } else if (unnamed == 1) {
             builder.handler(event, configure);
         } else {
-            log.warn(
-                    "{} is one of {} unnamed listeners for the same event, so Warren named it {}. Set "
-                            + "@WarrenListener(name = …) on all of them except the one that was deployed first; "
-                            + "otherwise a rolling release may call that listener twice for an event",
-                    listener.name(),
-                    unnamed,
-                    derivedName(listener, event));
-            builder.handler(derivedName(listener, event), event, configure);
+            builder.handler(safe(listener.name()) + suffix(event), event, configure);
         }
+    }
+
+    /** Returns the handler of each listener, so that a later release can tell a new name from a new listener. */
+    static List<Declared> declarations(Description service) {
+        return service.handlers.stream()
+                .flatMap(handler -> Stream.ofNullable(handler.listener)
+                        .map(it -> new Declared(
+                                Declared.Kind.LISTENER,
+                                it,
+                                service.definition(handler.event()).name(),
+                                handler.storedName())))
+                .toList();
     }
 
     /** Returns the given name, or one that follows from the listener's queues. It is stored, so it must never change. */
@@ -70,7 +73,7 @@ record ListenerHandlers(WarrenBuilder builder, Description service) {
         if (HandlerBuilder.NAME.matcher(name).matches()) {
             return name;
         }
-        String safe = name.replaceAll("[^A-Za-z0-9._-]", "_");
+        String safe = safe(name);
         return "queue-" + safe.substring(0, Math.min(safe.length(), 100)) + "-" + Integer.toHexString(name.hashCode());
     }
 
@@ -82,10 +85,14 @@ record ListenerHandlers(WarrenBuilder builder, Description service) {
         }
     }
 
-    private static String derivedName(Listener listener, Class<?> type) {
+    /** Returns how the names end that Warren gives to several unnamed listeners of an event. */
+    static String suffix(Class<?> type) {
         Event event = type.getAnnotation(Event.class);
-        return (listener.name() + "." + (event == null ? type.getSimpleName() : event.value()))
-                .replaceAll("[^A-Za-z0-9._-]", "_");
+        return safe("." + (event == null ? type.getSimpleName() : event.value()));
+    }
+
+    private static String safe(String name) {
+        return name.replaceAll("[^A-Za-z0-9._-]", "_");
     }
 
     private static void configure(Listener listener, HandlerBuilder<?> handler) {
@@ -98,7 +105,10 @@ record ListenerHandlers(WarrenBuilder builder, Description service) {
             handler.nonTransactional(
                     (event, message) -> listener.transaction().runWithout(() -> listener.call(event, () -> message)));
         }
-        if (!options.queues().declared().isEmpty()) {
+        if (options.queues().declared().isEmpty()) {
+            handler.listener = listener.name();
+        } else {
+            listener.signature().requireNoReply();
             handler.queues(options.queues().names().toArray(String[]::new));
         }
         if (options.concurrency() != 0) {

@@ -9,12 +9,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.stream.Stream;
 
 /** Collects the existing exchanges and queues that a service uses, and checks that they can work together. */
 final class Routing {
-    private static final Logger log = LoggerFactory.getLogger(Routing.class);
 
     final Map<Class<?>, Routes.Destination> destinations = new HashMap<>();
     final List<SourceBuilder> sources = new ArrayList<>();
@@ -40,6 +38,7 @@ final class Routing {
         requireDistinct(all);
         all.replaceAll(it -> withoutOtherTypes(it, events));
         var routes = new Routes(publications(events, service.published), all, reserved.byName(temporaryQueues));
+        requireClearReceivers(service, routes);
         for (EventDefinition event : events.definitions()) {
             var destination = destinations.get(event.type());
             if (destination != null || routes.hasSource(event.name())) {
@@ -70,27 +69,29 @@ final class Routing {
         return publications;
     }
 
-    /** Only warns, because all handlers may be meant to get the messages of all sources. */
-    static void warnOfSharedSources(Routes routes, Events events, List<HandlerDefinition> handlers) {
-        for (EventDefinition event : events.definitions()) {
-            var queues = routes.sources().stream()
-                    .filter(it ->
-                            it.type().equals(event.name()) && !routes.reserved().containsKey(it.queue()))
-                    .map(Routes.Source::queue)
+    /** Several handlers with several queues are usually listeners that had one queue each. */
+    private void requireClearReceivers(Description service, Routes routes) {
+        for (Class<?> event : service.consumed) {
+            var queues = sources.stream()
+                    .filter(it -> it.event().equals(event))
+                    .flatMap(it -> Stream.ofNullable(it.undecidedQueue()))
+                    .filter(it -> !routes.reserved().containsKey(it))
                     .distinct()
                     .toList();
-            var names = handlers.stream()
-                    .filter(it -> it.type().equals(event.name()) && it.sources().isEmpty())
+            if (queues.size() < 2) {
+                continue;
+            }
+            String type = service.definition(event).name();
+            var names = service.declaredHandlers().stream()
+                    .filter(it -> it.type().equals(type) && it.sources().isEmpty())
                     .map(HandlerDefinition::name)
                     .toList();
-            if (queues.size() > 1 && names.size() > 1) {
-                log.warn(
-                        "Each of the handlers {} gets the {} messages of all the queues {}. To give a handler only the"
-                                + " messages of its own queue, name that in @WarrenListener(queues = …) or the handler's"
-                                + " queues(…)",
-                        names,
-                        event.type().getName(),
-                        queues);
+            if (names.size() > 1) {
+                throw new IllegalArgumentException(
+                        ("Each of the handlers %s would get the %s messages of all the queues %s. Give each handler its"
+                                        + " queue, as in @WarrenListener(queues = \"%4$s\") or queues(\"%4$s\"). If all"
+                                        + " need every message, add forAllHandlers() to each consumes(…)")
+                                .formatted(names, event.getName(), queues, queues.getFirst()));
             }
         }
     }

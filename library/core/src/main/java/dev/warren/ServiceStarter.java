@@ -68,6 +68,7 @@ final class ServiceStarter {
             check = new StartupCheck(new ServiceInspector(service, options).deployment());
             DataSource tables = engine.dependencies().database();
             instances = new InstanceDeclarations(service.participant(), tables);
+            instances.declare(ListenerHandlers.declarations(service));
             sagas = ServiceAssembly.newSagas(service, engine, instances);
             handlers =
                     service.handlers(Schema.of(tables), it -> warren.resultNow().transaction(it));
@@ -107,6 +108,7 @@ final class ServiceStarter {
                 service.sagas.consumedByHandler().keySet(),
                 it -> {
                     List<String> problems = firstCheck.in(it);
+                    problems = problems.isEmpty() ? HandlerChanges.problems(service, instances, it) : problems;
                     return problems.isEmpty() ? sagas.release.beforeStart(it, instances.read(it)) : problems;
                 },
                 service.newestTypes());

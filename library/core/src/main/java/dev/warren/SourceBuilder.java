@@ -33,6 +33,7 @@ public final class SourceBuilder {
     private @Nullable String type;
     private @Nullable String routingKey;
     private Routes.Id id = new Routes.Id.MessageId();
+    private boolean isForAllHandlers;
 
     SourceBuilder(Class<?> event) {
         this.event = event;
@@ -95,6 +96,20 @@ public final class SourceBuilder {
     public SourceBuilder atLeastOnce() {
         id = new Routes.Id.None();
         return this;
+    }
+
+    /**
+     * States that every handler of the event gets this queue's messages. An event with several queues and several
+     * handlers needs this, unless each handler names its {@linkplain HandlerBuilder#queues own queues}.
+     */
+    public SourceBuilder forAllHandlers() {
+        isForAllHandlers = true;
+        return this;
+    }
+
+    @Nullable
+    String undecidedQueue() {
+        return isForAllHandlers ? null : queue;
     }
 
     Class<?> event() {

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -136,11 +137,14 @@ class DifferentInstancesIT {
     }
 
     @Test
-    void a_named_handler_does_not_take_the_events_of_an_unnamed_one_that_is_running() throws Exception {
-        workshop.start(workshop.service().on(Job.class, (job, it) -> store(it, job.name())));
-        workshop.start(worker("index"));
+    void a_named_handler_does_not_take_the_events_of_an_unnamed_one_that_has_run_beside_it() throws Exception {
+        Supplier<WarrenBuilder> both = () -> worker("index").on(Job.class, (job, it) -> store(it, job.name()));
+        workshop.start(both.get()).close();
+        Warren subset = workshop.start(worker("index"));
 
         workshop.publish(Workshop.jobs(4));
+        await().until(() -> String.valueOf(subset.health().get("instances")).contains("workshop.job.v1"));
+        workshop.start(both.get());
 
         awaitRows("done", 8);
         assertThat(workshop.texts("select reason from dead_letters")).isEmpty();
@@ -210,13 +214,12 @@ class DifferentInstancesIT {
     }
 
     @Test
-    void a_message_of_a_shared_source_reaches_the_handlers_of_all_instances() throws Exception {
+    void a_message_of_a_shared_source_reaches_the_handler_of_an_instance_that_restarts() throws Exception {
         try (var broker = new BrokerSetup(workshop.vhost)) {
             broker.channel().queueDeclare("jobs", true, false, false, null);
-            for (String name : List.of("index", "export")) {
-                workshop.start(worker(name).consumes(Job.class, from -> from.queue("jobs")));
-            }
-            awaitHeartbeats();
+            Function<String, WarrenBuilder> consumer = it -> worker(it).consumes(Job.class, from -> from.queue("jobs"));
+            workshop.start(consumer.apply("export")).close();
+            workshop.start(consumer.apply("index"));
 
             for (String name : List.of("a", "b")) {
                 var properties = new BasicProperties.Builder().messageId(name).build();
@@ -227,6 +230,9 @@ class DifferentInstancesIT {
                                 properties,
                                 "{\"name\":\"%s\"}".formatted(name).getBytes(StandardCharsets.UTF_8));
             }
+
+            awaitRows("done", 2);
+            workshop.start(consumer.apply("export"));
 
             await().untilAsserted(() ->
                     assertThat(workshop.done()).containsOnly("index a", "index b", "export a", "export b"));

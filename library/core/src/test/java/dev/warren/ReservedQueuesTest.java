@@ -3,9 +3,6 @@ package dev.warren;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import dev.warren.Workshop.Job;
 import dev.warren.Workshop.Note;
 import dev.warren.Workshop.Step;
@@ -14,7 +11,6 @@ import dev.warren.messaging.inbox.Recipient;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 class ReservedQueuesTest {
 
@@ -39,25 +35,20 @@ class ReservedQueuesTest {
     }
 
     @Test
-    void handlers_that_all_get_the_messages_of_several_queues_are_reported() {
-        var lines = new ListAppender<ILoggingEvent>();
-        lines.start();
-        var log = (Logger) LoggerFactory.getLogger(Routing.class);
-        log.addAppender(lines);
-        try {
-            var service = Warren.service("shop")
-                    .consumes(Note.class, source -> source.queue("pinned"))
-                    .consumes(Note.class, source -> source.queue("unpinned"))
-                    .handler("pin", Note.class, it -> it.transactional((note, transaction) -> {}))
-                    .handler("unpin", Note.class, it -> it.transactional((note, transaction) -> {}));
+    void several_handlers_get_the_messages_of_several_queues_only_if_they_ask_for_it() {
+        UnaryOperator<WarrenBuilder> handlers =
+                service -> service.handler("pin", Note.class, it -> it.transactional((note, transaction) -> {}))
+                        .handler("unpin", Note.class, it -> it.transactional((note, transaction) -> {}));
 
-            assertThatThrownBy(service::start).hasMessageContaining("has no database");
-        } finally {
-            log.detachAppender(lines);
-        }
-
-        assertThat(lines.list)
-                .anySatisfy(it -> assertThat(it.getFormattedMessage()).contains("[pin, unpin]", "Note", "queues ="));
+        assertRefused(
+                it -> handlers.apply(it)
+                        .consumes(Note.class, source -> source.queue("pinned"))
+                        .consumes(Note.class, source -> source.queue("unpinned")),
+                "@WarrenListener(queues = \"pinned\")");
+        var shared = handlers.apply(Warren.service("shop"))
+                .consumes(Note.class, source -> source.queue("pinned").forAllHandlers())
+                .consumes(Note.class, source -> source.queue("unpinned").forAllHandlers());
+        assertThat(shared.participant().routes().queues()).containsExactly("pinned", "unpinned");
     }
 
     @Test

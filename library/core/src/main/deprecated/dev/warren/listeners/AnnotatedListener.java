@@ -56,7 +56,6 @@ public record AnnotatedListener(String name, List<Class<?>> parameters, Listener
 
     private Listener listener() {
         var signature = new Signature(
-                name,
                 parameters.stream().map(Signature.Parameter::of).toList(),
                 void.class,
                 new Completion(type -> false, result -> (Flow.Publisher<?>) result),

@@ -6,8 +6,6 @@ import dev.warren.messaging.handlers.ListenerAttributes;
 import dev.warren.messaging.handlers.ListenerTransaction;
 import dev.warren.messaging.handlers.ListenerTransaction.Signal;
 import io.micronaut.context.ApplicationContext;
-import io.micronaut.context.annotation.DefaultScope;
-import io.micronaut.context.annotation.Secondary;
 import io.micronaut.context.processor.ExecutableMethodProcessor;
 import io.micronaut.core.naming.NameUtils;
 import io.micronaut.inject.BeanDefinition;
@@ -23,15 +21,12 @@ import jakarta.inject.Singleton;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Collects the application's {@link WarrenListener} methods, which Micronaut reports before the startup event. */
 @Singleton
@@ -40,22 +35,19 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
     static final Set<Propagation> LEAVING_THE_TRANSACTION =
             Set.of(Propagation.REQUIRES_NEW, Propagation.NOT_SUPPORTED, Propagation.NEVER);
 
-    private static final Logger log = LoggerFactory.getLogger(ListenerMethods.class);
     private static final ListenerTransaction USUAL = ListenerTransaction.usual(() -> {});
 
     /** Micronaut maps this annotation to its own only if the application uses micronaut-data-processor. */
     private static final String JAKARTA = "jakarta.transaction.Transactional";
 
-    private record Found(BeanDefinition<?> bean, ExecutableMethod<?, ?> method) {}
+    record Found(BeanDefinition<?> bean, ExecutableMethod<?, ?> method) {}
 
     private final ApplicationContext context;
     private final List<Found> found = new ArrayList<>();
-    private final UncalledListeners warnings;
     private boolean isRead;
 
     ListenerMethods(ApplicationContext context) {
         this.context = context;
-        warnings = new UncalledListeners(context);
     }
 
     @Override
@@ -69,44 +61,28 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
 
     /** @throws IllegalStateException if a method cannot be a listener */
     List<Listener> all() {
-        var beans = new ReplacedBeans(context);
-        return candidates()
-                .flatMap(it -> receiver(it.bean(), beans).map(bean -> listener(bean, it.method())).stream())
-                .toList();
+        return listeners().get(true);
     }
 
-    /** A factory can replace a bean with another of its class, whose methods Micronaut does not report. */
-    private Optional<BeanDefinition<?>> receiver(BeanDefinition<?> bean, ReplacedBeans beans) {
-        Optional<BeanDefinition<?>> replacement = beans.replacementOf(bean);
-        return replacement.isEmpty()
-                ? Optional.of(bean)
-                : replacement.filter(it -> it.isSingleton()
-                        && classOf(it).equals(classOf(bean))
-                        && found.stream().noneMatch(other -> other.bean().equals(it)));
-    }
-
-    /** Adds the listeners to a service, and warns about the beans whose listeners are not called. */
     void addTo(WarrenBuilder service) {
-        var called = new LinkedHashMap<BeanDefinition<?>, List<Listener>>();
-        var listeners = new ArrayList<Listener>();
-        var dropped = new ArrayList<Found>();
-        var beans = new ReplacedBeans(context);
-        candidates()
-                .forEach(it -> receiver(it.bean(), beans)
-                        .ifPresentOrElse(
-                                bean -> {
-                                    listeners.add(listener(bean, it.method()));
-                                    called.computeIfAbsent(bean, unused -> new ArrayList<>())
-                                            .add(listeners.getLast());
-                                },
-                                () -> dropped.add(it)));
-        var replaced = new ArrayList<Listener>();
-        for (Found it : dropped) {
-            replaced.add(listener(it.bean(), it.method()));
-            warnings.checkReplaced(it.bean(), replaced.getLast(), beans.declaredReplacementOf(it.bean()), called);
-        }
-        warnings.checkInstances(called.keySet());
-        service.listeners(listeners, replaced);
+        var listeners = listeners();
+        service.listeners(listeners.get(true), listeners.get(false));
+    }
+
+    /** Returns the listeners by whether they are called. The others belong to replaced beans. */
+    private Map<Boolean, List<Listener>> listeners() {
+        var beans = new ListenerBeans(context, found);
+        Map<Boolean, List<Listener>> listeners = Map.of(true, new ArrayList<>(), false, new ArrayList<>());
+        candidates().forEach(it -> {
+            String name = nameOf(it.bean()) + "." + it.method().getMethodName();
+            try {
+                Optional<BeanDefinition<?>> receiver = beans.receiver(it);
+                listeners.get(receiver.isPresent()).add(listener(name, it, receiver.orElse(it.bean())));
+            } catch (IllegalArgumentException e) {
+                throw Listener.invalid(name, e);
+            }
+        });
+        return listeners;
     }
 
     private Stream<Found> candidates() {
@@ -117,9 +93,7 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
     /** {@link ListenerScope} cannot know that a class is meant to be extended, and its events would be handled twice. */
     private boolean isOnlyBaseClass(BeanDefinition<?> bean) {
         Class<?> type = classOf(bean);
-        return type.getDeclaredAnnotation(Singleton.class) == null
-                && bean.hasAnnotation(DefaultScope.class)
-                && bean.hasDeclaredAnnotation(Secondary.class)
+        return ListenerBeans.hasAddedScope(bean)
                 && found.stream()
                         .map(it -> classOf(it.bean()))
                         .anyMatch(it -> !it.equals(type) && type.isAssignableFrom(it));
@@ -134,27 +108,16 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
         return found.stream().<Class<?>>map(it -> it.bean().getBeanType()).toList();
     }
 
-    @SuppressWarnings("unchecked") // Micronaut reports each method with the bean that has it
-    private Listener listener(BeanDefinition<?> bean, ExecutableMethod<?, ?> method) {
-        String name = nameOf(bean) + "." + method.getMethodName();
-        try {
-            var options = options(method.synthesize(WarrenListener.class));
-            checkAnnotations(method, options);
-            if (!bean.isSingleton() && bean.getScopeName().isEmpty()) {
-                log.warn(
-                        "The class of {} has no scope, so each event gets a new instance. Add @Singleton, which"
-                                + " @RabbitListener implies, or @Prototype",
-                        name);
-            }
-            return new Listener(
-                    name,
-                    new ListenerParameters(context.getConversionService(), name, bean, method).signature(),
-                    options,
-                    options.transactional() ? transaction(name, method) : USUAL,
-                    arguments -> ((ExecutableMethod<Object, ?>) method).invoke(context.getBean(bean), arguments));
-        } catch (IllegalArgumentException e) {
-            throw Listener.invalid(name, e);
-        }
+    private Listener listener(String name, Found declared, BeanDefinition<?> receiver) {
+        ExecutableMethod<?, ?> method = declared.method();
+        var options = options(method.synthesize(WarrenListener.class));
+        checkAnnotations(method, options);
+        return new Listener(
+                name,
+                new ListenerParameters(context.getConversionService(), declared.bean(), method).signature(),
+                options,
+                options.transactional() ? transaction(name, method) : USUAL,
+                arguments -> ListenerBeans.invoke(method, context.getBean(receiver), arguments));
     }
 
     /** Handler names are stored, so adding advice such as {@code @Transactional} to the bean must not change this. */

@@ -23,8 +23,7 @@ import org.reactivestreams.FlowAdapters;
 import org.reactivestreams.Publisher;
 
 /** Reads a listener's parameters as Micronaut's messaging annotations declare them. */
-record ListenerParameters(
-        ConversionService conversions, String name, BeanDefinition<?> bean, ExecutableMethod<?, ?> method) {
+record ListenerParameters(ConversionService conversions, BeanDefinition<?> bean, ExecutableMethod<?, ?> method) {
 
     Signature signature() {
         var completion = new Completion(
@@ -32,7 +31,6 @@ record ListenerParameters(
                 result -> FlowAdapters.toFlowPublisher(
                         (Publisher<?>) Publishers.convertPublisher(conversions, result, Publisher.class)));
         return new Signature(
-                name,
                 Stream.of(method.getArguments()).map(this::parameter).toList(),
                 typeOf(method.getReturnType().asArgument()),
                 completion,
@@ -76,6 +74,11 @@ record ListenerParameters(
 
     private Parameter parameter(Argument<?> argument) {
         var annotations = argument.getAnnotationMetadata();
+        if (annotations.hasAnnotation("jakarta.validation.Valid")
+                && !method.hasStereotype("io.micronaut.validation.Validated")) {
+            throw new IllegalArgumentException("it asks for validation, which is not compiled in. Add"
+                    + " micronaut-validation and its annotation processor, or remove @Valid");
+        }
         if (!annotations.hasAnnotation(MessageHeader.class) && !annotations.hasAnnotation(MessageHeaders.class)) {
             return Parameter.of(typeOf(argument));
         }

@@ -4,7 +4,7 @@ import dev.warren.messaging.Routes;
 import dev.warren.messaging.database.Failures;
 import io.micronaut.context.BeanContext;
 import io.micronaut.context.exceptions.BeanContextException;
-import io.micronaut.inject.BeanDefinition;
+import io.micronaut.core.type.Argument;
 import io.micronaut.rabbitmq.connect.ChannelInitializer;
 import io.micronaut.rabbitmq.connect.ChannelPool;
 import io.micronaut.rabbitmq.serdes.RabbitMessageSerDes;
@@ -20,17 +20,21 @@ record RabbitBeans(BeanContext beans, Routes routes) {
         return !routes.sources().isEmpty() || !routes.destinations().isEmpty();
     }
 
-    void warnOfSerializers() {
-        List<String> own = beans.getBeanDefinitions(RabbitMessageSerDes.class).stream()
-                .map(BeanDefinition::getBeanType)
-                .filter(it -> !it.getPackageName().equals(RabbitMessageSerDes.class.getPackageName()))
-                .map(Class::getName)
-                .toList();
-        if (usesExisting() && !own.isEmpty()) {
-            log.warn(
-                    "Warren converts messages as JSON, and does not use {}. Keep @RabbitListener and @RabbitClient for"
-                            + " the classes that need it, or pass an EventCodec to codec(…) in a WarrenCustomizer",
-                    String.join(" and ", own));
+    /** @param events the classes that Warren would convert as JSON */
+    @SuppressWarnings("unchecked") // Micronaut asks each serializer about every class too
+    void refuseSerializers(List<Class<?>> events) {
+        for (Class<?> event : events) {
+            for (RabbitMessageSerDes<Object> serializer : beans.getBeansOfType(RabbitMessageSerDes.class)) {
+                Class<?> type = serializer.getClass();
+                if (!type.getPackageName().equals(RabbitMessageSerDes.class.getPackageName())
+                        && serializer.supports(Argument.of((Class<Object>) event))) {
+                    throw new IllegalStateException(
+                            ("Warren would convert %s as JSON, and not with %s. Pass an EventCodec to codec(…) in a"
+                                            + " WarrenCustomizer, or keep @RabbitListener and @RabbitClient for that class."
+                                            + " If JSON is right, let supports(…) return false for it")
+                                    .formatted(event.getName(), type.getName()));
+                }
+            }
         }
     }
 

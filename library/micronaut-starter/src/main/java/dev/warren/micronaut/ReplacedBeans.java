@@ -7,6 +7,7 @@ import io.micronaut.core.type.Argument;
 import io.micronaut.inject.BeanDefinition;
 import io.micronaut.inject.qualifiers.Qualifiers;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Optional;
 
 /** Finds the beans that Micronaut removes for {@link Replaces}. It still reports their methods. */
@@ -20,7 +21,10 @@ final class ReplacedBeans {
         replacements = context.getBeanDefinitions(Qualifiers.byStereotype(Replaces.class));
     }
 
-    /** Micronaut removes a bean only from the beans of a type that its replacement has too. */
+    /**
+     * Micronaut removes a bean only from the beans of a type that its replacement has too. If several replacements share
+     * a type with the bean, this prefers the one that names its class.
+     */
     Optional<BeanDefinition<?>> replacementOf(BeanDefinition<?> bean) {
         Class<?> own = ListenerMethods.classOf(bean);
         return ClassUtils.resolveHierarchy(own).stream()
@@ -29,18 +33,7 @@ final class ReplacedBeans {
                 .filter(type -> context.getBeanDefinitions(type).stream().noneMatch(it -> isSame(it, bean)))
                 .flatMap(type -> replacements.stream()
                         .filter(it -> type.isAssignableFrom(it.getBeanType()) && !isSame(it, bean)))
-                .findFirst();
-    }
-
-    /** If several replacements share a type with the bean, prefers the one that names its class. */
-    BeanDefinition<?> declaredReplacementOf(BeanDefinition<?> bean) {
-        return replacements.stream()
-                .filter(it -> it.classValue(Replaces.class)
-                        .filter(ListenerMethods.classOf(bean)::equals)
-                        .isPresent())
-                .findFirst()
-                .or(() -> replacementOf(bean))
-                .orElseThrow();
+                .min(Comparator.comparing(it -> !it.classValue(Replaces.class).equals(Optional.of(own))));
     }
 
     /** A bean with advice has two definitions, and a factory can create a mock of the same class. */

@@ -84,7 +84,7 @@ final class WarrenStartup implements ApplicationEventListener<StartupEvent>, Ord
             new UnseenListeners(ApplicationClasses.of(context), listening).refuse();
             var service = describe(enabled, enabled);
             var rabbit = new RabbitBeans(context, service.participant().routes());
-            rabbit.warnOfSerializers();
+            rabbit.refuseSerializers(service.plainJsonEvents());
             if (enabled) {
                 rabbit.declareTopology();
             }

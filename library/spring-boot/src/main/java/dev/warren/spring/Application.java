@@ -80,9 +80,7 @@ record Application(ConfigurableListableBeanFactory beans, Environment environmen
         if (json == ApplicationJson.FORMAT_8) {
             builder.useJsonOfFormat8();
         }
-        var warnings = new MovedListenerWarnings(methods, routes, properties);
-        warnings.warnOfIgnoredSettings();
-        warnings.warnOfLostOrder(new QueueBeans(beans).withSingleActiveConsumer());
+        new MovedListenerChecks(methods, routes, properties).check(new QueueBeans(beans).withSingleActiveConsumer());
         return builder;
     }
 

@@ -3,16 +3,13 @@ package dev.warren.spring;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.util.ClassUtils;
 
-/** Reports a listener that was not found at startup, because its lazy bean is declared with a supertype. */
+/** Refuses a listener that was not found at startup, because its lazy bean is declared with a supertype. */
 final class LateListeners implements BeanPostProcessor, SmartInitializingSingleton {
-    private static final Logger log = LoggerFactory.getLogger(LateListeners.class);
 
     private final ConfigurableListableBeanFactory beans;
     private volatile @Nullable Set<String> known;
@@ -35,11 +32,10 @@ final class LateListeners implements BeanPostProcessor, SmartInitializingSinglet
                 // The factory's own isSingleton would ask a FactoryBean, which is still being created.
                 && beans.getMergedBeanDefinition(name).isSingleton()
                 && !ListenerMethod.declaredIn(ClassUtils.getUserClass(bean)).isEmpty()) {
-            log.error(
-                    "The @WarrenListener methods of the bean '{}' are never called, because it was created after the"
-                            + " start. Declare {} as the return type of its @Bean method, or add @Lazy(false)",
-                    name,
-                    ClassUtils.getUserClass(bean).getName());
+            throw new IllegalStateException(
+                    ("The @WarrenListener methods of the bean '%s' would never be called, because it is created after"
+                                    + " the start. Declare %s as the return type of its @Bean method, or add @Lazy(false)")
+                            .formatted(name, ClassUtils.getUserClass(bean).getName()));
         }
         return bean;
     }

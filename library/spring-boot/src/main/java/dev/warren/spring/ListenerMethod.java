@@ -65,7 +65,7 @@ record ListenerMethod(
     }
 
     Signature signature() {
-        return checked(() -> new ListenerParameters(beans, name(), type, method).signature());
+        return checked(() -> new ListenerParameters(beans, type, method).signature());
     }
 
     /** @throws IllegalStateException if the declaration cannot be honoured */

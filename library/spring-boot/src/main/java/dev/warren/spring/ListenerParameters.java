@@ -16,8 +16,6 @@ import java.util.concurrent.Flow;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.reactivestreams.FlowAdapters;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.GenericTypeResolver;
 import org.springframework.core.MethodParameter;
@@ -40,8 +38,9 @@ import org.springframework.validation.annotation.ValidationAnnotationUtils;
  *
  * @param type the class of the listener's bean
  */
-record ListenerParameters(ConfigurableListableBeanFactory beans, String name, Class<?> type, Method method) {
-    private static final Logger log = LoggerFactory.getLogger(ListenerParameters.class);
+record ListenerParameters(ConfigurableListableBeanFactory beans, Class<?> type, Method method) {
+    private static final String NO_VALIDATOR = "it asks for validation, but the application has no validator bean."
+            + " Add spring-boot-starter-validation, or remove @Valid";
 
     Signature signature() {
         MethodParameter[] declared = new AnnotatedMethod(method).getMethodParameters();
@@ -50,7 +49,7 @@ record ListenerParameters(ConfigurableListableBeanFactory beans, String name, Cl
                 .toList();
         var reactive = ReactiveAdapterRegistry.getSharedInstance();
         var completion = new Completion(it -> reactive.getAdapter(it) != null, Publishers::of);
-        return new Signature(name, parameters, resolve(method.getGenericReturnType()), completion, Event.class);
+        return new Signature(parameters, resolve(method.getGenericReturnType()), completion, Event.class);
     }
 
     /** Replaces the type variables of a generic base class. */
@@ -89,15 +88,16 @@ record ListenerParameters(ConfigurableListableBeanFactory beans, String name, Cl
     private Parameter validated(Type event, Object[] hints) {
         SmartValidator bean = beans.getBeanProvider(SmartValidator.class).getIfUnique();
         var configurers = ListenerConfigurers.find(beans);
-        if (bean == null && configurers.validator() == null) {
-            log.warn(
-                    "{} asks for validation, but the application has no validator bean. Add"
-                            + " spring-boot-starter-validation, unless a RabbitListenerConfigurer sets a validator",
-                    name);
+        if (bean == null && configurers.registrars().isEmpty()) {
+            throw new IllegalArgumentException(NO_VALIDATOR);
         }
         return new Parameter(event, (received, message) -> {
             var errors = new BeanPropertyBindingResult(received, "event");
             Validator configured = configurers.validator();
+            if (bean == null && configured == null) {
+                // The configurers may not have run yet when the listener is checked.
+                throw new IllegalStateException("The listener cannot be called: " + NO_VALIDATOR);
+            }
             // Spring AMQP does not ask whether its validator supports a class, but it gets only existing queues.
             if (configured != null
                     && (CurrentMessage.asSent().isPresent() || configured.supports(received.getClass()))) {

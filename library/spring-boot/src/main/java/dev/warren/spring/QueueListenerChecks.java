@@ -47,29 +47,21 @@ final class QueueListenerChecks {
         List<Object> processors = fields.getPropertyValue("afterReceivePostProcessors") instanceof Object[] all
                 ? List.of(all)
                 : List.of();
-        if (fields.getPropertyValue("containerCustomizer") != null) {
-            log.warn(
-                    "The container factory {} has a ContainerCustomizer, which does not apply to a @WarrenListener with"
-                            + " queues. If it sets post-processors or advice, do their work in a ConsumeInterceptor bean. {}",
-                    name,
-                    CHANGED_BODIES);
-        }
         if (processors.stream().anyMatch(QueueListenerChecks::decompresses)) {
             log.warn("The container factory {} decompresses messages, but Warren does not. {}", name, CHANGED_BODIES);
         }
         Object[] advice = factory.getAdviceChain();
-        if (processors.stream().allMatch(QueueListenerChecks::decompresses)
-                && (advice == null || Arrays.stream(advice).allMatch(QueueListenerChecks::isRetry))) {
-            return;
+        boolean hasOwnWork = fields.getPropertyValue("containerCustomizer") != null
+                || !processors.stream().allMatch(QueueListenerChecks::decompresses)
+                || (advice != null && !Arrays.stream(advice).allMatch(QueueListenerChecks::isRetry));
+        if (hasOwnWork && !hasInterceptor) {
+            throw new IllegalStateException(
+                    ("The container factory %s has afterReceivePostProcessors, an adviceChain or a ContainerCustomizer,"
+                                    + " which do not run for a @WarrenListener with queues. Do their work in a"
+                                    + " ConsumeInterceptor bean, such as (message, next) -> next.proceed() if there is none"
+                                    + " to do. The factory can then keep them for the remaining @RabbitListener methods. %s")
+                            .formatted(name, CHANGED_BODIES));
         }
-        String problem = ("The container factory %s has afterReceivePostProcessors or an adviceChain, which do not"
-                        + " run for a @WarrenListener with queues")
-                .formatted(name);
-        if (!hasInterceptor) {
-            throw new IllegalStateException(problem + ". Do their work in a ConsumeInterceptor bean. With such a"
-                    + " bean, the factory can keep them for the remaining @RabbitListener methods. " + CHANGED_BODIES);
-        }
-        log.warn("{}. Check that a ConsumeInterceptor does their work. {}", problem, CHANGED_BODIES);
     }
 
     private static boolean decompresses(Object processor) {

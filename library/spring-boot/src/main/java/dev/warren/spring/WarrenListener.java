@@ -34,7 +34,7 @@ public @interface WarrenListener {
     /**
      * The listener's name, which gives it a separate queue, inbox entries and dead letters. Set it when you add a
      * listener for an event that already has one. If several listeners of an event have no name, each is named after
-     * its bean, method and event.
+     * its bean, method and event. A release that would thereby rename a listener does not start.
      */
     String name() default "";
 

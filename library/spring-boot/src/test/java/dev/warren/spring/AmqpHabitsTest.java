@@ -33,6 +33,7 @@ import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.validation.Validator;
 import tools.jackson.databind.json.JsonMapper;
+import org.springframework.validation.beanvalidation.LocalValidatorFactoryBean;
 
 /** Habits of Spring applications that need neither a broker nor PostgreSQL. */
 class AmqpHabitsTest {
@@ -102,6 +103,7 @@ class AmqpHabitsTest {
     void headers_follow_the_rules_of_spring() {
         withoutDatabase()
                 .withPropertyValues("label.header=colour")
+                .withBean(LocalValidatorFactoryBean.class)
                 .withBean(Labels.class)
                 .run(context -> {
                     context.getBean(WarrenTester.class)

@@ -93,13 +93,12 @@ class QueueListenerChecksTest {
     }
 
     @Test
-    void a_container_customizer_is_reported(CapturedOutput log) {
+    void a_container_customizer_is_refused() {
         beans.registerSingleton("customized", factory);
         factory.setContainerCustomizer(container -> container.setAfterReceivePostProcessors(message -> message));
 
-        QueueListenerChecks.checkContainerFactories(beans);
-
-        assertThat(log).contains("factory customized has a ContainerCustomizer");
+        assertThatThrownBy(() -> QueueListenerChecks.checkContainerFactories(beans))
+                .hasMessageContainingAll("factory customized", "ContainerCustomizer", "ConsumeInterceptor");
     }
 
     @Test

@@ -18,6 +18,7 @@ import org.springframework.messaging.handler.annotation.Payload;
 import org.springframework.messaging.handler.annotation.SendTo;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.validation.annotation.Validated;
 
 /** The listener features that stop an application from starting. */
 @Isolated
@@ -54,6 +55,18 @@ class RefusedListenersTest {
         public String on(PaymentReceived payment) {
             return "ok";
         }
+    }
+
+    static class Answering {
+        @WarrenListener(queues = "cash", transactional = false)
+        public String on(PaymentReceived payment) {
+            return "ok";
+        }
+    }
+
+    static class Unvalidated {
+        @WarrenListener
+        public void on(@Validated PaymentReceived payment) {}
     }
 
     static class ReturningAnEvent {
@@ -119,6 +132,8 @@ class RefusedListenersTest {
             DeliveryTag      | DeliveryTag.on      | MessageMetadata
             Expression       | Expression.on       | Take the whole event
             Replying         | Replying.on         | WarrenTemplate
+            Answering        | Answering.on        | Return void
+            Unvalidated      | Unvalidated.on      | spring-boot-starter-validation
             ReturningAnEvent | ReturningAnEvent.on | WarrenTemplate
             ReturningEvents  | ReturningEvents.on  | WarrenTemplate
             Deferred         | Deferred.on         | Wait for it in the method

@@ -104,7 +104,7 @@ final class PeerRouting {
                 .toList());
     }
 
-    /** Returns the running handlers of other instances that would get a message to the service if they ran here. */
+    /** Returns the handlers of other instances that would get a message to the service if they ran here. */
     List<Destination> sharing(Delivery delivery, String type) {
         Peers peers = peers();
         if (peers.lacking().isEmpty()) {
@@ -114,8 +114,6 @@ final class PeerRouting {
         return handlers(new Recipient(service, null), type, delivery)
                 .filter(it ->
                         source == null || peers.lacking().contains(new Declared(Kind.SOURCE, it.name(), type, source)))
-                // A stopped handler may be renamed, so that its copies would take effect twice after a rollback.
-                .filter(peers::isRunning)
                 .map(it -> new Destination(new Recipient(service, it.name().isEmpty() ? null : it.name()), it.queue()))
                 .toList();
     }

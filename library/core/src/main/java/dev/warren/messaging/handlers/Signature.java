@@ -16,13 +16,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The parameters and the result of a listener method. Immutable. */
 @ApiStatus.Internal
 public final class Signature {
-    private static final Logger log = LoggerFactory.getLogger(Signature.class);
     private static final String CONTINUATION = "kotlin.coroutines.Continuation";
 
     /**
@@ -61,6 +58,7 @@ public final class Signature {
     private final List<Parameter> parameters;
     private final Type event;
     private final boolean suspends;
+    private final boolean returnsValue;
     private final Completion completion;
     private final Class<? extends Annotation> eventAnnotation;
 
@@ -69,7 +67,6 @@ public final class Signature {
      * @throws IllegalArgumentException if a listener cannot have this signature
      */
     public Signature(
-            String name,
             List<Parameter> parameters,
             Type result,
             Completion completion,
@@ -91,7 +88,7 @@ public final class Signature {
         if (suspends) {
             requireCoroutines();
         }
-        checkResult(name, suspends && last != null ? last : result, suspends);
+        returnsValue = checkResult(suspends && last != null ? last : result, suspends);
     }
 
     private void requireSupported(Class<?> type) {
@@ -120,13 +117,16 @@ public final class Signature {
         }
     }
 
-    /** @param wraps whether the type is the continuation that receives the result */
-    private void checkResult(String name, Type result, boolean wraps) {
+    /**
+     * @param wraps whether the type is the continuation that receives the result
+     * @return whether the result has a value
+     */
+    private boolean checkResult(Type result, boolean wraps) {
         Class<?> type = raw(result);
         if (wraps || completion.awaits(type)) {
-            if (result instanceof ParameterizedType generic && generic.getActualTypeArguments().length == 1) {
-                checkResult(name, generic.getActualTypeArguments()[0], false);
-            }
+            return result instanceof ParameterizedType generic
+                    && generic.getActualTypeArguments().length == 1
+                    && checkResult(generic.getActualTypeArguments()[0], false);
         } else if (Completion.isUnfinishedWork(type)) {
             throw new IllegalArgumentException(
                     ("Warren cannot wait for the %s that it returns, so the event would count as"
@@ -136,12 +136,16 @@ public final class Signature {
             throw new IllegalArgumentException(
                     "the %s that it returns would not be sent. Publish it with WarrenTemplate, and return void"
                             .formatted(type.getSimpleName()));
-        } else if (!List.of("void", "java.lang.Void", "kotlin.Unit", "java.lang.Object")
-                .contains(type.getName())) {
-            log.warn(
-                    "{} returns a {}, which is not sent as a reply. Use Warren's requests for replies",
-                    name,
-                    type.getName());
+        }
+        return !List.of("void", "java.lang.Void", "kotlin.Unit", "java.lang.Object")
+                .contains(type.getName());
+    }
+
+    /** @throws IllegalArgumentException if the method returns what a {@code @RabbitListener} would send as a reply */
+    public void requireNoReply() {
+        if (returnsValue) {
+            throw new IllegalArgumentException("it consumes an existing queue, but its result would not be sent as a reply."
+                    + " Return void, or keep @RabbitListener until the callers use Warren's requests");
         }
     }
 

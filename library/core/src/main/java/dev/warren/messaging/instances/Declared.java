@@ -12,6 +12,8 @@ public record Declared(Kind kind, String name, String type, String queue) {
     public enum Kind {
         /** A handler, saga or decider, with a type and the queue of its retries. A default handler has no name. */
         HANDLER,
+        /** A listener's {@code bean.method} and type, with the name of its handler in place of a queue. */
+        LISTENER,
         /** A handler's name and type, with a queue of plain messages that it gets. */
         SOURCE,
         /** A handler that Warren's exchange for the type feeds, so that the journal can recover it. */

@@ -96,6 +96,11 @@ public final class InstanceDeclarations {
         return rows.read(transaction, Set.copyOf(own), last == null ? now(transaction) : last, Instant.EPOCH);
     }
 
+    /** Like {@link #read}, as if this instance declared nothing, so that it lacks all that the others declare. */
+    public Peers readAll(Connection transaction) throws SQLException {
+        return rows.read(transaction, Set.of(), now(transaction), Instant.EPOCH);
+    }
+
     /** Never blocks. */
     public void refreshSoon() {
         requests.release();

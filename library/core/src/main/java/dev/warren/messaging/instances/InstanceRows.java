@@ -47,7 +47,18 @@ record InstanceRows(Participant service, UUID instance) {
                 for update of other skip locked)""";
 
     private record Instance(
-            boolean isOwn, List<Declared> declared, Instant seenAt, boolean isRunning, Instant removedBefore) {}
+            boolean isOwn, List<Declared> declared, Instant seenAt, boolean isRunning, Instant removedBefore) {
+
+        /** Named handlers take over from a stopped unnamed one, unless they have run beside it. */
+        boolean isReplaced(Declared handler, Set<Declared> own) {
+            return !isRunning
+                    && handler.kind() == Kind.HANDLER
+                    && handler.name().isEmpty()
+                    && own.stream()
+                            .filter(it -> it.kind() == Kind.HANDLER && it.type().equals(handler.type()))
+                            .anyMatch(it -> declared.stream().noneMatch(it::isSameHandler));
+        }
+    }
 
     void write(Connection transaction, Peers peers, boolean isStopped) throws SQLException {
         var declared = Sql.array("text", peers.own(), Declared::text);
@@ -68,7 +79,7 @@ record InstanceRows(Participant service, UUID instance) {
         var lacking = new HashSet<Declared>();
         for (Instance it : all) {
             if (!it.isOwn() && (it.isRunning() || it.seenAt().isAfter(removed))) {
-                lacking.addAll(it.declared());
+                it.declared().stream().filter(one -> !it.isReplaced(one, own)).forEach(lacking::add);
                 running.addAll(it.isRunning() ? it.declared() : List.of());
             }
         }

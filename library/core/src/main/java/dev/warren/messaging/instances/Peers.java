@@ -11,7 +11,7 @@ import org.jetbrains.annotations.ApiStatus;
  *
  * @param own what this instance declares
  * @param running what other running instances declare
- * @param lacking what other instances declare and this one does not, until it counts as removed
+ * @param lacking what other instances declare and this one does not, until it is replaced or counts as removed
  * @param removedBefore what no instance has declared since this time counts as removed
  */
 @ApiStatus.Internal

@@ -124,9 +124,7 @@ public final class RunningService {
         bindings.keepBound(type -> instances
                 .peers()
                 .otherHandlers(Declared.Kind.HANDLER)
-                .anyMatch(it -> it.name().isEmpty()
-                        && it.type().equals(type)
-                        && instances.peers().isRunning(it)));
+                .anyMatch(it -> it.name().isEmpty() && it.type().equals(type)));
         journalBindings = new JournalBindings(participant, contract, bindings.management());
         bindings.alsoCheck(connection -> {
             if (hasJournal && declaration.filter(Declaration::maintainsBindings).isEmpty()) {
@@ -153,9 +151,7 @@ public final class RunningService {
                 clock);
         registry = new Registry(name, links, configuration.registry(), meters, clock);
         var recoverable = recoveryContext(definition);
-        var own = new OwnDeclarations(participant);
-        instances.declare(own.list(path.deliveries, recoverable));
-        instances.observe(own);
+        instances.declare(new OwnDeclarations(participant).list(path.deliveries, recoverable));
         path.deliveries.shareWith(instances);
         handlers.ifPresent(it -> it.shareWith(instances, path.waitingRetries));
         gaps = new GapWatch(

@@ -19,7 +19,6 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.amqp.core.Binding;
 import org.springframework.amqp.core.BindingBuilder;
 import org.springframework.amqp.core.DirectExchange;
@@ -31,8 +30,6 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.data.jpa.autoconfigure.DataJpaRepositoriesAutoConfiguration;
 import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
@@ -43,7 +40,6 @@ import org.springframework.transaction.support.TransactionOperations;
 
 /** Set-ups that an application had before it used Warren. */
 @WithBrokerAndDatabase
-@ExtendWith(OutputCaptureExtension.class)
 @Tag("slow")
 class ApplicationHabitsIT {
     private static final ThreadLocal<String> TENANT = new ThreadLocal<>();
@@ -173,8 +169,8 @@ class ApplicationHabitsIT {
     }
 
     @Test
-    void with_lazy_initialization_the_migrations_run_first_and_a_hidden_listener_is_reported(
-            TestDatabase database, TestVhost vhost, CapturedOutput log) throws Exception {
+    void with_lazy_initialization_the_migrations_run_first_and_a_hidden_listener_is_refused(
+            TestDatabase database, TestVhost vhost) throws Exception {
         try (var application = start(
                 database,
                 vhost,
@@ -188,8 +184,8 @@ class ApplicationHabitsIT {
                             .queryForObject("select is_first from mine", Boolean.class))
                     .isTrue();
 
-            application.getBean("hidden");
-            assertThat(log).contains("methods of the bean 'hidden' are never called");
+            assertThatThrownBy(() -> application.getBean("hidden"))
+                    .hasStackTraceContaining("methods of the bean 'hidden' would never be called");
         }
     }
 

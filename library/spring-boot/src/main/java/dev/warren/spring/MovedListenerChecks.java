@@ -1,6 +1,7 @@
 package dev.warren.spring;
 
 import dev.warren.messaging.Routes;
+import dev.warren.messaging.handlers.Listener;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -10,15 +11,15 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 
-/** Reports what an application has configured for Spring AMQP, and what its listeners of existing queues do not get. */
-final class MovedListenerWarnings {
-    private static final Logger log = LoggerFactory.getLogger(MovedListenerWarnings.class);
+/** Checks what an application has configured for Spring AMQP, and its listeners of existing queues do not get. */
+final class MovedListenerChecks {
+    private static final Logger log = LoggerFactory.getLogger(MovedListenerChecks.class);
 
     private final Routes routes;
     private final Binder properties;
     private final List<ListenerMethod> moved;
 
-    MovedListenerWarnings(List<ListenerMethod> listeners, Routes routes, Binder properties) {
+    MovedListenerChecks(List<ListenerMethod> listeners, Routes routes, Binder properties) {
         this.routes = routes;
         this.properties = properties;
         moved = listeners.stream()
@@ -38,8 +39,49 @@ final class MovedListenerWarnings {
                 .map(Routes.Source::queue);
     }
 
+    /**
+     * @param ordered the queues that have a single active consumer
+     * @throws IllegalStateException if a listener would have another result than under Spring AMQP
+     */
+    void check(List<String> ordered) {
+        for (ListenerMethod listener : moved) {
+            try {
+                listener.signature().requireNoReply();
+                requireAutoStartup();
+                requireChosenOrder(listener, ordered);
+            } catch (IllegalArgumentException e) {
+                throw Listener.invalid(listener.name(), e);
+            }
+        }
+        warnOfIgnoredTuning();
+    }
+
+    private void requireAutoStartup() {
+        for (String container : List.of("simple", "direct")) {
+            String setting = "spring.rabbitmq.listener." + container + ".auto-startup";
+            if (is(setting, false) && !is("warren.enabled", false)) {
+                throw new IllegalArgumentException(
+                        ("it would consume although %s is false. Make its bean conditional, or set warren.enabled=false"
+                                        + " in a test. To let it consume, replace the setting with"
+                                        + " @RabbitListener(autoStartup = \"false\") on the other listeners")
+                                .formatted(setting));
+            }
+        }
+    }
+
+    private void requireChosenOrder(ListenerMethod listener, List<String> ordered) {
+        var queues = queuesOf(listener).filter(ordered::contains).distinct().toList();
+        if (!queues.isEmpty() && listener.options().retries() < 0) {
+            throw new IllegalArgumentException(
+                    ("it would not keep the order of %s, which has a single active consumer, because later messages"
+                                    + " overtake one that waits for a retry. Set retries = 0 and retry inside the"
+                                    + " method, or set retries = 9 if the order does not matter")
+                            .formatted(String.join(" and ", queues)));
+        }
+    }
+
     /** A setting is left out once its equivalent is set, because the remaining {@code @RabbitListener} methods may need it. */
-    void warnOfIgnoredSettings() {
+    private void warnOfIgnoredTuning() {
         var ignored = new ArrayList<String>();
         boolean lacksThreads = any(it -> it.concurrency() == 0);
         for (String container : List.of("simple", "direct")) {
@@ -55,9 +97,6 @@ final class MovedListenerWarnings {
             }
             if (is(prefix + "retry.enabled", true) && any(it -> it.retries() < 0)) {
                 ignored.add(prefix + "retry (set @WarrenListener(retries = …, retryDelay = …))");
-            }
-            if (is(prefix + "auto-startup", false)) {
-                ignored.add(prefix + "auto-startup (make the listener's bean conditional, or call warren().pause(…))");
             }
         }
         if (!moved.isEmpty() && !ignored.isEmpty()) {
@@ -75,20 +114,5 @@ final class MovedListenerWarnings {
 
     private boolean is(String name, boolean expected) {
         return value(name).equalsIgnoreCase(String.valueOf(expected));
-    }
-
-    /** @param ordered the queues that have a single active consumer */
-    void warnOfLostOrder(List<String> ordered) {
-        for (ListenerMethod listener : moved) {
-            var queues = queuesOf(listener).filter(ordered::contains).distinct().toList();
-            if (!queues.isEmpty() && listener.options().retries() != 0) {
-                log.warn(
-                        "{} does not keep the order of {}, although the queue has a single active consumer: later"
-                                + " messages overtake one that waits for a retry. Set retries = 0 and retry inside the"
-                                + " method, or use ordered events on Warren's exchange",
-                        listener.name(),
-                        String.join(" and ", queues));
-            }
-        }
     }
 }

@@ -1,0 +1,132 @@
+package dev.warren;
+
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.Routes;
+import dev.warren.messaging.instances.Declared;
+import dev.warren.messaging.instances.Declared.Kind;
+import dev.warren.messaging.instances.InstanceDeclarations;
+import dev.warren.messaging.instances.Peers;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Refuses an instance whose handlers would repeat or miss events, because other instances declare them differently. An
+ * instance that only adds or only lacks handlers is never refused, because the instances of a service may differ.
+ *
+ * @param others all that the other instances declare, including what this one declares too
+ */
+record HandlerChanges(Description service, Participant participant, Set<Declared> own, Peers others) {
+
+    private static final String STOP_FIRST =
+            "stop the other instances first; one that was killed counts as running for 30 seconds";
+
+    static List<String> problems(Description service, InstanceDeclarations instances, Connection transaction)
+            throws SQLException {
+        Set<Declared> own = instances.read(transaction).own();
+        return new HandlerChanges(service, service.participant(), own, instances.readAll(transaction)).problems();
+    }
+
+    private List<String> problems() {
+        return service.consumed.stream()
+                .flatMap(event -> {
+                    String type = service.definition(event).name();
+                    return implicitRename(event, type).or(() -> rename(type)).or(() -> sharedInbox(type)).stream();
+                })
+                .toList();
+    }
+
+    /** The handler of a listener without a name depends on its bean, its method and the event's other listeners. */
+    private Optional<String> implicitRename(Class<?> event, String type) {
+        var unnamed = service.handlers.stream()
+                .filter(it -> it.hasImplicitName && it.event().equals(service.upcast(event)))
+                .toList();
+        var known = handlers(others.lacking(), type);
+        var earlier = known.stream()
+                .filter(it -> it.isEmpty() || it.endsWith(ListenerHandlers.suffix(event)))
+                .toList();
+        if (handlers(own, type).containsAll(earlier)
+                || unnamed.stream().allMatch(it -> known.contains(it.storedName()))) {
+            return Optional.empty();
+        }
+        String remedy = earlier.contains("")
+                ? "Leave the listener that ran before as it is, and add @WarrenListener(name = \"…\") to the others"
+                : earlier.stream()
+                        .map("@WarrenListener(name = \"%s\")"::formatted)
+                        .collect(Collectors.joining(
+                                " or ", "Add ", " to each listener that ran before, and another name to a new one"));
+        return Optional.of(("The listeners %s of %s have no name, and would get other queues and inbox rows than in the"
+                        + " last release, so events could be repeated or left behind. %s")
+                .formatted(unnamed.stream().map(it -> it.listener).toList(), type, remedy));
+    }
+
+    /** Two named handlers can be those of two workers, unless one listener method has both names. */
+    private Optional<String> rename(String type) {
+        var added = without(handlers(own, type), handlers(others.running(), type));
+        var lacked = without(handlers(others.running(), type), handlers(own, type));
+        if (!added.isEmpty() && !lacked.isEmpty() && (added.contains("") || lacked.contains(""))) {
+            return Optional.of(("This instance handles %s with %s, and a running one with %s instead. If that is one"
+                            + " handler, it would handle each event twice: keep its name, or %s. If the instances"
+                            + " differ on purpose, give each handler a name")
+                    .formatted(type, describe(added.getFirst()), describe(lacked.getFirst()), STOP_FIRST));
+        }
+        return of(others.running(), Kind.LISTENER, type)
+                .filter(other -> !own.contains(other)
+                        && of(own, Kind.LISTENER, type)
+                                .anyMatch(it -> it.name().equals(other.name()) && !others.isRunning(it)))
+                .findFirst()
+                .map(it -> ("The listener %s is %s in a running instance. Under another name, it would handle each %s"
+                                + " twice. Keep its name, or %s")
+                        .formatted(it.name(), describe(it.queue()), type, STOP_FIRST));
+    }
+
+    /** A message that reaches both queues may be meant once for the service, or once for each instance. */
+    private Optional<String> sharedInbox(String type) {
+        Routes routes = participant.routes();
+        var here = routes.sources().stream()
+                .filter(it -> it.type().equals(type) && it.binding() == null && !(it.id() instanceof Routes.Id.None))
+                .map(Routes.Source::queue)
+                .filter(it -> !routes.reserved().containsKey(it))
+                .toList();
+        var there = of(others.running(), Kind.SOURCE, type)
+                .filter(it -> handlers(others.running(), type).contains(it.name()))
+                .map(Declared::queue)
+                .filter(it -> !it.startsWith(service.name + ".source."))
+                .toList();
+        var added = without(here, there);
+        var lacked = without(there, List.copyOf(routes.queues()));
+        return added.isEmpty() || lacked.isEmpty()
+                ? Optional.empty()
+                : Optional.of(("This instance consumes %1$s from the queue %2$s, and a running one from %3$s. They share"
+                                + " the inbox, so only one would handle a message that reaches both queues. If each needs"
+                                + " it, replace consumes(…) with @WarrenListener(queues = \"%2$s\") or the handler's"
+                                + " queues(\"%2$s\"). To move to another queue, consume both in one release, or %4$s")
+                        .formatted(type, added.getFirst(), lacked.getFirst(), STOP_FIRST));
+    }
+
+    /** Leaves out the handlers with their own existing queues, which share no messages with others. */
+    private List<String> handlers(Set<Declared> declared, String type) {
+        return of(declared, Kind.HANDLER, type)
+                .filter(it -> !it.hasReservedQueues(participant))
+                .map(Declared::name)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private static Stream<Declared> of(Set<Declared> declared, Kind kind, String type) {
+        return declared.stream().filter(it -> it.kind() == kind && it.type().equals(type));
+    }
+
+    private static List<String> without(List<String> all, List<String> excluded) {
+        return all.stream().filter(it -> !excluded.contains(it)).toList();
+    }
+
+    private static String describe(String handler) {
+        return handler.isEmpty() ? "the unnamed handler" : "the handler \"%s\"".formatted(handler);
+    }
+}

@@ -1,0 +1,123 @@
+package dev.warren;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.warren.Workshop.Job;
+import dev.warren.messaging.handlers.Completion;
+import dev.warren.messaging.handlers.Listener;
+import dev.warren.messaging.handlers.ListenerAttributes;
+import dev.warren.messaging.handlers.ListenerTransaction;
+import dev.warren.messaging.handlers.Signature;
+import dev.warren.messaging.limit.Limits;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Flow;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Instances that would repeat or miss events beside the other instances of their service. */
+@Tag("slow")
+class HandlerChangesIT {
+
+    @AutoClose
+    private final Workshop workshop = new Workshop();
+
+    HandlerChangesIT() throws SQLException {}
+
+    @Test
+    void a_second_listener_needs_a_name_so_that_the_first_keeps_its_handler() throws Exception {
+        workshop.start(listeners("ledger.book")).close();
+
+        assertRefused(listeners("ledger.book", "mail.send"), "[ledger.book, mail.send]", "add @WarrenListener(name");
+        workshop.start(listeners("ledger.book", "mail.send=mail"));
+    }
+
+    @Test
+    void listeners_that_began_together_keep_their_handlers_when_one_is_removed_or_its_method_renamed()
+            throws Exception {
+        String name = "ledger.book.workshop.job.v1";
+        workshop.start(listeners("ledger.book", "mail.send")).close();
+        workshop.start(listeners("ledger.book", "mail.send", "audit.log")).close();
+
+        assertRefused(listeners("ledger.book"), "@WarrenListener(name = \"%s\")".formatted(name));
+        assertRefused(listeners("ledger.post", "mail.send"), "@WarrenListener(name = \"%s\")".formatted(name));
+        workshop.start(listeners("ledger.post=" + name));
+        assertThat(listeners("ledger.book", "mail.send").participant().queues())
+                .containsKey("workshop.handler." + name + ".events");
+    }
+
+    @Test
+    void a_handler_gets_a_name_only_when_the_instances_without_it_have_stopped() throws Exception {
+        var named = workshop.service().handler("ledger", Job.class, it -> it.transactional((job, transaction) -> {}));
+        Warren old = workshop.start(workshop.service().on(Job.class, (job, transaction) -> {}));
+
+        assertRefused(named, "the handler \"ledger\", and a running one with the unnamed handler", "stop the other");
+        old.close();
+        workshop.start(named);
+    }
+
+    @Test
+    void a_running_listener_keeps_its_name_but_another_worker_may_have_another_listener() throws Exception {
+        workshop.start(listeners("mail.send=mail"));
+
+        assertRefused(listeners("mail.send=letters"), "mail.send is the handler \"mail\"");
+        workshop.start(listeners("ledger.book=ledger"));
+    }
+
+    @Test
+    void instances_share_the_inbox_for_different_queues_only_if_one_consumes_both() throws Exception {
+        try (var broker = new BrokerSetup(workshop.vhost)) {
+            broker.channel().queueDeclare("a", true, false, false, null);
+            broker.channel().queueDeclare("b", true, false, false, null);
+        }
+        workshop.start(from("a"));
+
+        assertRefused(from("b"), "@WarrenListener(queues = \"b\")");
+        workshop.start(from("a").consumes(Job.class, it -> it.queue("b")));
+        workshop.start(from("b"));
+    }
+
+    private WarrenBuilder from(String queue) {
+        return listeners("cache.clear").consumes(Job.class, it -> it.queue(queue));
+    }
+
+    private static void assertRefused(WarrenBuilder service, String... texts) {
+        assertThatThrownBy(() -> service.start().close()).hasMessageContainingAll(texts);
+    }
+
+    /** @param methods each is {@code bean.method}, or {@code bean.method=name} */
+    private WarrenBuilder listeners(String... methods) {
+        var service = workshop.service();
+        service.listeners(Stream.of(methods)
+                .map(it -> (it + "=").split("=", -1))
+                .map(it -> listener(it[0], it[1]))
+                .toList());
+        return service;
+    }
+
+    private static Listener listener(String method, String name) {
+        var signature = new Signature(
+                List.of(Signature.Parameter.of(Job.class)),
+                void.class,
+                new Completion(type -> false, result -> (Flow.Publisher<?>) result),
+                Event.class);
+        var attributes = new ListenerAttributes(
+                name,
+                0,
+                true,
+                1,
+                Optional.empty(),
+                Optional.empty(),
+                -1,
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                Limits.NONE,
+                ListenerAttributes.Queues.NONE);
+        return new Listener(method, signature, attributes, ListenerTransaction.usual(() -> {}), arguments -> null);
+    }
+}
