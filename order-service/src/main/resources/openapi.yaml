@@ -3663,6 +3663,7 @@ components:
         - EDITED
         - DISCARDED
         - ERASED
+        - RESTORED
     Audit.Entry:
       required:
         - byWhom

@@ -13,6 +13,7 @@ export function consoleOf(api, service, timeoutMillis) {
 }
 
 const owned = (service, item) => ({...item, id: `${service}/${item.id}`});
+const redrivesOf = (service, page) => (page.redrives ?? []).map((it) => owned(service, it));
 const ownId = (letter) => letter.id.split("/")[1];
 const newestFirst = (a, b) => ownId(b).localeCompare(ownId(a));
 const merged = (pages, list) => pages.flatMap((page) => page[list].map((it) => owned(page.service, it))).sort(newestFirst);
@@ -47,7 +48,8 @@ export function allConsoles(api, serviceNames) {
   async function groups(cursor) {
     const {pages, warnings} = await fromAll((source) => source.deadLetters.groups(cursor));
     const items = pages.flatMap((page) => page.items.map((it) => ({...it, key: `${page.service}/${it.key}`})));
-    return {items, nextCursor: pages.find((it) => it.nextCursor)?.nextCursor, warnings};
+    const redrives = pages.flatMap((page) => redrivesOf(page.service, page));
+    return {items, nextCursor: pages.find((it) => it.nextCursor)?.nextCursor, warnings, redrives};
   }
 
   /** Ids begin with the time and serve as cursors, so one cursor pages through all services. */
@@ -62,7 +64,7 @@ export function allConsoles(api, serviceNames) {
 
   const inGroup = (group, cursor) => at(group, async (source, key, service) => {
     const page = await source.list({group: key, cursor});
-    return {...page, items: page.items.map((it) => owned(service, it))};
+    return {...page, items: page.items.map((it) => owned(service, it)), redrives: redrivesOf(service, page)};
   });
 
   const forward = (method) => (id, ...rest) => at(id, (source, own) => source[method](own, ...rest));
@@ -76,8 +78,8 @@ export function allConsoles(api, serviceNames) {
     deadLetters: {
       groups,
       list: ({group, status, cursor}) => (group ? inGroup(group, cursor) : withStatus(status, cursor)),
-      ...Object.fromEntries(["find", "redriveGroup", "progress"].map((it) => [it, forwardOwned(it)])),
-      ...Object.fromEntries(["forecast", "redrive", "edit", "discard", "restore", "forecastGroup", "selection", "discardGroup"].map((it) => [it, forward(it)])),
+      ...Object.fromEntries(["find", "redriveGroup", "progress", "stopRedrive"].map((it) => [it, forwardOwned(it)])),
+      ...Object.fromEntries(["forecast", "redrive", "edit", "revert", "discard", "restore", "forecastGroup", "selection", "discardGroup"].map((it) => [it, forward(it)])),
     },
   };
 }

@@ -46,6 +46,11 @@ public final class HeldEvents {
             select waits_for::uuid as inbox_id, held_at, properties from /*warren.*/held_events as held
             where not exists (select from /*warren.*/held_events where message_id = held.waits_for) order by held_at limit ?""";
 
+    /** A redriven dead letter would count as handled once the skip has put its id into the inbox. */
+    private static final String PARK_REDRIVEN = """
+            update /*warren.*/dead_letters set status = 'PARKED', version = version + 1
+            where message_id = ? and handler = ? and status = 'REDRIVEN'""";
+
     /** An awaited event, and the handler that waits for it. */
     private record Wait(Recipient recipient, Awaited awaited) {}
 
@@ -108,7 +113,11 @@ public final class HeldEvents {
 
     private void release(Recipient recipient, UUID event) throws SQLException {
         relay.accept(Sql.transact(database, transaction -> {
-            new Inbox().insert(transaction, List.of(recipient.inboxId(event)), clock.instant());
+            if (!new Inbox()
+                    .insert(transaction, List.of(recipient.inboxId(event)), clock.instant())
+                    .isEmpty()) {
+                Sql.update(transaction, PARK_REDRIVEN, event.toString(), recipient.label());
+            }
             new WaitingEvents(recipient).bypass(transaction, event, clock.instant());
             var successors = new Turns(participant, recipient.name()).release(transaction, List.of(event));
             new Outbox().insert(transaction, successors, clock.instant());

@@ -45,6 +45,7 @@ public final class Operations {
     private final BackgroundIndex causeIndex;
     private final Search search;
     private final DataSource database;
+    private final DatabaseProbe probe;
     private final Targets targets;
 
     /** The parts of the service on which an operator acts. */
@@ -68,7 +69,6 @@ public final class Operations {
                 infrastructure.database(),
                 infrastructure.clock(),
                 configuration.outbox().claimAge());
-        log = new OperatorLog(infrastructure.database(), infrastructure.clock());
         deadLetterGroups = new DeadLetterGroups(targets.deadLetters(), infrastructure.database());
         causeIndex = new BackgroundIndex(
                 DeadLetterGroups.INDEX,
@@ -78,6 +78,8 @@ public final class Operations {
         var keys = new MessageKeys(subjects(description));
         var index = new SearchIndex(infrastructure.database(), keys, configuration.migrations(), causeIndex);
         var messages = new StoredMessages(participant, infrastructure.database(), keys, infrastructure.clock());
+        log = new OperatorLog(messages, description.contract().privacy());
+        probe = new DatabaseProbe(infrastructure.database());
         search = new Search(index, messages, sagas.names());
         this.targets = targets;
         database = infrastructure.database();
@@ -150,6 +152,15 @@ public final class Operations {
     /** Returns the steps of a saga, or empty if it is a hand-written decider. */
     public Optional<SagaModel<?>> sagaModel(String saga) {
         return sagas.model(saga);
+    }
+
+    public ParkedSagas parkedSagas() {
+        return new ParkedSagas(database);
+    }
+
+    /** Returns why the database does not answer now. Blocks for at most five seconds. */
+    public Optional<String> databaseProblem() {
+        return probe.problem();
     }
 
     public Statistics statistics() {

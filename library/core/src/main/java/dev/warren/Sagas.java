@@ -10,6 +10,7 @@ import dev.warren.messaging.database.Schema;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.handlers.Invocation;
 import dev.warren.saga.DeciderDefinition;
+import dev.warren.saga.Pivots;
 import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.SagaForecast;
 import dev.warren.saga.SagaInput;
@@ -187,8 +188,8 @@ public final class Sagas {
                         && SagaState.END.equals(stored.step());
                 var giveUp = new Command.SagaCommand(key, new SagaInput.Skip(key.key(), SagaState.END));
                 if (!transactions().apply(transaction, givesUp ? giveUp : command)) {
-                    throw new IllegalStateException("%s has no effect on this instance of saga %s, which is %s"
-                            .formatted(action, key.saga(), stored.status()));
+                    throw new IllegalStateException("%s has no effect on this instance of saga %s, which is %s%s"
+                            .formatted(action, key.saga(), stored.status(), pastPivot(stored)));
                 }
                 Instant now = queries().clock().instant();
                 return Sql.update(transaction, AUDIT, action, step, actor, note, now, key.saga(), key.key());
@@ -196,6 +197,17 @@ public final class Sagas {
         } catch (NonRetryableException e) {
             throw new IllegalStateException(e.getMessage(), e);
         }
+    }
+
+    private String pastPivot(StoredSaga stored) {
+        return stored.state() instanceof SagaState<?> state
+                        && state.status().isActive()
+                ? programs()
+                        .model(stored.key().saga())
+                        .flatMap(it -> Pivots.passed(it, state.steps(), state.reason()))
+                        .map(" and has sent its pivot %s, so it can only go forward"::formatted)
+                        .orElse("")
+                : "";
     }
 
     private static void requireText(String what, String text) {

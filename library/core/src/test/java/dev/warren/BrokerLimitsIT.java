@@ -208,7 +208,7 @@ class BrokerLimitsIT {
             var channel = connection.createChannel();
             String neighbour = channel.queueDeclare().getQueue();
             channel.queueBind(neighbour, "workshop.events", "workshop.note.v1");
-            letters.edit(cut.id(), edit(edited, new byte[3], Map.of()), "test");
+            letters.edit(cut.id(), edit(edited, "{ }".getBytes(), Map.of()), "test");
             letters.redrive(cut.id(), false, "test");
 
             await().until(() -> letters.find(cut.id()).status() == Status.HANDLED);

@@ -137,8 +137,11 @@ class ErasureScopeIT {
                     Map.of());
             warren.deadLetters().edit(letter.id(), edit, "operator");
 
+            assertThat(warren.deadLetters().original(letter.id())).isPresent();
+
             ward.publish(new GuestErased("ann"));
             assertThat(ward.texts("select message_id from dead_letters")).hasSize(1);
+            assertThat(warren.deadLetters().original(letter.id())).isEmpty();
 
             ward.publish(new GuestErased("carl"));
             assertThat(ward.texts("select message_id from dead_letters")).isEmpty();

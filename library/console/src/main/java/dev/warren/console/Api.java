@@ -87,9 +87,9 @@ final class Api {
         }
     }
 
-    /** Otherwise each refresh of the page would hold a thread until the connection pool gives up. */
+    /** Otherwise a call would wait until the pool gives up, and a change could take effect long after it was asked for. */
     private static void requireDatabase(Warren warren) {
-        Object database = warren.health().get("database");
+        Object database = ServiceRoutes.health(warren).get("database");
         if (!"up".equals(database)) {
             throw new Problem(503, "DATABASE_UNAVAILABLE", "This requires the database. Its state is: " + database);
         }
@@ -101,7 +101,8 @@ final class Api {
         } catch (RefusedException e) {
             throw switch (e.reason()) {
                 case NO_SUCH_DEAD_LETTER, NO_SUCH_REDRIVE -> Problem.notFound(Failures.inWords(e));
-                case NOT_PARKED, CHANGED_MEANWHILE, OLDER_THAN_INBOX, INCOMPLETE, ALIKE, REDRIVE_RUNNING ->
+                case INVALID_EDIT -> new Problem(400, e.reason().name(), Failures.inWords(e));
+                case NOT_PARKED, CHANGED_MEANWHILE, OLDER_THAN_INBOX, INCOMPLETE, ALIKE, DUPLICATE_ID, REDRIVE_RUNNING ->
                     new Problem(409, e.reason().name(), Failures.inWords(e));
             };
         } catch (SQLException e) {

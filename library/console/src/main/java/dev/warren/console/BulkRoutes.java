@@ -34,6 +34,11 @@ final class BulkRoutes {
                     Selection.PARAMETER),
             new Route("POST dead-letters/discard", BulkRoutes::discard, "group", "reason", Selection.PARAMETER),
             new Route(
+                    "GET dead-letters/redrives",
+                    call -> call.warren().deadLetters().redrives(call.parameters().limit()),
+                    "limit"),
+            new Route("POST dead-letters/redrives/{id}/stop", BulkRoutes::stop),
+            new Route(
                     "GET dead-letters/redrives/{id}",
                     call -> call.warren().deadLetters().findRedrive(call.id())));
 
@@ -101,7 +106,17 @@ final class BulkRoutes {
 
     private static Redrive redrive(Call call) throws SQLException {
         boolean force = call.parameters().flag("force");
-        return letters(call).redrive(Selection.confirmed(call.parameters(), selected(call)), force, call.actor());
+        List<UUID> ids = selected(call);
+        // A running redrive has changed the selection, and is the better answer to a repeated request.
+        letters(call).requireNoRedrive();
+        return letters(call).redrive(Selection.confirmed(call.parameters(), ids), force, call.actor());
+    }
+
+    private static Redrive stop(Call call) throws SQLException {
+        if (call.warren().deadLetters().findRedrive(call.id()).status() == Redrive.Status.RUNNING) {
+            call.operations().log().record("STOPPED", "redrive " + call.id(), call.actor());
+        }
+        return call.warren().deadLetters().stopRedrive(call.id(), call.actor());
     }
 
     private static Object discard(Call call) throws SQLException {

@@ -4,20 +4,20 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.warren.console.Call.Route;
+import dev.warren.messaging.deadletters.Cause;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.DeadLetterGroups;
 import dev.warren.messaging.deadletters.DeadLetterGroups.Member;
 import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.deadletters.Edit;
 import dev.warren.messaging.deadletters.Filter;
+import dev.warren.messaging.deadletters.Redrive;
 import dev.warren.messaging.deadletters.RefusedException;
-import dev.warren.messaging.search.Cause;
 import dev.warren.messaging.search.SearchIndex;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -41,13 +41,13 @@ final class DeadLetterRoutes {
                     "type",
                     "contentType",
                     "headers"),
+            new Route(
+                    "POST dead-letters/{id}/revert",
+                    call -> view(call, letters(call).revert(call.id(), call.actor()))),
             new Route("POST dead-letters/{id}/discard", DeadLetterRoutes::discard, "reason"),
             new Route(
                     "POST dead-letters/{id}/restore",
                     call -> view(call, letters(call).restore(call.id(), call.actor()))));
-
-    /** AMQP's limit for a property and for the name of a header. */
-    private static final int LONGEST_NAME = 255;
 
     /** Enough for a few thousand new dead letters. */
     private static final Duration CATCH_UP = Duration.ofSeconds(2);
@@ -76,9 +76,12 @@ final class DeadLetterRoutes {
     /** A dead letter in a list. */
     record Listed(@JsonUnwrapped Member letter, @Nullable String subject) {}
 
+    /** @param redrives the latest bulk redrive, if there is one */
+    private record Letters<T>(@JsonUnwrapped Page<T> page, List<Redrive> redrives) {}
+
     private DeadLetterRoutes() {}
 
-    private static Page<Listed> list(Call call) throws SQLException {
+    private static Letters<Listed> list(Call call) throws SQLException {
         int limit = call.parameters().limit();
         Optional<UUID> below = call.parameters().uuid("cursor");
         Optional<Long> group = BulkRoutes.group(call, "type", "reason");
@@ -88,8 +91,8 @@ final class DeadLetterRoutes {
                 : letters(call).list(filter(call), below, limit + 1).stream()
                         .map(Member::of)
                         .toList();
-        return Page.of(withSubjects(call, rows), limit, last -> last.letter().id())
-                .indexed(isComplete);
+        var page = Page.of(withSubjects(call, rows), limit, last -> last.letter().id());
+        return new Letters<>(page.indexed(isComplete), letters(call).redrives(1));
     }
 
     static List<Listed> withSubjects(Call call, List<Member> letters) throws SQLException {
@@ -100,7 +103,7 @@ final class DeadLetterRoutes {
         return letters.stream().map(it -> new Listed(it, subjects.get(it.id()))).toList();
     }
 
-    private static Page<GroupView> groups(Call call) throws SQLException {
+    private static Letters<GroupView> groups(Call call) throws SQLException {
         int limit = call.parameters().limit();
         int offset = call.parameters()
                 .between("cursor", 0, Integer.MAX_VALUE - limit)
@@ -109,7 +112,8 @@ final class DeadLetterRoutes {
         var rows = grouped(call).list(offset, limit + 1).stream()
                 .map(it -> GroupView.of(it, !isComplete))
                 .toList();
-        return Page.of(rows, limit, last -> offset + limit).indexed(isComplete);
+        var page = Page.of(rows, limit, last -> offset + limit);
+        return new Letters<>(page.indexed(isComplete), letters(call).redrives(1));
     }
 
     /** Assigns new dead letters to their groups, and returns whether none is left. */
@@ -140,24 +144,14 @@ final class DeadLetterRoutes {
 
     private static DeadLetterView edit(Call call) throws SQLException {
         Parameters given = call.parameters();
-        Map<String, String> headers = given.texts("headers");
-        headers.keySet().forEach(name -> fitting("A header's name", name));
         var edit = new Edit(
                 Parameters.required("version", given.between("version", 1, Integer.MAX_VALUE)),
                 given.content("body").map(body -> body.getBytes(UTF_8)),
-                given.optional("messageId").map(it -> fitting("messageId", it)),
-                given.optional("type").map(it -> fitting("type", it)),
-                given.optional("contentType").map(it -> fitting("contentType", it)),
-                headers);
+                given.optional("messageId"),
+                given.optional("type"),
+                given.optional("contentType"),
+                given.texts("headers"));
         return view(call, letters(call).edit(call.id(), edit, call.actor()));
-    }
-
-    private static String fitting(String what, String text) {
-        int bytes = text.getBytes(UTF_8).length;
-        if (bytes > LONGEST_NAME) {
-            throw Problem.invalid("%s must have at most %s bytes but had %s".formatted(what, LONGEST_NAME, bytes));
-        }
-        return text;
     }
 
     private static DeadLetterView view(Call call, DeadLetter letter) throws SQLException {
@@ -168,7 +162,8 @@ final class DeadLetterRoutes {
                         .messages()
                         .subjectsOfDeadLetters(List.of(letter.id()))
                         .get(letter.id()),
-                letters(call).auditLog(letter.id()));
+                letters(call).auditLog(letter.id()),
+                letters(call).original(letter.id()).orElse(null));
     }
 
     static Filter filter(Call call) {

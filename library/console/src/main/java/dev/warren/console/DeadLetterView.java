@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param failures the latest failed attempts, each as its time and reason
  * @param body null if it is not text; it is then in {@code bodyBase64}
  * @param truncated whether only the first part of the body is shown
+ * @param original as it was before the first edit, or null
  */
 record DeadLetterView(
         UUID id,
@@ -41,7 +42,8 @@ record DeadLetterView(
         @Nullable String bodyBase64,
         long bodySize,
         boolean truncated,
-        List<Action> auditLog) {
+        List<Action> auditLog,
+        @Nullable DeadLetterView original) {
 
     record Action(
             Instant at,
@@ -49,7 +51,8 @@ record DeadLetterView(
             String actor,
             @Nullable String note) {}
 
-    static DeadLetterView of(DeadLetter letter, @Nullable String subject, List<Audit.Entry> auditLog) {
+    static DeadLetterView of(
+            DeadLetter letter, @Nullable String subject, List<Audit.Entry> auditLog, @Nullable DeadLetter original) {
         var body = DisplayedBody.of(letter);
         Map<String, Object> received = Headers.of(letter.properties());
         var headers = new TreeMap<String, String>();
@@ -81,6 +84,7 @@ record DeadLetterView(
                 body.truncated(),
                 auditLog.stream()
                         .map(it -> new Action(it.at(), it.action(), it.actor(), it.note()))
-                        .toList());
+                        .toList(),
+                original == null ? null : of(original, null, List.of(), null));
     }
 }

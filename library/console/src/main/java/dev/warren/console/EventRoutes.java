@@ -2,10 +2,12 @@ package dev.warren.console;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.warren.HeldEvents;
+import dev.warren.OperatorLog;
 import dev.warren.ScheduledEvents;
 import dev.warren.ScheduledEvents.Position;
 import dev.warren.console.Call.Route;
 import dev.warren.messaging.broker.Headers;
+import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DisplayedBody;
 import dev.warren.messaging.search.StoredMessages;
 import dev.warren.messaging.search.WaitingMessage;
@@ -25,12 +27,15 @@ final class EventRoutes {
             new Route("GET scheduled", EventRoutes::scheduled, "kind", "cursor", "limit"),
             new Route("GET scheduled/{id}", call -> find(call, false)),
             new Route("POST scheduled/{id}/cancel", EventRoutes::cancel),
+            new Route("POST scheduled/{id}/send", EventRoutes::sendNow),
             new Route("POST scheduled/{id}/retry", EventRoutes::retryNow),
             new Route("GET held", EventRoutes::held, "cursor", "limit"),
             new Route("GET held/{id}", call -> find(call, true)),
             new Route("POST held/{id}/skip", EventRoutes::skip));
 
     private static final int MOST_HELD = 100_000;
+    private static final String NO_DELAYED_EVENT = "There is no delayed event %s. It may have been published";
+    private static final String NO_RETRY = "There is no waiting retry %s. It may have started";
 
     private record Scheduled(
             @JsonUnwrapped ScheduledEvents.Entry entry,
@@ -83,7 +88,7 @@ final class EventRoutes {
             String[] parts = cursor.split(" ", 2);
             return new Position(Instant.parse(parts[0]), UUID.fromString(parts[1]));
         });
-        var rows = call.operations().scheduledEvents().list(kind, after.orElse(Position.START), limit + 1);
+        var rows = events(call).list(kind, after.orElse(Position.START), limit + 1);
         var subjects = new HashMap<UUID, @Nullable String>();
         messages(call)
                 .inOutbox(rows.stream().map(ScheduledEvents.Entry::id).toList())
@@ -97,21 +102,29 @@ final class EventRoutes {
     }
 
     private static Object cancel(Call call) throws SQLException {
-        UUID id = call.id();
-        ScheduledEvents events = call.operations().scheduledEvents();
-        if (!call.operations().log().record("CANCELLED", "event " + id, call.actor(), it -> events.cancel(it, id))) {
-            throw Problem.notFound("There is no delayed event %s. It may have been published".formatted(id));
+        return change(call, "CANCELLED", it -> events(call).cancel(it, call.id()), NO_DELAYED_EVENT);
+    }
+
+    private static Object sendNow(Call call) throws SQLException {
+        return change(call, "SENT_EARLY", it -> events(call).sendNow(it, call.id()), NO_DELAYED_EVENT);
+    }
+
+    private static Object retryNow(Call call) throws SQLException {
+        return change(call, "RETRIED", it -> events(call).retryNow(it, call.id()), NO_RETRY);
+    }
+
+    private static Object change(Call call, String action, Sql.Work<Boolean> change, String absent)
+            throws SQLException {
+        OperatorLog log = call.operations().log();
+        List<WaitingMessage> found = messages(call).inOutbox(List.of(call.id()));
+        if (found.isEmpty() || !log.record(action, log.target(found.getFirst()), call.actor(), change)) {
+            throw Problem.notFound(absent.formatted(call.id()));
         }
         return Call.DONE;
     }
 
-    private static Object retryNow(Call call) throws SQLException {
-        UUID id = call.id();
-        ScheduledEvents events = call.operations().scheduledEvents();
-        if (!call.operations().log().record("RETRIED", "message " + id, call.actor(), it -> events.retryNow(it, id))) {
-            throw Problem.notFound("There is no waiting retry %s. It may have started".formatted(id));
-        }
-        return Call.DONE;
+    private static ScheduledEvents events(Call call) {
+        return call.operations().scheduledEvents();
     }
 
     private static Page<Held> held(Call call) throws SQLException {

@@ -1,7 +1,7 @@
 package dev.warren.console;
 
 import dev.warren.Sagas;
-import dev.warren.messaging.search.Cause;
+import dev.warren.messaging.deadletters.Cause;
 import dev.warren.saga.SagaInstance;
 import java.sql.SQLException;
 import java.util.List;
@@ -18,7 +18,7 @@ record ParkedReasons(Sagas sagas, String saga) {
     private static final int MOST_EXAMINED = 200;
 
     /** Returns empty if the instance is no longer parked. */
-    Optional<String> of(String key) throws SQLException {
+    private Optional<String> of(String key) throws SQLException {
         return sagas.find(saga, key).map(ParkedReasons::reason).filter(it -> !it.isEmpty());
     }
 
@@ -33,7 +33,7 @@ record ParkedReasons(Sagas sagas, String saga) {
     }
 
     /** The rest of a problem's text is a stack trace. */
-    private static String reason(SagaInstance instance) {
+    static String reason(SagaInstance instance) {
         return instance.steps().values().stream()
                 .filter(SagaRepairRoutes::needsRepair)
                 .map(it ->

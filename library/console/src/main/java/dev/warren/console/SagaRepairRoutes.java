@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.warren.Sagas;
 import dev.warren.console.Call.Route;
 import dev.warren.messaging.database.Failures;
-import dev.warren.messaging.search.Cause;
+import dev.warren.messaging.deadletters.Cause;
 import dev.warren.saga.SagaStatus;
 import dev.warren.saga.StepState;
 import dev.warren.saga.WaitingSagas;
@@ -39,29 +39,11 @@ final class SagaRepairRoutes {
                     "key",
                     "step",
                     "reason"),
-            new Route("GET sagas/parked/selection", SagaRepairRoutes::selection, "saga", "step"),
-            new Route("POST sagas/parked/retry", call -> all(call, Repair.RETRY), "saga", "step", Selection.PARAMETER),
-            new Route(
-                    "POST sagas/parked/cancel",
-                    call -> all(call, Repair.CANCEL),
-                    "saga",
-                    "step",
-                    "reason",
-                    Selection.PARAMETER),
-            new Route(
-                    "POST sagas/parked/skip",
-                    call -> all(call, Repair.SKIP),
-                    "saga",
-                    "step",
-                    "reason",
-                    Selection.PARAMETER),
-            new Route(
-                    "POST sagas/parked/mark-compensated",
-                    call -> all(call, Repair.MARK_COMPENSATED),
-                    "saga",
-                    "step",
-                    "reason",
-                    Selection.PARAMETER));
+            new Route("GET sagas/parked/selection", SagaRepairRoutes::selection, "saga", "step", "compensating"),
+            forGroup("retry", Repair.RETRY),
+            forGroup("cancel", Repair.CANCEL),
+            forGroup("skip", Repair.SKIP),
+            forGroup("mark-compensated", Repair.MARK_COMPENSATED));
 
     /** @param refused the number of instances to which the action did not apply, by reason */
     private record Repaired(int matching, int repaired, Map<String, Integer> refused) {}
@@ -70,6 +52,14 @@ final class SagaRepairRoutes {
     private record Parked(@JsonUnwrapped Selection selection, Map<String, Integer> causes) {}
 
     private SagaRepairRoutes() {}
+
+    private static Route forGroup(String action, Repair repair) {
+        var parameters = new ArrayList<>(List.of("saga", "step", "compensating", Selection.PARAMETER));
+        if (repair != Repair.RETRY) {
+            parameters.add("reason");
+        }
+        return new Route("POST sagas/parked/" + action, call -> all(call, repair), parameters);
+    }
 
     private static Parked selection(Call call) throws SQLException {
         List<String> keys = parked(call);
@@ -107,7 +97,7 @@ final class SagaRepairRoutes {
         var members = new ArrayList<WaitingSagas.Member>();
         List<WaitingSagas.Member> page;
         do {
-            page = call.warren().sagas().list(group, members.isEmpty() ? null : members.getLast(), PAGE);
+            page = SagaRoutes.members(call, group, members.isEmpty() ? null : members.getLast(), PAGE);
             members.addAll(page);
         } while (page.size() == PAGE);
         return members.stream().map(WaitingSagas.Member::key).toList();

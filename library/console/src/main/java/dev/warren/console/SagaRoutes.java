@@ -10,13 +10,10 @@ import dev.warren.saga.SagaModel;
 import dev.warren.saga.SagaStatus;
 import dev.warren.saga.Step;
 import dev.warren.saga.StepFlow;
-import dev.warren.saga.StepNames;
-import dev.warren.saga.StepState;
 import dev.warren.saga.WaitingSagas;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +22,15 @@ final class SagaRoutes {
 
     static final List<Route> ALL = List.of(
             new Route("GET sagas", SagaRoutes::sagas),
-            new Route("GET sagas/waiting", SagaRoutes::waiting, "saga", "status", "step", "cursor", "limit"),
+            new Route(
+                    "GET sagas/waiting",
+                    SagaRoutes::waiting,
+                    "saga",
+                    "status",
+                    "step",
+                    "compensating",
+                    "cursor",
+                    "limit"),
             new Route(
                     "GET sagas/forecast",
                     call -> call.warren().sagas().forecast(group(call)),
@@ -35,12 +40,15 @@ final class SagaRoutes {
             new Route("GET sagas/instance", SagaRoutes::instance, "saga", "key"));
 
     /** @param stages empty for a hand-written decider; the steps of one stage run in parallel */
-    private record SagaView(String name, List<List<StepView>> stages, List<WaitingSagas> waiting) {}
+    private record SagaView(String name, List<List<StepView>> stages, List<Group> waiting) {}
+
+    /** @param compensating for parked instances, whether they are parked in the step's compensation; otherwise null */
+    private record Group(
+            @JsonUnwrapped WaitingSagas instances, @Nullable Boolean compensating) {}
 
     private record StepView(
             String name, @Nullable String action, @Nullable String compensation) {}
 
-    /** @param steps without the replies that they hold, which are the application's own objects */
     private record InstanceView(
             String saga,
             String key,
@@ -49,40 +57,28 @@ final class SagaRoutes {
             @Nullable Instant deadline,
             @Nullable String data,
             @Nullable String reason,
-            List<Progress> steps,
+            @JsonUnwrapped SagaActions actions,
             List<SagaInstance.HistoryEntry> history,
             List<SagaInstance.AuditEntry> auditLog,
             SagaForecast forecast) {}
 
-    private record Progress(
-            String name,
-            StepState.Status status,
-            int attempts,
-            boolean maySkip,
-            boolean mayMarkCompensated,
-            @Nullable String problem) {
-
-        /** @param defined null for the final event */
-        static Progress of(String name, StepState state, @Nullable Step<?> defined, boolean isCommitted) {
-            return new Progress(
-                    name,
-                    state.status(),
-                    state.attempts(),
-                    defined == null ? state.isParkedBeforeCompensation() : defined.maySkip(state, isCommitted),
-                    defined != null && defined.mayMarkCompensated(state),
-                    state.problem());
-        }
-    }
-
-    /** @param reason why the instance is parked, or null */
+    /** The reason and the actions are null unless the instance is parked. */
     private record Waiting(
             @JsonUnwrapped WaitingSagas.Member member,
-            @Nullable String reason) {}
+            @Nullable String reason,
+            @Nullable SagaActions actions) {}
 
     private SagaRoutes() {}
 
     private static List<SagaView> sagas(Call call) throws SQLException {
-        List<WaitingSagas> waiting = call.warren().sagas().waiting();
+        var waiting = new ArrayList<Group>();
+        for (WaitingSagas group : call.warren().sagas().waiting()) {
+            if (group.status() == SagaStatus.PARKED) {
+                call.operations().parkedSagas().split(group).forEach((undo, it) -> waiting.add(new Group(it, undo)));
+            } else {
+                waiting.add(new Group(group, null));
+            }
+        }
         return call.warren().sagas().names().stream()
                 .map(name -> new SagaView(
                         name,
@@ -90,7 +86,9 @@ final class SagaRoutes {
                                 .sagaModel(name)
                                 .map(SagaRoutes::stages)
                                 .orElse(List.of()),
-                        waiting.stream().filter(it -> it.saga().equals(name)).toList()))
+                        waiting.stream()
+                                .filter(it -> it.instances().saga().equals(name))
+                                .toList()))
                 .toList();
     }
 
@@ -124,15 +122,26 @@ final class SagaRoutes {
             return new WaitingSagas.Member(parts[1], Instant.parse(parts[0]), null);
         });
         WaitingSagas group = group(call);
-        var reasons = new ParkedReasons(call.warren().sagas(), group.saga());
         var rows = new ArrayList<Waiting>();
-        for (var it : call.warren().sagas().list(group, after.orElse(null), limit + 1)) {
-            rows.add(new Waiting(
-                    it,
-                    group.status() == SagaStatus.PARKED ? reasons.of(it.key()).orElse(null) : null));
+        for (var it : members(call, group, after.orElse(null), limit + 1)) {
+            SagaInstance parked = group.status() == SagaStatus.PARKED
+                    ? call.warren().sagas().find(group.saga(), it.key()).orElse(null)
+                    : null;
+            rows.add(
+                    parked == null
+                            ? new Waiting(it, null, null)
+                            : new Waiting(it, ParkedReasons.reason(parked), SagaActions.of(call.operations(), parked)));
         }
         return Page.of(
                 rows, limit, last -> last.member().since() + " " + last.member().key());
+    }
+
+    static List<WaitingSagas.Member> members(
+            Call call, WaitingSagas group, WaitingSagas.@Nullable Member after, int limit) throws SQLException {
+        return group.status() == SagaStatus.PARKED
+                        && call.parameters().optional("compensating").isPresent()
+                ? call.operations().parkedSagas().list(group, call.parameters().flag("compensating"), after, limit)
+                : call.warren().sagas().list(group, after, limit);
     }
 
     /** The queries read only the saga, status and step of a group. */
@@ -156,28 +165,10 @@ final class SagaRoutes {
                 it.deadline(),
                 it.data(),
                 it.reason(),
-                progress(call, it),
+                SagaActions.of(call.operations(), it),
                 it.history(),
                 it.auditLog(),
                 it.forecast());
-    }
-
-    private static List<Progress> progress(Call call, SagaInstance instance) {
-        var defined = new HashMap<String, Step<?>>();
-        call.operations()
-                .sagaModel(instance.saga())
-                .ifPresent(it -> it.steps().forEach(step -> defined.put(step.name(), step)));
-        boolean isCommitted = instance.reason() == null
-                && instance.steps().entrySet().stream().anyMatch(it -> {
-                    Step<?> step = defined.get(it.getKey());
-                    return step != null
-                            && step.flow().is(StepFlow.Trait.PIVOT)
-                            && it.getValue().isBeyondReturn();
-                });
-        return instance.steps().entrySet().stream()
-                .map(it ->
-                        Progress.of(it.getKey(), it.getValue(), defined.get(StepNames.base(it.getKey())), isCommitted))
-                .toList();
     }
 
     static String saga(Call call) {

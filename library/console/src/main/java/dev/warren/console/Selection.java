@@ -36,7 +36,7 @@ record Selection(int count, String token) {
             throw new Problem(
                     409,
                     "SELECTION_CHANGED",
-                    "Some of the %s items have changed since they were counted, so nothing was done. Start the action again"
+                    "Some of the %s items have changed since they were counted, perhaps by an earlier request, so this request did nothing. Look at them again"
                             .formatted(count.get()));
         }
         return first;

@@ -1,9 +1,11 @@
 package dev.warren.console;
 
 import dev.warren.Statistics;
+import dev.warren.Warren;
 import dev.warren.console.Call.Route;
 import dev.warren.messaging.consume.ServicePauses;
 import java.sql.SQLException;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +29,7 @@ final class ServiceRoutes {
 
     /**
      * @param millis a monotonic time, from which the page computes rates
+     * @param postponed by queue and type, the messages of stopped handlers that wait in the outbox
      * @param pauses those of the whole service, by handler
      * @param decider the name under which the decider is paused, or null if the service has handlers instead
      */
@@ -36,21 +39,49 @@ final class ServiceRoutes {
             Statistics.Totals totals,
             List<Statistics.Queue> queues,
             List<Statistics.Handler> handlers,
+            Map<String, Map<String, Long>> postponed,
             Map<String, ServicePauses.Pause> pauses,
             @Nullable String decider) {}
 
     private ServiceRoutes() {}
 
-    private static Overview overview(Call call) {
+    /** The service notices an outage of the database only after the pool's timeout, so the console asks it. */
+    static Map<String, Object> health(Warren warren) {
+        var health = new LinkedHashMap<>(warren.health());
+        if ("up".equals(health.get("database"))) {
+            warren.operations().databaseProblem().ifPresent(it -> health.put("database", it));
+        }
+        return health;
+    }
+
+    private static Overview overview(Call call) throws SQLException {
         Statistics statistics = call.operations().statistics();
+        Map<String, Object> health = health(call.warren());
+        List<Statistics.Handler> handlers = statistics.handlers();
+        List<String> stopped = handlers.stream()
+                .filter(it -> isStopped(it.name(), health))
+                .flatMap(it -> it.types().stream())
+                .distinct()
+                .toList();
+        Map<String, Map<String, Long>> postponed = stopped.isEmpty() || !"up".equals(health.get("database"))
+                ? Map.of()
+                : call.operations().scheduledEvents().postponed(stopped);
         return new Overview(
                 System.nanoTime() / 1_000_000,
-                call.warren().health(),
+                health,
                 statistics.totals(),
                 statistics.queues(),
-                statistics.handlers(),
+                handlers,
+                postponed,
                 call.operations().pauses().map(ServicePauses::current).orElse(Map.of()),
                 call.operations().decider().orElse(null));
+    }
+
+    private static boolean isStopped(String handler, Map<String, Object> health) {
+        return (health.get("handlers") instanceof Map<?, ?> states && "paused".equals(states.get(handler)))
+                || (health.get("circuitBreakers") instanceof Map<?, ?> breakers
+                        && breakers.get("handler " + handler) instanceof String state
+                        && !state.equals("closed"));
     }
 
     private static Object pause(Call call) throws SQLException, InterruptedException {

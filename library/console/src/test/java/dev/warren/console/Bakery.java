@@ -45,7 +45,7 @@ final class Bakery {
     static final SagaDefinition<Cake> CAKE = SagaDefinition.of("cake", Cake.class, Cake::id)
             .step(
                     "pay",
-                    s -> s.call(CHARGE, it -> it)
+                    s -> s.call(CHARGE, Bakery::priced)
                             .timeout(Duration.ofMinutes(5))
                             .compensate(REFUND, it -> it)
                             .compensationRetries(Retries.NONE))
@@ -91,6 +91,13 @@ final class Bakery {
                 .recurring("daily-reminder", now -> now.plus(Duration.ofDays(1)), due -> new Reminder("daily"))
                 .start();
         warren.awaitBroker(Await.LIMIT);
+    }
+
+    private static Cake priced(Cake cake) {
+        if (cake.inscription().isEmpty()) {
+            throw new IllegalStateException("a plain cake has no price");
+        }
+        return cake;
     }
 
     void publish(Object... events) throws SQLException {

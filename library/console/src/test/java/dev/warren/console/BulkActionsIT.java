@@ -91,12 +91,20 @@ class BulkActionsIT {
         await().until(() -> depot.count("warren_sagas where status = 'PARKED'") == 1);
         assertThat(it.get("sagas/instance?saga=sale&key=A-1").get("steps").findValuesAsText("maySkip"))
                 .containsExactly("false", "true", "true");
+        assertThat(it.get("sagas/instance?saga=sale&key=A-1").get("mayCancel").asBoolean())
+                .isFalse();
+        assertThat(it.client()
+                        .post("/api/sagas/cancel?saga=sale&key=A-1&reason=why", "")
+                        .body())
+                .contains("has sent its pivot pay");
 
         it.post("sagas/skip?saga=sale&key=A-1&step=ship%5Bpen%5D&reason=by+post");
         await().until(() -> depot.count("warren_sagas where status = 'PARKED'") == 1);
         it.post("sagas/parked/skip?saga=sale&step=ship&reason=by+post");
 
         assertThat(depot.count("warren_sagas where status = 'COMPLETED'")).isOne();
+        assertThat(it.get("sagas/instance?saga=sale&key=A-1").get("steps").findValuesAsText("status"))
+                .containsExactly("COMPLETED", "SKIPPED", "SKIPPED");
     }
 
     @Test

@@ -130,14 +130,20 @@ class ConsolePageIT {
         check();
         click("dialog button:text('Close')");
         click("main button:text('Edit')");
-        page.fill("[name=body]", page.inputValue("[name=body]").replace(MARKUP, "wheat"));
+        String body = page.inputValue("[name=body]");
+        page.fill("[name=body]", "");
+        click("dialog button:text('Save')");
+        see("dialog :text('The edit was not saved')");
+        page.fill("[name=body]", body.replace(MARKUP, "wheat"));
         page.fill("[name=headers]", "note=" + MARKUP);
         click("dialog button:text('Save')");
         see("dd:has-text('injected')");
+        see("section:has(button:text('Revert')) pre:has-text('injected')");
+        check();
         bakery.stock.add("wheat");
         act("Redrive");
         see(".badge:text('Handled')");
-        see("pre:has-text('9223372036854775807')");
+        see("pre:has-text('wheat'):has-text('9223372036854775807')");
         see("li:has-text('Edited by baker')");
         check();
 
@@ -150,7 +156,7 @@ class ConsolePageIT {
         act("Discard");
         see(".badge:text('Discarded')");
         act("Restore");
-        see("li:has-text('Restored after it was discarded')");
+        see("li:has-text('Restored by baker')");
         act("Discard");
         see(".badge:text('Discarded')");
         click("a:has-text('Same cause')");
@@ -165,8 +171,33 @@ class ConsolePageIT {
         see("dialog strong:text('2 of 2 handled')");
         open("dead-letters");
         click("a:has-text('no chalk')");
-        act("Discard");
+        see("h1:text('one cause')");
+        page.navigate(page.url() + "&cursor=" + new UUID(0, 0));
+        see(":text('This page is now empty')");
+        click("a:text('First page')");
+        bakery.warren.pause("oven");
+        act("Redrive all");
+        see("dialog p:has-text('handler oven is paused')");
+        page.context().setOffline(true);
+        see("dialog :text('Out of date')");
+        page.context().setOffline(false);
+        click("dialog button:text-is('Stop')");
+        see("dialog p:has-text('stopped by baker')");
+        click("dialog button:text('Close')");
+        act("Redrive all");
+        see("dialog p:has-text('running')");
+        page.reload();
+        see("main button:text('Stop redrive')");
+        check();
+        act("Stop redrive");
+        see("main:not(:has(button:text('Stop redrive')))");
+        bakery.warren.resume("oven");
+        see("tbody tr >> nth=1");
+        page.locator("main button:text-is('Discard')").dblclick();
+        confirm();
         see("dialog :text('Discarded 2 messages')");
+        assertThat(page.locator("dialog").count()).isOne();
+        bakery.texts("delete from warren_console_audit where action = 'STOPPED' returning id");
     }
 
     @Test
@@ -190,6 +221,14 @@ class ConsolePageIT {
         check();
         open("handlers");
         act("Resume");
+        see("tr:has-text('oven') .badge:text('Running')");
+        bakery.warren.pause("loaf.counted.v1");
+        bakery.publish(new LoafCounted(UUID.randomUUID(), true), new LoafCounted(UUID.randomUUID(), true));
+        await().until(() -> bakery.texts("select id from outbox where position('warren-postponed' in properties) > 0")
+                        .size()
+                == 2);
+        see("tr:has-text('loaf.counted') td[data-label='In queue']:text-is('2')");
+        bakery.warren.resume("loaf.counted.v1");
 
         open("sagas");
         see(".node:has-text('bake') .badge:text('1')");
@@ -202,9 +241,18 @@ class ConsolePageIT {
         act("Cancel instance");
         see(".title .badge:text('Parked')");
         check();
+        bakery.startCake("");
         open("sagas");
-        click("tbody a:text('pay')");
+        see("ol[aria-label^=Steps] .node:has-text('1 parked')");
+        see(".node:has-text('undo pay'):has-text('1 parked')");
+        click("tbody a:text-is('pay')");
+        see("td:has-text('no price')");
+        act("Cancel all");
+        see("dialog strong:text('Applied to 1 of 1 instance')");
+        open("sagas");
+        click("tbody a:text-is('undo pay')");
         see("td:has-text('the till refuses')");
+        assertThat(page.locator("main button").allTextContents()).containsExactly("Mark all compensated", "Retry all");
         click("main button:text('Retry all')");
         see("dialog li:has-text('1 ×'):has-text('the till refuses')");
         check();
@@ -223,6 +271,9 @@ class ConsolePageIT {
         check();
         act("Cancel event");
         see(":text('Nothing is waiting')");
+        bakery.remindTomorrow();
+        act("Send now");
+        see(":text('Nothing is waiting')");
         click("a:text('Recurring')");
         see("td:text('daily-reminder')");
         check();
@@ -234,7 +285,7 @@ class ConsolePageIT {
         assertThat(
                         bakery.texts(
                                 "select action || ' ' || actor from warren_console_audit where action <> 'FORECAST' order by at"))
-                .containsExactly("PAUSED baker", "RESUMED baker", "CANCELLED baker", "SKIPPED baker");
+                .containsExactly("PAUSED baker", "RESUMED baker", "CANCELLED baker", "SENT_EARLY baker", "SKIPPED baker");
     }
 
     @Test

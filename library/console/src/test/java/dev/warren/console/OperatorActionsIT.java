@@ -54,6 +54,24 @@ class OperatorActionsIT {
         assertThat(depot.count("warren_console_audit where action = 'RETRIED'")).isOne();
     }
 
+    @Test
+    void a_delayed_event_is_sent_now_with_the_current_time_and_is_audited_with_its_subject() throws Exception {
+        Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
+        UUID delayed = it.warren()
+                .transact(transaction -> it.warren().publishAt(tomorrow, transaction, new Placed("D-1", "no tape")));
+
+        it.post("scheduled/%s/send".formatted(delayed));
+
+        String letter = "dead-letters/"
+                + await().until(() -> it.get("dead-letters?reason=tape").at("/items/0/id"), JsonNode::isTextual)
+                        .asText();
+        assertThat(Instant.parse(it.get(letter).at("/headers/cloudEvents:time").asText()))
+                .isBefore(tomorrow.minus(Duration.ofHours(1)));
+        assertThat(depot.count("warren_console_audit where action = 'SENT_EARLY' and target ~ 'about D-1'"))
+                .isOne();
+        depot.execute("delete from dead_letters");
+    }
+
     private static String awaitRetryAfterAttempt(int attempt) {
         return await().until(
                         () -> it.get("search?q=A-1").at("/waiting/0"),
@@ -74,7 +92,8 @@ class OperatorActionsIT {
         JsonNode restored = it.post(letter + "/restore");
 
         assertThat(restored.get("status").asText()).isEqualTo("PARKED");
-        assertThat(restored.at("/auditLog/1/note").asText()).startsWith("Restored");
+        assertThat(restored.at("/auditLog/1/action").asText()).isEqualTo("RESTORED");
+        assertThat(it.client().get("/api/activity?limit=1").body()).contains("RESTORED", "about B-1");
         assertThat(it.getIndexed("dead-letters/groups").at("/items/0/count").asInt())
                 .isOne();
         assertThat(it.client().post("/api/" + letter + "/restore", "").body()).contains("is PARKED, not DISCARDED");

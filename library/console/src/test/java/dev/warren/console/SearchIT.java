@@ -106,7 +106,7 @@ class SearchIT {
         sendPlain("import", "{\"order\": \"B-1\", \"quantity\": 1}");
         depot.awaitParked(2);
 
-        edit(it, "A-1", "{\"order\": \"A-1\", \"failure\": [");
+        edit(it, "A-1", "{\"order\": \"A-1\", \"failure\": []}");
         edit(it, "B-1", "{\"order\": \"B-2\", \"quantity\": 1}");
 
         assertThat(it.get("dead-letters").findValuesAsText("subject")).containsExactlyInAnyOrder("A-1", "B-2");

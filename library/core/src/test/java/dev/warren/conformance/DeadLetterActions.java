@@ -169,19 +169,26 @@ final class DeadLetterActions {
                 .filter(it -> it.actions().has(REDRIVE)
                         || (it.staysParked() && !it.actions().has(BULK_REDRIVE)))
                 .toList();
-        if (single.stream().anyMatch(DeadLetterCase::staysParked)) {
+        if (single.stream().anyMatch(it -> it.staysParked() && !it.isSkipped())) {
             operator.whilePaused(() -> redriveEach(single));
+        } else {
+            redriveEach(single);
         }
         for (DeadLetterCase it : with(BULK_REDRIVE)) {
             UUID id = service().redrive(filter(it), false, Operator.NAME).id();
             operator.await("the redrive ends", () -> service().findRedrive(id).status() != Redrive.Status.RUNNING);
-            assertThat(service().findRedrive(id)).returns(Redrive.Status.DONE, Redrive::status);
+            assertThat(service().findRedrive(id).status())
+                    .isEqualTo(it.isSkipped() ? Redrive.Status.STOPPED : Redrive.Status.DONE);
         }
         for (DeadLetterCase it : cases) {
             Parcel first = features.has(EDIT) ? it.first().withNote("edited") : it.first();
             expectations.none(first);
-            // A skip records the event as handled.
-            boolean isHandled = it.staysParked() && !it.actions().has(SKIP_AWAITED);
+            if (it.isSkipped()) {
+                for (DeadLetter letter : letters.get(it)) {
+                    service().discard(letter.id(), "skipped", Operator.NAME);
+                }
+            }
+            boolean isHandled = it.staysParked() && !it.isSkipped();
             expectations.handled(isHandled ? List.of(first, it.second()) : List.of(it.second()));
         }
         expectations.check("after the redrives");
@@ -190,7 +197,7 @@ final class DeadLetterActions {
     private void redriveEach(List<DeadLetterCase> redriven) throws SQLException {
         for (DeadLetterCase it : redriven) {
             for (DeadLetter letter : letters.get(it)) {
-                if (it.staysParked()) {
+                if (it.staysParked() && !it.isSkipped()) {
                     service().redrive(letter.id(), false, Operator.NAME);
                 } else {
                     assertThatThrownBy(() -> service().redrive(letter.id(), false, Operator.NAME))

@@ -55,4 +55,9 @@ record DeadLetterCase(Parcel first, Parcel second, FeatureSet actions) {
     boolean staysParked() {
         return !actions.hasAny(DISCARD, ERASURE);
     }
+
+    /** A skip records the event in the inbox, so its dead letter cannot be redriven. */
+    boolean isSkipped() {
+        return staysParked() && actions.has(SKIP_AWAITED);
+    }
 }

@@ -191,9 +191,9 @@ class DeadLettersHttpIT {
     void what_is_no_text_is_shown_and_mended_in_base64() {
         JsonNode letter = parked(new byte[] {(byte) 0xff, 0});
         assertThat(service.get(path(letter)).json().get("bodyBase64").asText()).isEqualTo("/wA=");
-        String base64 = Base64.getEncoder().encodeToString(new byte[] {1});
+        String base64 = Base64.getEncoder().encodeToString(new byte[] {'{', '}'});
         var edited = service.put(path(letter), "{\"version\":1,\"bodyBase64\":\"%s\"}".formatted(base64));
-        assertThat(edited.json().get("body").asText()).isEqualTo("\u0001");
+        assertThat(edited.json().get("body").asText()).isEqualTo("{}");
         var discarded = service.delete(path(letter) + "?reason=noise").json();
         assertThat(discarded.get("status").asText()).isEqualTo("DISCARDED");
     }
@@ -232,6 +232,7 @@ class DeadLettersHttpIT {
                 "{}",
                 "{'version':1,'bodyBase64':'?'}",
                 "{'version':1,'body':'a','bodyBase64':'YQ=='}",
+                "{'version':1,'body':'{'}",
                 "{'version':1,'type':'a b'}",
                 "{'version':1,'headers':{'':'x'}}")) {
             assertThat(service.put(path(letter), edit.replace('\'', '"')).status())

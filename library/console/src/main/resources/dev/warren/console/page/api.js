@@ -54,6 +54,7 @@ export function consoleSource(get, post) {
       forecast: (id, force) => post(`${one(id)}/forecast`, {force}),
       redrive: (id, force) => post(`${one(id)}/redrive`, {force}),
       edit: (id, changes) => post(`${one(id)}/edit`, changes),
+      revert: (id) => post(`${one(id)}/revert`),
       discard: (id, reason) => post(`${one(id)}/discard`, {reason}),
       restore: (id) => post(`${one(id)}/restore`),
       forecastGroup: (group, force) => post("dead-letters/forecast", {group, force}),
@@ -61,6 +62,7 @@ export function consoleSource(get, post) {
       redriveGroup: (group, force, selection) => post("dead-letters/redrive", {group, force, selection}),
       discardGroup: (group, reason, selection) => post("dead-letters/discard", {group, reason, selection}),
       progress: (id) => get(`dead-letters/redrives/${id}`),
+      stopRedrive: (id) => post(`dead-letters/redrives/${id}/stop`),
     },
     sagas: {
       list: () => get("sagas"),
@@ -71,7 +73,7 @@ export function consoleSource(get, post) {
       cancel: (saga, key, reason) => post("sagas/cancel", {saga, key, reason}),
       skip: (saga, key, step, reason) => post("sagas/skip", {saga, key, step, reason}),
       markCompensated: (saga, key, step, reason) => post("sagas/mark-compensated", {saga, key, step, reason}),
-      selection: (saga, step) => get("sagas/parked/selection", {saga, step}),
+      selection: (group) => get("sagas/parked/selection", group),
       repairGroup: (action, parameters) => post(`sagas/parked/${action}`, parameters),
     },
     gap: {
@@ -87,6 +89,7 @@ export function consoleSource(get, post) {
       scheduled: (kind, cursor) => get("scheduled", {kind, cursor}),
       find: (id, isHeld) => get(`${isHeld ? "held" : "scheduled"}/${encodeURIComponent(id)}`),
       cancel: (id) => post(`scheduled/${id}/cancel`),
+      send: (id) => post(`scheduled/${id}/send`),
       retry: (id) => post(`scheduled/${id}/retry`),
       held: (cursor) => get("held", {cursor}),
       skip: (id) => post(`held/${id}/skip`),

@@ -3,9 +3,9 @@ import {ask, askAbout, checkbox, field, reasonField, textArea} from "./dialog.js
 import {h} from "./dom.js";
 import {brief, indented, number, plural} from "./format.js";
 import {button, forecastWarning, notice} from "./parts.js";
+import {follow} from "./redrive.js";
 
 const MOST_FORECAST = 1000;
-const PROGRESS_MILLIS = 500;
 
 const force = () => checkbox("Include messages older than the inbox's retention period, which may be handled twice", "force");
 
@@ -42,6 +42,13 @@ export const restoreButton = (source, letter) => button("Restore", () => ask({
   perform: () => source.restore(letter.id),
 }));
 
+export const revertButton = (source, letter) => button("Revert", () => ask({
+  title: "Revert to the original message?",
+  text: "All edits are undone. The message stays parked.",
+  confirm: "Revert",
+  perform: () => source.revert(letter.id),
+}));
+
 export const groupActions = (source, group) => [
   button("Discard", () => askAbout(source.selection(group), ({count, token}) => ({
     title: `Discard ${plural(count, "message")}?`,
@@ -62,7 +69,7 @@ export const groupActions = (source, group) => [
   }))),
   button("Redrive all", () => askAbout(source.selection(group), ({count, token}) => ({
     title: `Redrive ${plural(count, "message")}?`,
-    text: "One is sent first, then ten, then the rest. The redrive continues if you close this dialog.",
+    text: "One is sent first, then ten, then the rest. Until you stop it, the redrive continues, also if you leave this page.",
     fields: force(),
     confirm: "Redrive all",
     perform: async (form, dialog) => follow(source, await source.redriveGroup(group, "force" in form, token), dialog),
@@ -75,18 +82,6 @@ const forecast = ({matching, handled, failing, skipped}) => notice(handled === m
     Object.entries(failing).map(([reason, count]) => h("li", null, `${number(count)} would fail again: ${brief(reason)}`)),
     skipped > 0 && h("li", null, `${number(skipped)} not tried, because the handler is non-transactional or the event was never published`)));
 
-async function follow(source, started, {progress, isOpen}) {
-  let redrive = started;
-  const handled = () => `${number(redrive.handled)} of ${number(redrive.matching)} handled`;
-  while (redrive.status === "RUNNING" && isOpen()) {
-    progress(h("label", null, handled(), h("progress", {max: redrive.matching, value: redrive.handled})));
-    await new Promise((resolve) => setTimeout(resolve, PROGRESS_MILLIS));
-    redrive = await source.progress(redrive.id);
-  }
-  const done = redrive.status === "DONE";
-  return notice(done ? "good" : "warn", h("strong", null, handled()), !done && h("p", null, redrive.outcome));
-}
-
 function edit(source, letter) {
   const isShownWhole = letter.body != null && !letter.truncated;
   // A text area reports line breaks as \n, whatever the body had.
@@ -98,7 +93,7 @@ function edit(source, letter) {
   const changed = (form, name) => (form[name] === before[name] ? undefined : form[name]);
   ask({
     title: "Edit the message",
-    text: "The message stays parked until you redrive it.",
+    text: "The message stays parked until you redrive it. The original is kept.",
     wide: true,
     fields: [
       field("Type", "type", {value: before.type}),

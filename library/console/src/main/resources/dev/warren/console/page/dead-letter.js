@@ -1,7 +1,7 @@
 // One dead letter with its stack trace, message and history.
-import {letterActions, restoreButton} from "./dead-letter-actions.js";
+import {letterActions, restoreButton, revertButton} from "./dead-letter-actions.js";
 import {h} from "./dom.js";
-import {brief, doneBy, number, words} from "./format.js";
+import {brief, doneBy, indented, number, words} from "./format.js";
 import {messageCards} from "./message.js";
 import {badge, card, code, facts, heading, mono, notice, time, timeline} from "./parts.js";
 
@@ -24,7 +24,11 @@ export const deadLetterView = (source, {parameters, href, link, mayChange, corre
     h("div", {class: "columns"},
       h("div", {class: "stack"},
         letter.stackTrace && card("Stack trace", code("Stack trace", frames(letter.stackTrace))),
-        messageCards(letter)),
+        messageCards(letter),
+        letter.original && card("Original message", [
+          code("Original body", letter.original.body == null ? letter.original.bodyBase64 : indented(letter.original.body)),
+          facts([["Type", letter.original.type], ["Message id", mono(letter.original.messageId)]]),
+        ], mayChange && letter.status === "PARKED" && revertButton(source, letter))),
       h("div", {class: "stack"},
         card("Details", facts([
           ["Subject", letter.subject && h("a", {href: link("search", {q: letter.subject})}, letter.subject)],

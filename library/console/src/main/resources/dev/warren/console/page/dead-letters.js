@@ -4,7 +4,8 @@ import {groupActions} from "./dead-letter-actions.js";
 import {deadLetterView, statusBadge} from "./dead-letter.js";
 import {h} from "./dom.js";
 import {brief, number} from "./format.js";
-import {badge, card, detail, empty, heading, mono, notice, pager, table, tabs, time} from "./parts.js";
+import {badge, card, detail, empty, heading, mono, notice, pager, pastEnd, table, tabs, time} from "./parts.js";
+import {unfinishedRedrives} from "./redrive.js";
 
 const STATUSES = {PARKED: "Parked", REDRIVEN: "Redriven", HANDLED: "Handled", DISCARDED: "Discarded"};
 
@@ -36,8 +37,9 @@ const groupsView = (source, context) => ({
   load: () => source.groups(context.parameters.cursor),
   render: (page) => [
     top(context, page),
+    unfinishedRedrives(source, page, context.mayChange),
     context.parkedElsewhere?.() || (page.items.length === 0
-      && card(null, none(page, empty("No parked dead letters", "A message appears here when its retries are used up.")))),
+      && card(null, pastEnd(context.parameters) || none(page, empty("No parked dead letters", "A message appears here when its retries are used up.")))),
     page.items.length > 0 && card(null, table([
       {title: "Cause", cell: (it) => [h("a", {class: "cause", href: context.href({group: it.key})}, brief(it.reason)), detail(it.type ?? "no type")]},
       {title: "Handler", kind: "name", cell: (it) => it.handler},
@@ -60,8 +62,9 @@ const groupView = (source, {parameters, href, mayChange}) => ({
         actions: newest && mayChange && groupActions(source, parameters.group),
       }),
       page.warnings?.map((warning) => notice("warn", warning)),
+      unfinishedRedrives(source, page, mayChange),
       card(null, newest ? letterTable(page.items, href, parameters.group)
-        : empty("None left", "No dead letter with this cause is parked.")),
+        : pastEnd(parameters) || empty("None left", "No dead letter with this cause is parked.")),
       pager(page, parameters, href),
     ];
   },
@@ -73,7 +76,7 @@ const statusView = (source, context) => ({
   render: (page) => [
     top(context, page),
     card(null, page.items.length ? letterTable(page.items, context.href)
-      : none(page, empty("Nothing here", "No dead letter has this status.", "letter"))),
+      : pastEnd(context.parameters) || none(page, empty("Nothing here", "No dead letter has this status.", "letter"))),
     pager(page, context.parameters, context.href),
   ],
 });

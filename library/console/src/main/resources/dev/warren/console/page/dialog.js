@@ -5,11 +5,14 @@ import {button, notice} from "./parts.js";
 /**
  * Asks for confirmation and then performs an action. A refusal is shown in the dialog, which stays open.
  * `perform` receives the form's values. If it returns content, the dialog shows it as the result.
+ * Closing the dialog does not cancel an action that has begun, so `perform` passes a way to stop it to `stopWith`.
  */
 export function ask({title, text, fields, confirm, dismiss = "Cancel", danger, wide, perform}) {
   const outcome = h("div", {role: "status"});
   const submit = h("button", {class: danger ? "danger solid" : "primary"}, confirm);
-  const cancel = button(dismiss, () => dialog.close());
+  const close = () => dialog.close();
+  const cancel = button(dismiss, close);
+  const offer = (textContent, onclick = close) => Object.assign(cancel, {textContent, onclick});
   const inputs = h("div", {class: "fields"}, text && h("p", {class: "muted"}, text), fields);
   const form = h("form", {onsubmit}, h("h2", {id: "dialog-title"}, title), inputs, outcome,
     h("div", {class: "actions"}, cancel, submit));
@@ -20,16 +23,18 @@ export function ask({title, text, fields, confirm, dismiss = "Cancel", danger, w
     submit.disabled = true;
     const progress = (content) => patch(outcome, content);
     progress(h("p", {class: "muted"}, "Working…"));
+    offer("Hide");
+    const stopWith = (stop) => offer("Stop", stop);
     try {
-      const result = await perform(Object.fromEntries(new FormData(form)), {progress, isOpen: () => dialog.open});
+      const result = await perform(Object.fromEntries(new FormData(form)), {progress, stopWith, isOpen: () => dialog.open});
       if (!(result instanceof Node)) return dialog.close();
       progress(result);
       inputs.remove();
       submit.remove();
-      cancel.textContent = "Close";
-      cancel.focus();
+      offer("Close").focus();
     } catch (error) {
       progress(notice("bad", error.message));
+      offer(dismiss);
     } finally {
       submit.disabled = false;
       refresh();
@@ -38,9 +43,14 @@ export function ask({title, text, fields, confirm, dismiss = "Cancel", danger, w
 }
 
 /** Counts what a bulk action will affect, and then asks. `question` receives the selection {count, token}. */
-export const askAbout = (counting, question) => counting.then(
-  (selection) => (selection.count > 0 ? ask(question(selection)) : inform("Nothing is left", h("p", null, "The action has nothing to apply to."))),
-  (error) => inform("The items cannot be counted", notice("bad", error.message)));
+export async function askAbout(counting, question) {
+  const {selection, error} = await counting.then((it) => ({selection: it}), (it) => ({error: it}));
+  // A double click counts twice.
+  if (document.querySelector("dialog[open]")) return;
+  if (error) inform("The items cannot be counted", notice("bad", error.message));
+  else if (selection.count > 0) ask(question(selection));
+  else inform("Nothing is left", h("p", null, "The action has nothing to apply to."));
+}
 
 /** Shows content in a dialog that only has to be closed. */
 export function inform(title, content, wide) {

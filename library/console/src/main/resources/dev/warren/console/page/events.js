@@ -1,7 +1,7 @@
 // The lists of the messages in the outbox, and of held events.
 import {h} from "./dom.js";
 import {absolute} from "./format.js";
-import {card, empty, heading, mono, pager, table, tabs, time} from "./parts.js";
+import {card, empty, heading, mono, pager, pastEnd, table, tabs, time} from "./parts.js";
 import {BUTTONS, KINDS, messageLink, skipButton, waitingMessageView} from "./waiting-message.js";
 
 export function eventsView(source, context) {
@@ -30,7 +30,7 @@ export function eventsView(source, context) {
     render: (page) => [
       heading("Waiting events", {about: "Events that wait for their time, for an earlier event or for the broker."}),
       tabs("Kind", Object.entries(KINDS).map(([name, {label}]) => ({label, href: href({kind: name}), current: name === kind}))),
-      card(null, page.items.length === 0 ? empty("Nothing is waiting", KINDS[kind].none, "clock")
+      card(null, page.items.length === 0 ? pastEnd(parameters) || empty("Nothing is waiting", KINDS[kind].none, "clock")
         : table([...first, ...(kind === "HELD" ? held : scheduled)], page.items, (it) => it.id)),
       pager(page, parameters, href),
     ],

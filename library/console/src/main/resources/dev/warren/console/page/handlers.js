@@ -7,14 +7,17 @@ import {recentRate} from "./rates.js";
 
 export function handlersView(source, {mayChange}) {
   function handlerTable(overview) {
-    const {handlers, health, queues, readings} = overview;
+    const {handlers, health, queues, readings, postponed} = overview;
     const pause = (handler) => {
       const it = pauseOf(overview, handler.name);
       return it ? pausedBy(it) : state(handler) === "paused" && detail("Paused in this instance only");
     };
     const state = (handler) => health.handlers[handler.name];
     const calls = ({name}) => recentRate(readings, (it) => it.handlers.find((other) => other.name === name)?.calls ?? 0);
-    const waiting = (handler) => waitingIn(queues.find((queue) => queue.name === handler.queue));
+    const waiting = ({queue, types}) => {
+      const queued = waitingIn(queues.find((it) => it.name === queue));
+      return queued == null ? null : types.reduce((sum, type) => sum + (postponed[queue]?.[type] ?? 0), queued);
+    };
     const known = (value, format) => (value == null ? "–" : format(value));
     return table([
       {title: "Handler", cell: (it) => [h("strong", null, it.name), detail(describe(it)), pause(it)]},

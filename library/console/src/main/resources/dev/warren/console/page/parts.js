@@ -65,6 +65,10 @@ export const pager = (page, parameters, href) =>
     page.nextCursor &&
       h("a", {class: "button", href: href({...parameters, cursor: page.nextCursor})}, "Next page", icon("next")));
 
+/** A later page can be empty while earlier ones are not. */
+export const pastEnd = ({cursor}) =>
+  Boolean(cursor) && empty("This page is now empty", "Go to the first page to see what is left.", "clock");
+
 /** An entry is {at, title, text, tone}. It can have an `aside` instead of the time. */
 export const timeline = (entries) =>
   h("ol", {class: "timeline"}, entries.map(({at, aside, title, text, tone}) =>

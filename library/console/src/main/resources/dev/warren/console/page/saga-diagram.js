@@ -9,8 +9,8 @@ export const MOST_COUNTED = 10_000;
 export const counted = (count) => number(count) + (count >= MOST_COUNTED ? "+" : "");
 
 export function sagaDiagram({name, stages, waiting}) {
-  const count = (step, status) => waiting
-    .filter((group) => group.status === status && group.step.split("+").includes(step.name))
+  const count = (step, status, compensating = null) => waiting
+    .filter((group) => group.status === status && group.compensating === compensating && group.step.split("+").includes(step.name))
     .reduce((sum, group) => sum + group.count, 0);
   const node = (title, text, active, tone, parked = 0) => h("div", {class: `node ${parked ? "bad" : active ? tone : ""}`},
     h("div", null, h("strong", null, title), badge(counted(active + parked), parked ? "bad" : active ? tone : "")),
@@ -21,7 +21,7 @@ export function sagaDiagram({name, stages, waiting}) {
   const compensated = stages.flat().filter((step) => step.compensation).reverse();
   return h("div", {class: "diagram"},
     lane("Steps", stages.map((stage) => stage.map((step) =>
-      node(step.name, step.action ?? "wait for an event", count(step, "RUNNING"), "info", step.compensation ? 0 : count(step, "PARKED")))), badge("Completed", "good")),
+      node(step.name, step.action ?? "wait for an event", count(step, "RUNNING"), "info", count(step, "PARKED", false)))), badge("Completed", "good")),
     lane("After a failure", compensated.map((step) =>
-      node(`undo ${step.name}`, step.compensation, count(step, "COMPENSATING"), "warn", count(step, "PARKED"))), badge("Compensated")));
+      node(`undo ${step.name}`, step.compensation, count(step, "COMPENSATING"), "warn", count(step, "PARKED", true))), badge("Compensated")));
 }

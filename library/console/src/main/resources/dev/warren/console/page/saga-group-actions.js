@@ -11,15 +11,24 @@ const ACTIONS = {
   retry: {label: "Retry all", verb: "Retry", kind: "primary", text: "The step, its compensation or the function that threw runs again now."},
 };
 
-export const parkedActions = (source, saga, step) => Object.entries(ACTIONS).map(([action, {label, verb, kind, text}]) =>
-  button(label, () => askAbout(source.selection(saga, step), ({count, token, causes}) => ({
+const APPLIES = {
+  cancel: (it) => it.mayCancel,
+  "mark-compensated": (it) => it.steps.some((step) => step.mayMarkCompensated),
+  skip: (it) => it.steps.some((step) => step.maySkip),
+  retry: (it) => it.steps.some((step) => step.mayRetry),
+};
+
+/** Offers the actions that can work for one of the listed instances. The group is {saga, step, compensating}. */
+export const parkedActions = (source, group, instances) => Object.entries(ACTIONS)
+  .filter(([action]) => instances.some((it) => it.actions && APPLIES[action](it.actions)))
+  .map(([action, {label, verb, kind, text}]) => button(label, () => askAbout(source.selection(group), ({count, token, causes}) => ({
     title: `${verb} ${plural(count, "instance")}?`,
     text,
     fields: [whyParked(count, Object.entries(causes)), action !== "retry" && reasonField()],
     confirm: label,
     dismiss: "Back",
     danger: kind === "danger",
-    perform: async ({reason}) => result(await source.repairGroup(action, {saga, step, reason, selection: token})),
+    perform: async ({reason}) => result(await source.repairGroup(action, {...group, reason, selection: token})),
   })), kind));
 
 const MOST_CAUSES = 5;

@@ -48,11 +48,11 @@ export function instanceView(source, {parameters: {saga, key}, href, mayChange})
   });
 
   const steps = (instance) => table([
-    {title: "Step", cell: (it) => [h("strong", null, it.name), it.problem && detail(brief(it.problem))]},
+    {title: "Step", cell: (it) => [h("strong", null, it.name), it.problem && detail(brief(it.problem.split("\n")[0]))]},
     {title: "Status", kind: "short", cell: (it) => sagaBadge(it.status)},
     {title: "Attempts", kind: "number", cell: (it) => number(it.attempts)},
     mayChange && {title: "Actions", kind: "buttons", cell: (it) => [
-      ACTIVE.has(it.status) && button("Retry", () => retry(it.name)),
+      it.mayRetry && button("Retry", () => retry(it.name)),
       it.maySkip && button("Skip", () => skip(it.name)),
       it.mayMarkCompensated && button("Mark compensated", () => markCompensated(it.name)),
     ]},
@@ -65,9 +65,10 @@ export function instanceView(source, {parameters: {saga, key}, href, mayChange})
       heading(`${saga} ${key}`, {
         back: {label: "Sagas", href: href({})},
         status: sagaBadge(instance.status),
-        actions: mayChange && ACTIVE.has(instance.status) && !instance.reason && instance.steps.length > 0 && button("Cancel instance", cancel, "danger"),
+        actions: mayChange && instance.mayCancel && button("Cancel instance", cancel, "danger"),
       }),
       instance.reason && notice("warn", instance.reason),
+      instance.pivot && ACTIVE.has(instance.status) && notice("info", `The pivot ${instance.pivot} was sent, so this instance cannot be cancelled.`),
       h("div", {class: "columns"},
         h("div", {class: "stack"},
           instance.steps.length > 0 && card("Steps", steps(instance)),

@@ -25,6 +25,13 @@ const cancelButton = (source, {id, type, subject}, due, done = () => {}) => butt
   perform: () => source.cancel(id).then(done),
 }));
 
+const sendButton = (source, {id, type, subject}, due, done = () => {}) => button("Send now", () => ask({
+  title: "Send this event now?",
+  text: `${type}${subject ? ` about ${subject}` : ""} is due at ${absolute(due)}. It is published now instead.`,
+  confirm: "Send now",
+  perform: () => source.send(id).then(done),
+}));
+
 const retryButton = (source, {id, type, subject}, due, done = () => {}) => button("Retry now", () => ask({
   title: "Start this retry now?",
   text: `${type ?? "The message"}${subject ? ` about ${subject}` : ""} is due at ${absolute(due)}. If it fails again, that counts as an attempt.`,
@@ -32,12 +39,12 @@ const retryButton = (source, {id, type, subject}, due, done = () => {}) => butto
   perform: () => source.retry(id).then(done),
 }));
 
-/** The button for each kind of message in the outbox that has one. */
-export const BUTTONS = {DELAYED: cancelButton, RETRY: retryButton};
+/** The buttons for each kind of message in the outbox that has some. */
+export const BUTTONS = {DELAYED: (...message) => [cancelButton(...message), sendButton(...message)], RETRY: retryButton};
 
 export const skipButton = (source, {waitsFor, subject}) => button("Skip event", () => ask({
   title: `Stop waiting for the previous event${subject ? ` about ${subject}` : ""}?`,
-  text: "The events behind it are released. If it arrives later, it is skipped as a duplicate.",
+  text: "The events behind it are released. It is not handled if it arrives later, and if it is a dead letter, a redrive is refused.",
   confirm: "Skip event",
   danger: true,
   perform: () => source.skip(waitsFor),

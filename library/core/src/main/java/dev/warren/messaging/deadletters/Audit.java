@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,8 +30,21 @@ public final class Audit {
         EDITED,
         DISCARDED,
         /** The dead letter was deleted because the personal data of its subject was erased. */
-        ERASED
+        ERASED,
+        RESTORED
     }
+
+    /** A restore is stored as an edit with this note, because an earlier release cannot read a new action. */
+    static final String RESTORE_NOTE = "Restored after it was discarded";
+
+    /**
+     * The SQL expression for the {@link Action} of a row.
+     *
+     * @hidden
+     */
+    @ApiStatus.Internal
+    public static final String ACTION_SQL =
+            "case when action = 'EDITED' and note = '" + RESTORE_NOTE + "' then 'RESTORED' else action end";
 
     /**
      * One action in the audit log.
@@ -72,7 +86,8 @@ public final class Audit {
     static List<Entry> of(DataSource database, UUID letter) throws SQLException {
         return Sql.select(
                 database,
-                "select action, by_whom, note, at from /*warren.*/dead_letter_audit where dead_letter_id = ? order by id",
+                "select %s as action, by_whom, note, at from /*warren.*/dead_letter_audit where dead_letter_id = ? order by id"
+                        .formatted(ACTION_SQL),
                 row -> new Entry(
                         row.constant(Action.class, "action"), row.text("by_whom"), row.text("note"), row.time("at")),
                 letter);

@@ -60,38 +60,21 @@ final class DeadLetterActions {
             throw DeadLetterStore.unknown(id);
         }
         var sent = new ArrayList<Message>();
-        boolean failsAgain = isUnreadableDuplicate(id);
         DeadLetter redriven = act(id, Action.REDRIVEN, actor, force ? "forced" : null, (letter, transaction) -> {
-            requireWhole(letter);
+            Optional<Refusal> refusal = refusal(transaction, letter, force);
+            if (refusal.isPresent()) {
+                throw refusal.get().about(letter);
+            }
             boolean isUnpublished = unpublished.includes(letter);
             if (isUnpublished) {
                 rows.labelUnpublished(transaction, letter);
-            } else if (!force) {
-                requireRemembered(letter);
             }
-            if (isUnpublished || !failsAgain) {
-                rows.set(transaction, id, Status.REDRIVEN);
-                sent.add(isUnpublished ? UnpublishedEvents.toEvent(letter) : redriven(letter));
-                outbox.insert(transaction, sent, store.now());
-            }
+            rows.set(transaction, id, Status.REDRIVEN);
+            sent.add(isUnpublished ? UnpublishedEvents.toEvent(letter) : redriven(letter));
+            outbox.insert(transaction, sent, store.now());
         });
         relay.accept(sent);
         return redriven;
-    }
-
-    /**
-     * A redriven dead letter counts as handled once its id is in the inbox. If the id is there already, a message that fails
-     * before the inbox is checked would appear handled until it is parked again. The trial calls no handler for a duplicate.
-     */
-    private boolean isUnreadableDuplicate(UUID id) throws SQLException {
-        List<DeadLetter> duplicate = Sql.transact(database, transaction -> rows.findDuplicate(transaction, id));
-        try {
-            return !duplicate.isEmpty()
-                    && !Forecast.outcome(trial.of(duplicate)).isEmpty();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new SQLException("The thread was interrupted before dead letter " + id + " was redriven", e);
-        }
     }
 
     DeadLetter edit(UUID id, Edit edit, String actor) throws SQLException {
@@ -103,14 +86,31 @@ final class DeadLetterActions {
                                         + "%s. Read it again and repeat the edit")
                                 .formatted(id, letter.version(), edit.version()));
             }
-            if (!rows.replace(transaction, letter, edit)) {
-                throw new RefusedException(
-                        Reason.ALIKE,
-                        ("Another dead letter already has the message id %s and the same body. Redrive or "
-                                        + "discard that one instead")
-                                .formatted(edit.messageId().orElse(letter.messageId())));
-            }
+            String messageId = edit.messageId().orElse(letter.messageId());
+            String type = edit.type().orElse(letter.type());
+            byte[] body = edit.body().orElse(letter.body());
+            requireUnique(rows.replace(transaction, letter, messageId, type, edit.of(letter), body), messageId);
         });
+    }
+
+    DeadLetter revert(UUID id, String actor) throws SQLException {
+        return act(id, Action.EDITED, actor, "Reverted to the original", (letter, transaction) -> {
+            DeadLetter it = rows.original(transaction, id, Integer.MAX_VALUE)
+                    .orElseThrow(() -> new RefusedException(
+                            Reason.INVALID_EDIT, "Dead letter %s has no original to revert to".formatted(id)));
+            requireUnique(
+                    rows.replace(transaction, letter, it.messageId(), it.type(), it.properties(), it.body()),
+                    it.messageId());
+        });
+    }
+
+    private static void requireUnique(boolean isUnique, String messageId) {
+        if (!isUnique) {
+            throw new RefusedException(
+                    Reason.ALIKE,
+                    "Another dead letter already has the message id %s and the same body. Redrive or discard that one instead"
+                            .formatted(messageId));
+        }
     }
 
     DeadLetter discard(UUID id, String reason, String actor) throws SQLException {
@@ -133,11 +133,10 @@ final class DeadLetterActions {
                                 .formatted(id, letter.status()));
             }
             rows.set(transaction, id, Status.PARKED);
-            // An instance of an earlier release could not read an audit log that has a new action.
             Audit.write(
                     transaction,
                     letter,
-                    new Audit.Entry(Action.EDITED, actor, "Restored after it was discarded", store.now()));
+                    new Audit.Entry(Action.EDITED, actor, Audit.RESTORE_NOTE, store.now()));
             return letter;
         });
         store.settle();
@@ -183,40 +182,25 @@ final class DeadLetterActions {
     }
 
     Forecast forecast(List<UUID> ids, boolean force) throws SQLException, InterruptedException {
-        return Forecast.of(ids, rows, database, trial, unpublished, letter -> {
-            if (MessageSize.wholeBody(letter.properties()).isPresent()) {
-                return Optional.of("the body is truncated and must be edited first");
-            }
-            return !force
-                            && !unpublished.includes(letter)
-                            && letter.firstFailedAt().isBefore(store.now().minus(settings.inboxKeeps()))
-                    ? Optional.of("older than the inbox's retention period, so a redrive requires force")
-                    : Optional.empty();
-        });
+        return Forecast.of(ids, rows, database, trial, unpublished, (it, letter) -> refusal(it, letter, force));
     }
 
-    private static void requireWhole(DeadLetter letter) {
-        MessageSize.wholeBody(letter.properties()).ifPresent(whole -> {
-            throw new RefusedException(
-                    Reason.INCOMPLETE,
-                    ("Dead letter %s cannot be redriven because it holds only the first %s of the message's "
-                                    + "%s bytes. Edit it to supply a complete body, or discard it and have the publisher send"
-                                    + " a smaller message")
-                            .formatted(letter.id(), letter.bodySize(), whole));
-        });
-    }
-
-    /** A copy of an old message may have been handled so long ago that its id is gone. */
-    private void requireRemembered(DeadLetter letter) {
-        var forgotten = store.now().minus(settings.inboxKeeps());
-        if (letter.firstFailedAt().isBefore(forgotten)) {
-            throw new RefusedException(
-                    Reason.OLDER_THAN_INBOX,
-                    ("Dead letter %s first failed at %s, but the inbox can only detect duplicates of "
-                                    + "messages handled since %s. Check that no copy of this message was already handled, "
-                                    + "then redrive it with force")
-                            .formatted(letter.id(), letter.firstFailedAt(), forgotten));
+    /** A redrive and its forecast share this rule. */
+    private Optional<Refusal> refusal(Connection connection, DeadLetter letter, boolean force) throws SQLException {
+        Optional<Long> whole = MessageSize.wholeBody(letter.properties());
+        if (whole.isPresent()) {
+            return Optional.of(Refusal.incomplete(letter.bodySize(), whole.get()));
         }
+        if (unpublished.includes(letter)) {
+            return Optional.empty();
+        }
+        if (rows.isDuplicate(connection, letter.id())) {
+            return Optional.of(Refusal.DUPLICATE_ID);
+        }
+        var forgotten = store.now().minus(settings.inboxKeeps());
+        return !force && letter.firstFailedAt().isBefore(forgotten)
+                ? Optional.of(Refusal.olderThanInbox(letter.firstFailedAt(), forgotten))
+                : Optional.empty();
     }
 
     private Message redriven(DeadLetter letter) {

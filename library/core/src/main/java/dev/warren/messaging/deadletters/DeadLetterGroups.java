@@ -126,9 +126,9 @@ public final class DeadLetterGroups {
         return letters.actions.forecast(ids, force);
     }
 
-    /** Like {@link DeadLetters#redrive(Filter, boolean, String)}, for a whole group. */
-    public Redrive redrive(long key, boolean force, String actor) throws SQLException {
-        return letters.redrives.start(oldest(key, Integer.MAX_VALUE), force, actor);
+    /** Throws the {@link RefusedException} that a bulk redrive would get while another is running. */
+    public void requireNoRedrive() throws SQLException {
+        letters.redrives.requireNoneRunning();
     }
 
     /** Like {@link DeadLetters#redrive(Filter, boolean, String)}, for these dead letters. */

@@ -53,6 +53,17 @@ final class DeadLetterRows {
                    substring(body, 1, %s) as shown, octet_length(body) as size
             from /*warren.*/dead_letters where\s""" + IS_OWN;
 
+    private static final String ORIGINAL = """
+            select id, original_message_id as message_id, original_type as type, reason, handler, attempts, first_failed_at,
+                   last_failed_at, status, version, original_properties as properties,
+                   substring(original_body, 1, ?) as shown, octet_length(original_body) as size
+            from /*warren.*/dead_letters where %s id = ? and original_body is not null""".formatted(IS_OWN);
+
+    private static final String KEEP_ORIGINAL = """
+            update /*warren.*/dead_letters
+            set original_message_id = message_id, original_type = type, original_properties = properties, original_body = body
+            where id = ? and original_body is null""";
+
     /** Their properties may have 128 KiB each. */
     private static final int ROWS_AT_ONCE = 16;
 
@@ -63,6 +74,13 @@ final class DeadLetterRows {
                     when starts_with(handler, ?) then %s
                     when dead_letters.message_id ~ '^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$'
                     then dead_letters.message_id::uuid end)""".formatted(Recipient.INBOX_ID_SQL);
+
+    /** Of two dead letters with one message id, only the first that is redriven would reach the handler. */
+    private static final String IS_DUPLICATE = """
+            select from /*warren.*/dead_letters where id = ? and (%s or (length(message_id) = 36 and exists (
+                select from /*warren.*/dead_letters as other
+                where other.message_id = dead_letters.message_id and other.handler = dead_letters.handler
+                  and other.status = 'REDRIVEN')))""".formatted(IS_IN_INBOX);
 
     /** What was sent back and is in the inbox was handled. So was an unpublished event that has left the outbox. */
     private static final String SETTLE = """
@@ -157,10 +175,15 @@ final class DeadLetterRows {
                 .findFirst();
     }
 
-    /** Returns a parked dead letter, with its whole body, if a message with its id has been handled. */
-    List<DeadLetter> findDuplicate(Connection connection, UUID id) throws SQLException {
-        String condition = "id = ? and status = 'PARKED' and " + IS_IN_INBOX;
-        return select(connection, Integer.MAX_VALUE, condition, DeadLetterRows::whole, id, hashedLabels());
+    /** Returns whether the inbox would drop a dead letter's message instead of passing it to the handler. */
+    boolean isDuplicate(Connection connection, UUID id) throws SQLException {
+        return !Sql.select(connection, IS_DUPLICATE, row -> true, id, hashedLabels())
+                .isEmpty();
+    }
+
+    Optional<DeadLetter> original(Connection connection, UUID id, int shown) throws SQLException {
+        return Sql.selectBytes(connection, ORIGINAL, 0, DeadLetterRows::whole, shown, participant.name(), id).stream()
+                .findFirst();
     }
 
     /** Returns how the labels begin whose inbox ids are derived from the message ids. */
@@ -246,10 +269,16 @@ final class DeadLetterRows {
                         Map.Entry::getKey, TreeMap::new, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
     }
 
-    /** @return false if another row is the same message */
-    boolean replace(Connection transaction, DeadLetter letter, Edit edit) throws SQLException {
-        String messageId = edit.messageId().orElse(letter.messageId());
-        byte[] body = edit.body().orElse(letter.body());
+    /** Keeps the first version of the message. Returns false if another row is the same message. */
+    boolean replace(
+            Connection transaction,
+            DeadLetter letter,
+            String messageId,
+            @Nullable String type,
+            BasicProperties properties,
+            byte[] body)
+            throws SQLException {
+        Sql.update(transaction, KEEP_ORIGINAL, letter.id());
         byte[] hash = hash(letter, body);
         int replaced = Sql.update(
                 transaction,
@@ -259,8 +288,8 @@ final class DeadLetterRows {
                 where id = ? and not exists (
                     select from /*warren.*/dead_letters other where other.message_id = ? and other.body_hash = ? and other.id <> ?)""",
                 messageId,
-                edit.type().orElse(letter.type()),
-                stored(letter, ForeignSubjects.identified(edit.of(letter), body), body),
+                type,
+                stored(letter, ForeignSubjects.identified(properties, body), body),
                 body,
                 hash,
                 letter.id(),

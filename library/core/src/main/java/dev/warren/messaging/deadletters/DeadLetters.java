@@ -7,7 +7,7 @@ import dev.warren.messaging.Participant;
 import dev.warren.messaging.Privacy;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.broker.MessageSize;
-import dev.warren.messaging.deadletters.Audit.Action;
+import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.events.Message;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
 import org.jetbrains.annotations.ApiStatus;
@@ -98,6 +99,16 @@ public final class DeadLetters implements AutoCloseable {
     }
 
     /**
+     * Lets a bulk redrive report that it waits for a paused handler. Called by Warren.
+     *
+     * @hidden
+     */
+    @ApiStatus.Internal
+    public void observePauses(Supplier<Set<String>> handlers) {
+        redrives.paused = handlers;
+    }
+
+    /**
      * Returns the number of parked dead letters, up to 10,000, without blocking. The count is refreshed about once per
      * second, or within 30 seconds while it is large, or while it is zero and this instance stores no dead letter.
      */
@@ -169,6 +180,14 @@ public final class DeadLetters implements AutoCloseable {
         return store.find(id);
     }
 
+    /**
+     * Like {@link #find}, with the message id, type, properties and body from before the first {@link #edit}. Returns
+     * empty if the dead letter was not edited.
+     */
+    public Optional<DeadLetter> original(UUID id) throws SQLException {
+        return Sql.transact(store.database, transaction -> store.rows.original(transaction, id, SHOWN));
+    }
+
     /** Returns the actions that were performed on a dead letter, oldest first. */
     public List<Audit.Entry> auditLog(UUID id) throws SQLException {
         return Audit.of(store.database, id);
@@ -182,8 +201,7 @@ public final class DeadLetters implements AutoCloseable {
 
     /**
      * Sends a parked message back to the handler or decider that failed. Returns when the message is in the outbox,
-     * without waiting for it to be handled. If it fails again, it is parked again without retries. An unreadable
-     * copy of a message that was already handled stays parked.
+     * without waiting for it to be handled. If it fails again, it is parked again without retries.
      *
      * <p>An event of this service that the broker refused is published to its original exchange and routing key
      * instead. It counts as handled when the broker confirms it.
@@ -191,8 +209,8 @@ public final class DeadLetters implements AutoCloseable {
      * @param force whether to redrive a message that is older than the inbox's retention period, in which case the
      *     inbox cannot detect that a duplicate was already handled
      * @param actor who performs the action, for the audit log
-     * @throws RefusedException if the dead letter does not exist, is not parked, has a truncated body, or is too old
-     *     and {@code force} is false
+     * @throws RefusedException if the dead letter does not exist, is not parked, has a truncated body, has a message id
+     *     that its handler has already handled or skipped, or is too old and {@code force} is false
      */
     public DeadLetter redrive(UUID id, boolean force, String actor) throws SQLException {
         return actions.redrive(id, force, actor);
@@ -200,13 +218,24 @@ public final class DeadLetters implements AutoCloseable {
 
     /**
      * Changes the body, id, type or headers of a parked message. The message stays parked until it is redriven.
+     * The {@linkplain #original original} is kept until retention or an erasure deletes the dead letter.
      *
      * @param actor who performs the action, for the audit log
      * @throws RefusedException if the dead letter does not exist, is not parked, no longer has the edit's version, or
-     *     would become identical to another dead letter
+     *     would become identical to another dead letter, or if the edit has an invalid value
      */
     public DeadLetter edit(UUID id, Edit edit, String actor) throws SQLException {
         return actions.edit(id, edit, actor);
+    }
+
+    /**
+     * Undoes all edits of a parked message.
+     *
+     * @param actor who performs the action, for the audit log
+     * @throws RefusedException if the dead letter does not exist, is not parked, or has no {@link #original}
+     */
+    public DeadLetter revert(UUID id, String actor) throws SQLException {
+        return actions.revert(id, actor);
     }
 
     /**
@@ -223,7 +252,7 @@ public final class DeadLetters implements AutoCloseable {
 
     /**
      * Parks a discarded message again, so that it can be edited or redriven. If it is an ordered event whose
-     * successor has not been handled yet, the successor waits for it again. The audit log records this as {@link Action#EDITED}, with a note.
+     * successor has not been handled yet, the successor waits for it again.
      *
      * @param actor who performs the action, for the audit log
      * @throws RefusedException if the dead letter does not exist or is not discarded
@@ -278,6 +307,22 @@ public final class DeadLetters implements AutoCloseable {
      */
     public Redrive findRedrive(UUID id) throws SQLException {
         return redrives.find(id);
+    }
+
+    /** Returns the latest bulk redrives, newest first. One whose instance has crashed is stopped after two minutes. */
+    public List<Redrive> redrives(int limit) throws SQLException {
+        return redrives.latest(limit);
+    }
+
+    /**
+     * Stops a bulk redrive in whichever instance it runs, after its current message. The messages that it has sent are
+     * still handled, and the others stay parked. Does nothing if the redrive has ended.
+     *
+     * @param actor who performs the action, for the redrive's outcome
+     * @throws RefusedException if there is no redrive with this id
+     */
+    public Redrive stopRedrive(UUID id, String actor) throws SQLException {
+        return redrives.stop(id, actor);
     }
 
     /**

@@ -2,13 +2,18 @@ package dev.warren.messaging.deadletters;
 
 import static org.apiguardian.api.API.Status.STABLE;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.encoding.Encodings;
+import dev.warren.messaging.ordering.Predecessors;
 import dev.warren.messaging.retry.FailedMessages;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -21,8 +26,8 @@ import org.apiguardian.api.API;
  * the type of an aliased CloudEvent empty, because they would overwrite the publisher's own.
  *
  * @param version the {@link DeadLetter#version()} that the changes are based on
- * @param body the complete new body
- * @param messageId the new value of the message id property and of the {@code cloudEvents:id} header
+ * @param body the complete new body, as JSON or in the encoding of the content type
+ * @param messageId a lower-case UUID, as the new value of the message id property and of the {@code cloudEvents:id} header
  * @param type the new value of the type property and of the {@code cloudEvents:type} header
  * @param contentType the new content type; if empty, and a JSON object replaces a CBOR or Protobuf body, it becomes
  *     JSON
@@ -42,7 +47,17 @@ public record Edit(
     private static final List<String> KEPT = List.of(
             MessageSize.WHOLE_BODY, FailedMessages.UNPUBLISHABLE, FailedMessages.EXCHANGE, FailedMessages.ROUTING_KEY);
 
+    /** AMQP's limit for a property and for the name of a header. */
+    private static final int LONGEST_NAME = 255;
+
+    private static final ObjectReader JSON = new ObjectMapper().reader(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+
+    /** Returns the edited properties. Checks only what changes, so that a message can be repaired in several edits. */
     BasicProperties of(DeadLetter letter) {
+        messageId.ifPresent(it -> require(Predecessors.isId(it), "messageId must be a lower-case UUID but was " + it));
+        type.ifPresent(it -> requireName("type", it));
+        contentType.ifPresent(it -> requireName("contentType", it));
+        headers.keySet().forEach(it -> requireName("a header's name", it));
         BasicProperties before = letter.properties();
         var after = new HashMap<>(Headers.of(before));
         messageId.ifPresent(id -> after.put("cloudEvents:id", id));
@@ -51,26 +66,41 @@ public record Edit(
         headers.forEach((name, value) -> after.compute(name, (same, old) -> value));
         KEPT.forEach(
                 name -> after.compute(name, (same, edited) -> Headers.of(before).get(name)));
-        if (body.isPresent() && !Arrays.equals(body.get(), letter.body())) {
-            after.remove(MessageSize.WHOLE_BODY);
-        }
-        return before.builder()
+        Optional<byte[]> newBody = body.filter(it -> !Arrays.equals(it, letter.body()));
+        newBody.ifPresent(it -> after.remove(MessageSize.WHOLE_BODY));
+        // A body in another encoding is shown as JSON, and so it is corrected.
+        boolean becomesJson = Encodings.of(before.getContentType()).isPresent()
+                && body.flatMap(Edit::json).filter(JsonNode::isObject).isPresent();
+        BasicProperties edited = before.builder()
                 .messageId(messageId.orElse(before.getMessageId()))
                 .type(type.orElse(before.getType()))
-                .contentType(
-                        contentType.orElseGet(() -> becomesJson(before) ? Encodings.JSON : before.getContentType()))
+                .contentType(contentType.orElse(becomesJson ? Encodings.JSON : before.getContentType()))
                 .headers(after)
                 .build();
+        newBody.ifPresent(it -> require(
+                it.length > 0 && json(Encodings.asJson(edited, it).orElse(it)).isPresent(),
+                "the body is empty or is not valid JSON"));
+        return edited;
     }
 
-    /** A body in another encoding is shown as JSON, and so it is corrected. */
-    private boolean becomesJson(BasicProperties before) {
+    private static Optional<JsonNode> json(byte[] body) {
         try {
-            return body.isPresent()
-                    && Encodings.of(before.getContentType()).isPresent()
-                    && new ObjectMapper().readTree(body.get()).isObject();
+            return Optional.of(JSON.readTree(body)).filter(it -> !it.isMissingNode());
         } catch (IOException noJson) {
-            return false;
+            return Optional.empty();
+        }
+    }
+
+    private static void requireName(String what, String text) {
+        int bytes = text.isBlank() ? 0 : text.getBytes(StandardCharsets.UTF_8).length;
+        require(
+                bytes > 0 && bytes <= LONGEST_NAME,
+                "%s must have 1 to %s bytes but had %s".formatted(what, LONGEST_NAME, bytes));
+    }
+
+    private static void require(boolean isValid, String problem) {
+        if (!isValid) {
+            throw new RefusedException(RefusedException.Reason.INVALID_EDIT, "The edit was not saved: " + problem);
         }
     }
 }

@@ -18,7 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
+import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
 import org.jetbrains.annotations.ApiStatus;
@@ -27,7 +27,7 @@ import org.jetbrains.annotations.ApiStatus;
  * The predicted result of a redrive, based on the current code and data. See {@link DeadLetters#forecast}.
  *
  * @param matching the number of parked dead letters that match the filter
- * @param failing the number that would fail again, by failure reason
+ * @param failing the number that would fail again, by cause: reasons that differ only in ids and numbers count as one
  * @param skipped the number that were not tried, because the work of a non-transactional handler cannot be rolled back,
  *     because only other instances have their handler, or because they are events that the broker refused
  * @param warnings what a recovery would repeat, as sentences; empty for a redrive
@@ -35,6 +35,15 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @API(status = STABLE)
 public record Forecast(long matching, Map<String, Long> failing, long skipped, List<String> warnings) {
+
+    public Forecast {
+        var byCause = new TreeMap<String, Long>();
+        var reasons = failing.entrySet().stream().collect(Collectors.groupingBy(it -> Cause.label(it.getKey())));
+        reasons.forEach((cause, same) -> byCause.put(
+                same.size() == 1 ? same.getFirst().getKey() : cause,
+                same.stream().mapToLong(Map.Entry::getValue).sum()));
+        failing = Collections.unmodifiableMap(byCause);
+    }
 
     /** Creates a forecast without warnings. */
     public Forecast(long matching, Map<String, Long> failing, long skipped) {
@@ -84,14 +93,13 @@ public record Forecast(long matching, Map<String, Long> failing, long skipped, L
         return words.toString();
     }
 
-    /** @param refusal why a redrive would not send a dead letter at all */
     static Forecast of(
             List<UUID> selected,
             DeadLetterRows rows,
             DataSource database,
             Trial trial,
             UnpublishedEvents unpublished,
-            Function<DeadLetter, Optional<String>> refusal)
+            Refusal.Rule refusal)
             throws SQLException, InterruptedException {
         var ids = selected.iterator();
         var failing = new TreeMap<String, Long>();
@@ -99,27 +107,27 @@ public record Forecast(long matching, Map<String, Long> failing, long skipped, L
         long skipped = 0;
         while (ids.hasNext()) {
             var letters = new ArrayList<DeadLetter>();
+            var tried = new ArrayList<DeadLetter>();
             try (var borrowed = BorrowedConnection.forReading(database)) {
                 while (ids.hasNext() && hasRoom(letters)) {
                     rows.find(borrowed.connection(), ids.next(), Integer.MAX_VALUE)
                             .ifPresent(letters::add);
                 }
-            }
-            matching += letters.size();
-            var tried = new ArrayList<DeadLetter>();
-            for (DeadLetter letter : letters) {
-                Optional<String> refused = refusal.apply(letter);
-                if (refused.isPresent()) {
-                    failing.merge(refused.get(), 1L, Long::sum);
-                } else if (unpublished.includes(letter) || trial.skips(letter)) {
-                    skipped++;
-                } else {
-                    tried.add(letter);
+                for (DeadLetter letter : letters) {
+                    Optional<Refusal> refused = refusal.of(borrowed.connection(), letter);
+                    if (refused.isPresent()) {
+                        failing.merge(refused.get().cause(), 1L, Long::sum);
+                    } else if (unpublished.includes(letter) || trial.skips(letter)) {
+                        skipped++;
+                    } else {
+                        tried.add(letter);
+                    }
                 }
             }
+            matching += letters.size();
             outcome(trial.of(tried)).forEach(reason -> failing.merge(reason, 1L, Long::sum));
         }
-        return new Forecast(matching, Collections.unmodifiableMap(failing), skipped);
+        return new Forecast(matching, failing, skipped);
     }
 
     /** One large body at a time is in memory. */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param matching the number of parked dead letters that matched the filter at the start
  * @param sent the number of messages sent so far
  * @param handled the number of messages that are known to have been handled
- * @param outcome a description of how the redrive ended, or null while it is running
+ * @param outcome a description of how the redrive ended; while it is running, what it waits for, or null
  * @since 0.1.0
  */
 @API(status = STABLE)
@@ -47,8 +47,8 @@ public record Redrive(
         /** All messages that could be redriven were handled. */
         DONE,
         /**
-         * Ended with messages that are still parked, for example because they failed again or would have, or because a
-         * message was not handled within 60 seconds.
+         * Ended with messages that are still parked, for example because they failed again or would have, because a
+         * message was not handled within 60 seconds, or because an operator or a restart stopped it.
          */
         STOPPED
     }

@@ -7,6 +7,7 @@ import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetter.Status;
 import dev.warren.messaging.deadletters.RefusedException.Reason;
+import dev.warren.messaging.inbox.Recipient;
 import dev.warren.messaging.limit.RateLimit;
 import dev.warren.messaging.supervision.Supervisor;
 import java.sql.SQLException;
@@ -17,8 +18,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -50,15 +55,19 @@ final class Redrives {
             insert into /*warren.*/redrives (id, by_whom, matching, sent, handled, status, started_at, updated_at)
             values (?, ?, ?, 0, 0, 'RUNNING', ?, ?) on conflict do nothing""";
 
-    private static final String UPDATE =
-            "update /*warren.*/redrives set sent = ?, handled = ?, status = ?, outcome = ?, updated_at = ? where id = ?";
+    private static final String COUNT =
+            "update /*warren.*/redrives set sent = ?, handled = ?, updated_at = ? where id = ?";
+
+    /** The first end counts, so an operator in any instance can stop a redrive. */
+    private static final String SET_STATUS =
+            "update /*warren.*/redrives set status = ?, outcome = ? where id = ? and status = 'RUNNING'";
 
     /** The reason of a failure may be personal, so it is not copied from its dead letter. */
     private static final String SELECT = """
         select id, by_whom, matching, sent, handled, status, started_at, updated_at, outcome || coalesce((
             select ': ' || reason from /*warren.*/dead_letters
             where id = substring(outcome from 'dead letter ([0-9a-f-]{36}) failed again$')::uuid), '') as outcome
-        from /*warren.*/redrives where id = ?""";
+        from /*warren.*/redrives\s""";
 
     private final DeadLetterStore store;
     private final DeadLetterActions letters;
@@ -67,6 +76,9 @@ final class Redrives {
     private final Clock clock;
     private final CompletableFuture<String> stopping = new CompletableFuture<>();
     private volatile @Nullable Thread latest;
+
+    /** Returns the names of the paused handlers, or of the service if its decider is paused. */
+    volatile Supplier<Set<String>> paused = Set::of;
 
     Redrives(DeadLetterStore store, DeadLetterActions letters, int rate, Clock clock) {
         this.letters = letters;
@@ -79,14 +91,8 @@ final class Redrives {
     Redrive start(List<UUID> ids, boolean force, String byWhom) throws SQLException {
         Instant now = clock.instant();
         UUID id = Generators.timeBasedEpochGenerator().generate();
-        int started = Sql.transact(database, transaction -> {
-            Sql.update(transaction, GIVE_UP, now.minus(SILENCE));
-            return Sql.update(transaction, INSERT, id, byWhom, ids.size(), now, now);
-        });
-        if (started == 0) {
-            throw new RefusedException(
-                    Reason.REDRIVE_RUNNING,
-                    "Another redrive is running. Wait until it ends before you start a new one");
+        while (Sql.transact(database, it -> Sql.update(it, INSERT, id, byWhom, ids.size(), now, now)) == 0) {
+            requireNoneRunning();
         }
         // A restart would send the dead letters again that have failed meanwhile.
         latest = Thread.ofVirtual()
@@ -95,10 +101,35 @@ final class Redrives {
         return new Redrive(id, byWhom, ids.size(), 0, 0, Redrive.Status.RUNNING, null, now, now);
     }
 
+    void requireNoneRunning() throws SQLException {
+        for (Redrive it : select("where status = 'RUNNING'")) {
+            throw new RefusedException(
+                    Reason.REDRIVE_RUNNING,
+                    "Redrive %s, which %s started, is still running and has handled %s of %s. Wait until it ends, or stop it"
+                            .formatted(it.id(), it.actor(), it.handled(), it.matching()));
+        }
+    }
+
     Redrive find(UUID id) throws SQLException {
-        return Sql.select(database, SELECT, Redrives::redrive, id).stream()
+        return select("where id = ?", id).stream()
                 .findFirst()
                 .orElseThrow(() -> new RefusedException(Reason.NO_SUCH_REDRIVE, "There is no redrive " + id));
+    }
+
+    List<Redrive> latest(int limit) throws SQLException {
+        return select("order by id desc limit ?", limit);
+    }
+
+    Redrive stop(UUID id, String actor) throws SQLException {
+        Sql.transact(database, it -> Sql.update(it, SET_STATUS, Redrive.Status.STOPPED, "stopped by " + actor, id));
+        return find(id);
+    }
+
+    private List<Redrive> select(String clause, Object... values) throws SQLException {
+        return Sql.transact(database, transaction -> {
+            Sql.update(transaction, GIVE_UP, clock.instant().minus(SILENCE));
+            return Sql.select(transaction, SELECT + clause, Redrives::redrive, values);
+        });
     }
 
     private static Redrive redrive(Row row) throws SQLException {
@@ -140,6 +171,9 @@ final class Redrives {
         /** Whether a forecast of several has timed out, so that the rest are tried one at a time. */
         private boolean isSlow;
 
+        /** Whether an operator has stopped it. It still counts the results of the messages that it has sent. */
+        private boolean isStopped;
+
         Run(UUID id, List<UUID> ids, String byWhom, boolean force) {
             this.id = id;
             this.ids = ids;
@@ -152,7 +186,7 @@ final class Redrives {
         public void run() {
             try {
                 int from = 0;
-                while (from < ids.size()) {
+                while (from < ids.size() && !isStopped) {
                     int size = from == 0 || isSlow ? 1 : from == 1 ? 10 : rate;
                     int to = Math.min(ids.size(), from + size);
                     redrive(ids.subList(from, to));
@@ -179,6 +213,10 @@ final class Redrives {
 
         private void redrive(List<UUID> stage) throws SQLException, InterruptedException, StoppedException {
             requireRunning();
+            keep(Redrive.Status.RUNNING, null);
+            if (isStopped) {
+                return;
+            }
             long wouldFail;
             try {
                 wouldFail = isForecasting ? predictedFailures(stage) : 0;
@@ -187,13 +225,11 @@ final class Redrives {
                     throw e;
                 }
                 isSlow = true;
-                keep(Redrive.Status.RUNNING, null);
                 redriveEach(stage);
                 return;
             }
             if (wouldFail == stage.size()) {
                 stillParked += wouldFail;
-                keep(Redrive.Status.RUNNING, null);
             } else if (wouldFail > 0) {
                 // A forecast does not name the dead letters that fail, and each may depend on those before it.
                 redriveEach(stage);
@@ -233,23 +269,23 @@ final class Redrives {
 
         /** Returns those that may be on their way, by whoever sent them. */
         private List<UUID> send(List<UUID> stage) throws SQLException, InterruptedException, StoppedException {
-            var underWay = new ArrayList<>(stage);
-            for (UUID letter : stage) {
+            var underWay = new ArrayList<UUID>();
+            for (int i = 0; i < stage.size() && !isStopped; i++) {
                 requireRunning();
                 limit.acquire();
                 try {
-                    letters.redrive(letter, force, byWhom);
+                    letters.redrive(stage.get(i), force, byWhom);
+                    underWay.add(stage.get(i));
                     sent++;
-                    keep(Redrive.Status.RUNNING, null);
                 } catch (RefusedException e) {
-                    if (e.reason() != Reason.NOT_PARKED) {
-                        underWay.remove(letter);
-                    }
-                    if (e.reason() == Reason.OLDER_THAN_INBOX) {
+                    if (e.reason() == Reason.NOT_PARKED) {
+                        underWay.add(stage.get(i));
+                    } else if (e.reason() != Reason.NO_SUCH_DEAD_LETTER) {
                         staysParked(e.getMessage());
                     }
                     log.info("Redrive {} skipped a dead letter: {}", id, e.getMessage());
                 }
+                keep(Redrive.Status.RUNNING, null);
             }
             return underWay;
         }
@@ -258,6 +294,7 @@ final class Redrives {
         private int awaitAnswers(List<UUID> open) throws SQLException, InterruptedException, StoppedException {
             Instant until = clock.instant().plus(ANSWER);
             int failures = 0;
+            String reported = null;
             while (true) {
                 Map<UUID, Status> statuses = store.statuses(open);
                 var answered = open.stream()
@@ -267,25 +304,49 @@ final class Redrives {
                     if (statuses.get(one) == Status.PARKED) {
                         failures++;
                         staysParked("dead letter %s failed again".formatted(one));
-                    } else if (statuses.containsKey(one)) {
+                    } else if (statuses.get(one) == Status.HANDLED) {
                         handled++;
                     }
                 }
-                if (open.removeAll(answered)) {
-                    until = clock.instant().plus(ANSWER);
-                    keep(Redrive.Status.RUNNING, null);
+                Instant now = clock.instant();
+                boolean hasAnswers = open.removeAll(answered);
+                String pause = open.isEmpty() ? null : pause(open.getFirst());
+                if (hasAnswers || !Objects.equals(pause, reported)) {
+                    keep(Redrive.Status.RUNNING, pause);
+                    reported = pause;
                 }
                 if (open.isEmpty()) {
                     return failures;
                 }
-                if (clock.instant().isAfter(until)) {
-                    throw new StoppedException("%s messages were neither handled nor parked again within %s"
-                            .formatted(open.size(), ANSWER));
+                if (hasAnswers) {
+                    until = now.plus(ANSWER);
+                } else if (now.isAfter(until)) {
+                    throw new StoppedException("%s messages were neither handled nor parked again within %s seconds%s"
+                            .formatted(open.size(), ANSWER.toSeconds(), pause == null ? "" : "; " + pause));
                 }
                 if (Waits.happens(stopping, LOOK)) {
                     throw new StoppedException("the service stopped");
                 }
             }
+        }
+
+        /** Returns null unless the handler of a dead letter is paused. */
+        private @Nullable String pause(UUID letter) throws SQLException {
+            Set<String> names = paused.get();
+            if (names.isEmpty()) {
+                return null;
+            }
+            return Sql.transact(database, it -> store.rows.find(it, letter, 0)).stream()
+                    .flatMap(it -> Stream.of(
+                            Objects.requireNonNullElse(
+                                    Recipient.of(store.participant, it.handler())
+                                            .name(),
+                                    String.valueOf(it.type())),
+                            it.handler()))
+                    .filter(names::contains)
+                    .map("handler %s is paused, and its messages wait until it is resumed"::formatted)
+                    .findFirst()
+                    .orElse(null);
         }
 
         private void end(Redrive.Status status, @Nullable String outcome) {
@@ -297,9 +358,9 @@ final class Redrives {
                         ids.size(),
                         sent,
                         handled,
-                        outcome);
+                        isStopped ? "it was stopped" : outcome);
             } catch (SQLException e) {
-                // Its row says RUNNING until the next redrive finds that nobody is behind it.
+                // Its row says RUNNING until it has been silent for long enough.
                 log.error(
                         "Redrive {} ended, but its result could not be stored, so its status is still RUNNING. The"
                                 + " result was: {}. List the dead letters to see which are still parked",
@@ -310,9 +371,10 @@ final class Redrives {
         }
 
         private void keep(Redrive.Status status, @Nullable String outcome) throws SQLException {
-            Instant now = clock.instant();
-            Sql.transact(
-                    database, transaction -> Sql.update(transaction, UPDATE, sent, handled, status, outcome, now, id));
+            isStopped = Sql.transact(database, transaction -> {
+                Sql.update(transaction, COUNT, sent, handled, clock.instant(), id);
+                return Sql.update(transaction, SET_STATUS, status, outcome, id) == 0;
+            });
         }
     }
 

@@ -32,7 +32,14 @@ public final class RefusedException extends RuntimeException {
         INCOMPLETE,
         /** After the edit, the message id and body would be the same as those of another dead letter. */
         ALIKE,
-        /** Another bulk redrive is running. Wait until it ends. */
+        /** The edited message could not be read by any service, for example because its body is not JSON. */
+        INVALID_EDIT,
+        /**
+         * The handler has already handled or skipped a message with this id, so it would not be called. Discard the
+         * dead letter, or give it a new message id.
+         */
+        DUPLICATE_ID,
+        /** Another bulk redrive is running. Wait until it ends, or stop it. */
         REDRIVE_RUNNING
     }
 

@@ -32,10 +32,20 @@ public record ErasedLetters(Privacy privacy) {
     /** The scope reads a message only for an id that was derived from a text (UUID version 3). */
     private static final String LETTERS = """
         select id, type, handler, message_id, properties, case when ? then body else '' end as body
-        from /*warren.*/dead_letters
+        from %s
         where id between ? and ? and coalesce(type, '') <> all(?::text[])
           and (position(? in body) > 0 or position(? in body) > 0
                or position(? in properties) > 0 or position(? in properties) > 0)""";
+
+    private static final String ORIGINALS = """
+        (select id, original_type as type, handler, message_id, original_properties as properties, original_body as body
+         from /*warren.*/dead_letters where original_body is not null) as originals""";
+
+    /** For a dead letter that an edit has turned into the message of another person. */
+    private static final String FORGET_ORIGINALS = """
+        update /*warren.*/dead_letters
+        set original_message_id = null, original_type = null, original_properties = null, original_body = null
+        where id = any(?)""";
 
     /** An operator's notes may be personal as well. Earlier releases copied a dead letter's reason to its bulk redrive. */
     private static final String FORGET = """
@@ -138,13 +148,13 @@ public record ErasedLetters(Privacy privacy) {
         return ids.size() < size ? null : ids.getLast();
     }
 
-    private boolean erase(Connection transaction, Search search, UUID first, UUID last, Instant now)
+    private List<Letter> find(Connection transaction, String table, Search search, UUID first, UUID last)
             throws SQLException {
         byte[] lower = search.subject().toString().getBytes(StandardCharsets.UTF_8);
         byte[] upper = search.subject().toString().toUpperCase(Locale.ROOT).getBytes(StandardCharsets.UTF_8);
-        List<Letter> letters = Sql.selectBytes(
+        return Sql.selectBytes(
                         transaction,
-                        LETTERS,
+                        LETTERS.formatted(table),
                         ROWS_AT_ONCE,
                         row -> letter(search, row),
                         Subjects.isDerived(search.subject()),
@@ -158,6 +168,15 @@ public record ErasedLetters(Privacy privacy) {
                 .stream()
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    private boolean erase(Connection transaction, Search search, UUID first, UUID last, Instant now)
+            throws SQLException {
+        List<Letter> originals = find(transaction, ORIGINALS, search, first, last);
+        if (!originals.isEmpty()) {
+            Sql.update(transaction, FORGET_ORIGINALS, Sql.array("uuid", originals, Letter::id));
+        }
+        List<Letter> letters = find(transaction, "/*warren.*/dead_letters", search, first, last);
         if (!letters.isEmpty()) {
             Sql.update(
                     transaction,

@@ -38,6 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -305,6 +306,11 @@ public final class Handlers implements QueueConsumer {
 
     public ServicePauses pauses() {
         return pauses;
+    }
+
+    /** Returns the names of the handlers that are paused in this instance. */
+    public Set<String> paused() {
+        return queues.names().stream().filter(queues::isPaused).collect(Collectors.toSet());
     }
 
     public Collection<Guard> guards() {

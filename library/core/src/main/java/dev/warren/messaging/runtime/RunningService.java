@@ -50,6 +50,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -149,6 +150,7 @@ public final class RunningService {
                 new DeadLetters.Settings(
                         settings.retention().inbox(), settings.deadLetters().redriveRate(), contract.privacy()),
                 clock);
+        deadLetters.observePauses(this::pausedHandlers);
         registry = new Registry(name, links, configuration.registry(), meters, clock);
         var recoverable = recoveryContext(definition);
         instances.declare(new OwnDeclarations(participant).list(path.deliveries, recoverable));
@@ -344,6 +346,12 @@ public final class RunningService {
             details.replace("consuming", "yes", "paused: by an operator");
         }
         return details;
+    }
+
+    private Set<String> pausedHandlers() {
+        return consumers.isPaused()
+                ? Set.of(participant.name())
+                : handlers.map(Handlers::paused).orElse(Set.of());
     }
 
     public OpenDeliveries openDeliveries() {

@@ -5,6 +5,7 @@ import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.deadletters.Cause;
 import dev.warren.messaging.log.ProblemLog;
 import dev.warren.messaging.migrations.BackgroundIndex;
 import java.sql.SQLException;

@@ -119,6 +119,7 @@ public record SagaQueries(Programs programs, DataSource database, Clock clock) {
     private SagaInstance instance(Row row, List<SagaInstance.AuditEntry> auditLog) throws SQLException {
         StoredSaga stored = SagaRows.read(programs, row);
         var steps = new LinkedHashMap<String, StepState>();
+        var history = History.read(row.text("history"));
         String reason = null;
         if (stored.state() instanceof SagaState<?> state
                 && programs.steps(stored.key().saga()) != null) {
@@ -126,7 +127,7 @@ public record SagaQueries(Programs programs, DataSource database, Clock clock) {
             Objects.requireNonNull(programs.steps(stored.key().saga()))
                     .steps()
                     .steps(state)
-                    .forEach(step -> steps.put(step.name(), state.step(step.name())));
+                    .forEach(step -> steps.put(step.name(), shown(step.name(), state.step(step.name()), history)));
             steps.compute(SagaState.END, (name, absent) -> state.steps().get(name));
         }
         return new SagaInstance(
@@ -139,8 +140,16 @@ public record SagaQueries(Programs programs, DataSource database, Clock clock) {
                 row.text("data"),
                 reason,
                 Collections.unmodifiableMap(steps),
-                History.read(row.text("history")),
+                history,
                 auditLog,
                 new Forecaster(programs, clock.instant()).add(stored).result());
+    }
+
+    /** A skipped step that was sent is stored as completed, because a later failure must still compensate it. */
+    private static StepState shown(String step, StepState state, List<SagaInstance.HistoryEntry> history) {
+        return state.status() == StepState.Status.COMPLETED
+                        && history.stream().anyMatch(it -> it.input().equals(step + ": skipped by an operator"))
+                ? new StepState(StepState.Status.SKIPPED, state.attempts(), false, 0, 0, false, null, null, null)
+                : state;
     }
 }

@@ -151,7 +151,7 @@ class DeadLettersIT {
     }
 
     @Test
-    void an_unreadable_copy_of_a_handled_message_is_reported_as_handled_only_after_its_repair() throws Exception {
+    void a_repaired_copy_of_a_handled_message_is_not_reported_as_handled() throws Exception {
         Message handled = world.asked(tally, 3);
         world.publish(handled);
         world.owe(tally, 3);
@@ -159,18 +159,16 @@ class DeadLettersIT {
         world.wire.publish(handled.exchange(), handled.routingKey(), handled.properties(), new byte[] {'{'});
         DeadLetter copy = awaitParked(handled);
 
-        assertThat(letters.redrive(copy.id(), false, "operator").status()).isEqualTo(Status.PARKED);
+        letters.edit(copy.id(), withBody(copy.version(), handled.body()), "operator");
 
-        var repair = new Edit(
-                copy.version(),
-                Optional.of(handled.body()),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Map.of());
-        letters.edit(copy.id(), repair, "operator");
-        letters.redrive(copy.id(), false, "operator");
-        awaitStatus(copy.id(), Status.HANDLED);
+        assertThatThrownBy(() -> letters.redrive(copy.id(), true, "operator"))
+                .isInstanceOfSatisfying(
+                        RefusedException.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(RefusedException.Reason.DUPLICATE_ID));
+        assertThat(letters.forecast(ALL).toString()).startsWith("0 of 1").contains("no handler would be called");
+        assertThat(awaitEnd(letters.redrive(ALL, false, "operator")).outcome())
+                .startsWith("1 still parked")
+                .contains("no handler would be called");
         assertThat(totalsOnceRelayed()).containsExactly(3L);
     }
 

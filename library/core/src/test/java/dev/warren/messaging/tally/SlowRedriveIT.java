@@ -1,6 +1,7 @@
 package dev.warren.messaging.tally;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
@@ -36,6 +37,10 @@ class SlowRedriveIT {
         tables.run("""
         insert into dead_letters select id, id, '', 'a.b.v1', '', 'slow', 1, now(), now(), 'PARKED', 1, ?, ''
         from (select gen_random_uuid() as id from generate_series(1, 6)) as ids""", WireProperties.write(new BasicProperties()));
+        return instance(trial);
+    }
+
+    private DeadLetters instance(Forecast.Trial trial) {
         return new DeadLetters(
                 new Participant("slow", "a", Set.of()),
                 tables.database,
@@ -61,6 +66,36 @@ class SlowRedriveIT {
 
             await().untilAsserted(() -> assertThat(letters.findRedrive(id).outcome())
                     .contains("1 messages were neither handled nor parked"));
+        }
+    }
+
+    @Test
+    void a_bulk_redrive_is_found_and_stopped_from_another_instance() throws Exception {
+        try (var letters = sixDeadLetters(unused -> CompletableFuture.completedFuture(List.of()));
+                var other = instance(unused -> CompletableFuture.completedFuture(List.of()))) {
+            UUID id = letters.redrive(Filter.PARKED, false, "ann").id();
+            await().until(() -> letters.findRedrive(id).sent() == 1);
+            assertThatThrownBy(() -> other.redrive(Filter.PARKED, false, "bob")).hasMessageContaining(id.toString());
+
+            other.stopRedrive(other.redrives(1).getFirst().id(), "bob");
+
+            tables.run("insert into inbox select id, now() from dead_letters where status = 'REDRIVEN'");
+            await().until(() -> letters.findRedrive(id).handled() == 1);
+            await().during(Duration.ofMillis(500))
+                    .until(() -> tables.count("dead_letters where status = 'PARKED'") == 5);
+            assertThat(letters.findRedrive(id))
+                    .returns(Redrive.Status.STOPPED, Redrive::status)
+                    .returns("stopped by bob", Redrive::outcome);
+        }
+    }
+
+    @Test
+    void a_bulk_redrive_whose_instance_has_crashed_is_reported_as_stopped() throws Exception {
+        tables.run("insert into redrives values (gen_random_uuid(), 'ann', 30, 1, 1, 'RUNNING', null, now(), now())");
+        try (var letters = instance(unused -> CompletableFuture.completedFuture(List.of()))) {
+            clock.advance(Duration.ofMinutes(3));
+
+            assertThat(letters.redrives(1)).extracting(Redrive::outcome).containsExactly("its process ended");
         }
     }
 

@@ -216,7 +216,8 @@ class DeadLettersController {
             return switch (refused.reason()) {
                 case NO_SUCH_DEAD_LETTER, NO_SUCH_REDRIVE ->
                     new ProblemException(HttpStatus.NOT_FOUND, "NOT_FOUND", said);
-                case NOT_PARKED, CHANGED_MEANWHILE, OLDER_THAN_INBOX, INCOMPLETE, ALIKE, REDRIVE_RUNNING ->
+                case INVALID_EDIT -> new ProblemException(HttpStatus.BAD_REQUEST, "INVALID_EDIT", said);
+                case NOT_PARKED, CHANGED_MEANWHILE, OLDER_THAN_INBOX, INCOMPLETE, ALIKE, DUPLICATE_ID, REDRIVE_RUNNING ->
                     new ProblemException(HttpStatus.CONFLICT, refused.reason().name(), said);
             };
         }

@@ -1,4 +1,4 @@
-package dev.warren.messaging.search;
+package dev.warren.messaging.deadletters;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.warren.messaging.search;
+package dev.warren.messaging.deadletters;
 
 import dev.warren.messaging.events.Subjects;
 import java.util.regex.Pattern;
@@ -39,7 +39,7 @@ public final class Cause {
         return text.length() < reason.length() ? label + "…" : label;
     }
 
-    static long hash(String handler, @Nullable String type, String reason) {
+    public static long hash(String handler, @Nullable String type, String reason) {
         return Subjects.id(handler + " " + type + " " + label(reason)).getMostSignificantBits();
     }
 }
