@@ -6,38 +6,36 @@ import java.lang.reflect.Type;
 import java.util.HashSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Refuses a service whose description is incomplete or inconsistent. */
 record DescriptionCheck(Description service) {
-
-    private static final Logger log = LoggerFactory.getLogger(Description.class);
 
     /** @throws IllegalArgumentException if the codec would misread an event that the service consumes */
     void requireReadableEvents() {
         var routes = service.participant().routes();
         if (!(service.codec instanceof JacksonCodec(CheckedCodec checked))) {
-            service.genericTypes
-                    .values()
-                    .forEach(it -> log.warn(
-                            "An EventCodec reads {} without its type arguments, so its generic fields may get the wrong types."
-                                    + " Use an event class that is not generic",
-                            it));
+            if (!service.genericTypes.isEmpty()) {
+                throw new IllegalArgumentException(
+                        "An EventCodec would read %s without the type arguments. Use an event class that is not generic"
+                                .formatted(service.genericTypes.values()));
+            }
             return;
         }
         for (Class<?> event : service.consumed) {
             boolean isForeign = routes.hasSource(service.definition(event).name());
             Type type = service.genericTypes.getOrDefault(event, event);
             if (!checked.usesFramework(type, isForeign)) {
-                EventClassCheck.consumed(checked, event, type, isForeign);
+                EventClassCheck.consumed(checked, event, type);
             }
         }
         var written = service.published.stream()
                 .filter(it -> !checked.usesFramework(it, service.routing.destinations.containsKey(it)))
                 .toList();
         written.forEach(it -> EventClassCheck.requireContent(checked, it));
-        service.published.stream().filter(it -> !written.contains(it)).forEach(checked::requireFrameworkContent);
+        written.forEach(it -> EventClassCheck.published(checked, it));
+        service.published.stream()
+                .filter(it -> !written.contains(it))
+                .forEach(it -> checked.requireFrameworkContent(it, service.routing.destinations.containsKey(it)));
         service.routing.destinations.keySet().forEach(checked::publishesToExistingExchange);
         if (!routes.sources().isEmpty()) {
             checked.consumesExistingQueue();
@@ -46,9 +44,6 @@ record DescriptionCheck(Description service) {
                 .filter(service.consumed::contains)
                 .forEach(it ->
                         EventClassCheck.publishedAndConsumed(checked, it, service.genericTypes.getOrDefault(it, it)));
-        written.stream()
-                .filter(it -> !service.consumed.contains(it))
-                .forEach(it -> EventClassCheck.published(checked, it));
     }
 
     void requireHandlers() {

@@ -2,20 +2,43 @@ package dev.warren;
 
 import dev.warren.messaging.encoding.CheckedCodec;
 import dev.warren.messaging.encoding.FrameworkHeaders;
+import dev.warren.messaging.encoding.KotlinTypes;
 import dev.warren.messaging.encoding.MessageBody;
 import dev.warren.messaging.encoding.MessageBody.Mapper;
+import dev.warren.messaging.encoding.MessageSource;
+import dev.warren.messaging.encoding.SubclassCheck;
+import dev.warren.messaging.encoding.Zeros;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 
-/**
- * Writes the body of each message that a service publishes. Thread-safe.
- *
- * @param plain the classes that go to an existing exchange
- * @param marksMapper whether their messages state that a mapper which the application has set wrote them
- */
-record EventWriter(EventCodec codec, Set<Class<?>> plain, FrameworkHeaders frameworkHeaders, boolean marksMapper)
-        implements BiFunction<String, Object, byte[]>, MessageBody.Writer {
+/** Writes the body of each message that a service publishes. Thread-safe. */
+final class EventWriter implements BiFunction<String, Object, byte[]>, MessageBody.Writer {
+    private final EventCodec codec;
+    private final Set<Class<?>> plain;
+    private final FrameworkHeaders frameworkHeaders;
+    private final boolean marksMapper;
+    private final Map<Class<?>, Map<String, Object>> sources = new ConcurrentHashMap<>();
+    private final Map<Class<?>, SubclassCheck> subclasses = new ConcurrentHashMap<>();
+
+    /**
+     * @param plain the classes that go to an existing exchange
+     * @param marksMapper whether their messages state that a mapper which the application has set wrote them
+     */
+    EventWriter(EventCodec codec, Set<Class<?>> plain, FrameworkHeaders frameworkHeaders, boolean marksMapper) {
+        this.codec = codec;
+        this.plain = plain;
+        this.frameworkHeaders = frameworkHeaders;
+        this.marksMapper = marksMapper;
+    }
+
+    @Override
+    public FrameworkHeaders frameworkHeaders() {
+        return frameworkHeaders;
+    }
 
     @Override
     public byte[] apply(String name, Object event) {
@@ -24,21 +47,40 @@ record EventWriter(EventCodec codec, Set<Class<?>> plain, FrameworkHeaders frame
 
     @Override
     public MessageBody body(Object event) {
-        boolean isPlain = plain.contains(event.getClass());
+        Class<?> type = event.getClass();
+        boolean isPlain = plain.contains(type);
         Mapper given = isPlain && marksMapper ? Mapper.APPLICATION : Mapper.UNMARKED;
         try {
             if (!(codec instanceof JacksonCodec(CheckedCodec checked))) {
-                return new MessageBody(codec.write(event), given);
+                return new MessageBody(codec.write(event), given, source(type, () -> Zeros.areWrittenBy(codec::write)));
             }
             var ofFramework = checked.writeWithFramework(event, isPlain);
-            return ofFramework.isPresent()
-                    ? new MessageBody(ofFramework.get(), checked.usesSerde() ? Mapper.SERDE : Mapper.APPLICATION)
-                    : new MessageBody(checked.write(event), checked.isDefault() ? Mapper.UNMARKED : given);
+            byte[] json = ofFramework.isPresent() ? ofFramework.get() : checked.write(event);
+            // The consumers of an existing exchange have classes of their own.
+            if (!isPlain) {
+                subclasses.computeIfAbsent(type, it -> new SubclassCheck(checked, it)).requireSameClasses(event, json);
+            }
+            if (ofFramework.isPresent()) {
+                Mapper mapper = checked.usesSerde() ? Mapper.SERDE : Mapper.APPLICATION;
+                return new MessageBody(json, mapper, source(type, checked::frameworkWritesZeros));
+            }
+            Mapper mapper = checked.isDefault() ? Mapper.UNMARKED : given;
+            return new MessageBody(json, mapper, source(type, () -> Zeros.areWrittenBy(checked::write)));
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     "%s cannot be written as JSON: %s"
                             .formatted(event.getClass().getName(), Events.reason(e)),
                     e);
         }
+    }
+
+    private Map<String, Object> source(Class<?> event, BooleanSupplier mapperWritesZeros) {
+        return sources.computeIfAbsent(
+                event,
+                it -> MessageSource.describing(
+                        !Zeros.areOmittedIn(it) && mapperWritesZeros.getAsBoolean(),
+                        codec instanceof JacksonCodec(CheckedCodec checked) && checked.isDefault()
+                                ? KotlinTypes.unwrittenNames(checked, it)
+                                : Set.of()));
     }
 }

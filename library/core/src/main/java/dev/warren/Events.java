@@ -3,10 +3,10 @@ package dev.warren;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Privacy;
+import dev.warren.messaging.encoding.ChangedValueException;
 import dev.warren.messaging.encoding.CheckedCodec;
 import dev.warren.messaging.encoding.EventClass;
 import dev.warren.messaging.encoding.ForeignMessage;
-import dev.warren.messaging.encoding.MessageBody;
 import dev.warren.saga.store.EventTypes;
 import java.io.IOException;
 import java.lang.reflect.Type;
@@ -19,17 +19,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The event types of one service: their names, and their conversion to JSON and back. */
 final class Events {
-    private static final Logger log = LoggerFactory.getLogger(Events.class);
-
     /** Converts an old version of an event to a newer one. */
     record Upcast(Class<?> to, UnaryOperator<Object> convert) {}
 
@@ -40,7 +35,6 @@ final class Events {
     private final Map<String, EventDefinition> byName = new LinkedHashMap<>();
     private final Map<String, URI> schemas = new HashMap<>();
     private final Map<String, String> aliases = new HashMap<>();
-    private final Set<Class<?>> receivedFromSerde = ConcurrentHashMap.newKeySet();
 
     Events(
             EventCodec codec,
@@ -160,12 +154,6 @@ final class Events {
             if (codec instanceof JacksonCodec(CheckedCodec checked)) {
                 Type generic = genericTypes.getOrDefault(type, type);
                 event = foreign == null ? checked.read(body, generic) : checked.read(foreign, generic);
-                if (foreign != null
-                        && foreign.mapper() == MessageBody.Mapper.SERDE
-                        && receivedFromSerde.add(type)
-                        && !checked.usesSerde()) {
-                    warnOfOtherMapper(type);
-                }
             } else {
                 event = codec.read(body, type);
             }
@@ -173,6 +161,9 @@ final class Events {
                 throw new IOException("the body is null");
             }
             return event;
+        } catch (ChangedValueException e) {
+            throw new IllegalArgumentException(
+                    "%s cannot be deserialized as %s: %s".formatted(name, type.getSimpleName(), e.getMessage()));
         } catch (IOException e) {
             Optional<String> packed = foreign == null ? Optional.empty() : foreign.whyUnreadable();
             // The cause would advise another mapper, which cannot help with such a body.
@@ -181,15 +172,6 @@ final class Events {
                             .formatted(name, type.getSimpleName(), packed.isPresent() ? packed.get() : reason(e)),
                     packed.isPresent() ? null : e);
         }
-    }
-
-    /** Only warns, because the two mappers agree on most classes. */
-    private static void warnOfOtherMapper(Class<?> type) {
-        log.warn(
-                "{} was written by Micronaut Serde, but is read with Jackson. Values may differ: Serde writes a Duration"
-                        + " in nanoseconds, and leaves out empty lists. Read it with Serde, or set warren.json=default in"
-                        + " the publisher",
-                type.getName());
     }
 
     /** Jackson's full message quotes the body, which may be personal. */

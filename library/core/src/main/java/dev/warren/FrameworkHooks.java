@@ -116,7 +116,7 @@ abstract sealed class FrameworkHooks permits WarrenBuilder {
      */
     @API(status = API.Status.INTERNAL)
     public void checkEventClasses() {
-        jsonDefaults.warn();
+        jsonDefaults.requireChoice();
         service.check().requireReadableEvents();
     }
 }

@@ -7,7 +7,6 @@ import dev.warren.messaging.encoding.FrameworkHeaders;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -90,8 +89,15 @@ final class JsonDefaults {
     private void choose(ServiceOrigin origin) {
         needsOrigin = false;
         isFromFormat8 = origin != ServiceOrigin.CURRENT;
-        warn();
+        requireChoice();
         if (isFromFormat8) {
+            if (advisedValue != null) {
+                log.warn(
+                        "{} keeps the JSON of data format 8, because its tables come from that format or an earlier one."
+                                + " Set warren.json={} to keep it also in tests and on a new database",
+                        service.name,
+                        advisedValue);
+            }
             useFormat8();
         }
     }
@@ -113,41 +119,26 @@ final class JsonDefaults {
         return List.of();
     }
 
-    /** Logs one warning at most, and none if the property is set. */
-    void warn() {
-        if (advisedValue == null) {
+    /** @throws IllegalStateException if the right mapper depends on other programs, and the property is not set */
+    void requireChoice() {
+        if (advisedValue == null || !(service.codec instanceof JacksonCodec(CheckedCodec checked))) {
             return;
         }
-        var sentences = new ArrayList<String>();
-        if (isFromFormat8) {
-            sentences.add("""
-                    %s keeps the JSON of data format 8, because its tables come from that format or an earlier one. \
-                    Set warren.json=%s to keep it also in tests and on a new database""".formatted(service.name, advisedValue));
-        }
-        List<String> fields = disputedFields();
-        if (!fields.isEmpty()) {
-            sentences.add("""
-                    Serde and Jackson encode %s differently, and Warren uses %s for existing queues and exchanges. Set \
-                    warren.json=default if their other publishers and consumers use Jackson. If they use Serde, set \
-                    warren.json=application, which also applies to Warren's own exchanges""".formatted(String.join(", ", fields), isFromFormat8 ? "Jackson" : "Serde"));
-        }
-        if (!sentences.isEmpty()) {
-            log.warn("{}", String.join(". ", sentences));
-        }
-    }
-
-    private List<String> disputedFields() {
-        if (!(service.codec instanceof JacksonCodec(CheckedCodec checked))) {
-            return List.of();
-        }
         var routes = service.participant().routes();
-        return Stream.concat(
-                        service.published.stream().filter(service.routing.destinations::containsKey),
-                        service.consumed.stream()
-                                .filter(it ->
-                                        routes.hasSource(service.definition(it).name())))
+        List<String> fields = Stream.concat(service.published.stream(), service.consumed.stream())
                 .distinct()
-                .flatMap(event -> checked.disputedFields(service.genericTypes.getOrDefault(event, event)).stream())
+                .flatMap(event -> {
+                    boolean isPublished = service.routing.destinations.containsKey(event);
+                    return isPublished || routes.hasSource(service.definition(event).name())
+                            ? checked.disputedFields(service.genericTypes.getOrDefault(event, event), isPublished).stream()
+                            : Stream.empty();
+                })
                 .toList();
+        if (!fields.isEmpty()) {
+            throw new IllegalStateException("""
+                    Serde and Jackson encode %s differently. Set warren.json=default if the other publishers and \
+                    consumers of these existing queues and exchanges use Jackson, or warren.json=application-for-existing \
+                    if they use Serde. If this application has run before, it has used %s""".formatted(String.join(", ", fields), isFromFormat8 ? "Jackson" : "Serde"));
+        }
     }
 }

@@ -131,7 +131,9 @@ class BrokerLimitsIT {
                             () -> assertThat(shop.done()).containsExactly("unrelated", "drawing " + LIMIT, "step"));
             var received = channel.basicGet(neighbour, true);
             assertThat(received.getBody()).hasSize((int) letter.bodySize());
-            assertThat(received.getProps().getHeaders().keySet()).noneMatch(name -> name.startsWith("warren-"));
+            assertThat(received.getProps().getHeaders().keySet())
+                    .filteredOn(name -> name.startsWith("warren-"))
+                    .containsExactly("warren-zeros");
         }
     }
 

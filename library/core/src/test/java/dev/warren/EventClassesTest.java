@@ -5,21 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonValue;
-import dev.warren.messaging.encoding.EventClassCheck;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 class EventClassesTest {
     @Event("class.two.v1")
@@ -154,36 +151,71 @@ class EventClassesTest {
     @Event("class.day.v1")
     record DayChanged(Day day) {}
 
-    @Test
-    void a_field_whose_constant_has_a_body_gets_no_warning() {
-        try (var warnings = new Warnings()) {
-            consuming(DayChanged.class).checkEventClasses();
+    @Event("class.holder.v1")
+    record Holder(PartlyFluent content) {}
 
-            assertThat(warnings.containing("DayChanged")).isEmpty();
+    @Test
+    void a_field_that_jackson_does_not_see_is_refused_at_any_depth() {
+        assertThatThrownBy(consuming(Holder.class)::checkEventClasses)
+                .hasMessageContainingAll("cannot be read", "[text] of PartlyFluent", "@JsonIgnore");
+        assertThatThrownBy(Warren.service("class").publishes(Holder.class)::checkEventClasses)
+                .hasMessageContainingAll("cannot be sent", "[text] of PartlyFluent", "@JsonIgnore");
+    }
+
+    @Event("class.drawn.v1")
+    record Drawn(String id, Shape shape) {}
+
+    @Test
+    void a_part_that_cannot_be_created_is_refused() {
+        assertThatThrownBy(consuming(Drawn.class)::checkEventClasses)
+                .hasMessageContainingAll("it contains a " + Shape.class.getName(), "@JsonTypeInfo");
+    }
+
+    @Event("class.misnamed.v1")
+    static final class TwoNames {
+        private String code;
+
+        @JsonProperty("coupon")
+        public void setCode(String code) {
+            this.code = code;
+        }
+
+        @JsonProperty("voucher")
+        public String getCode() {
+            return code;
         }
     }
 
-    @Event("class.holder.v1")
-    record Holder(PartlyFluent content, Prefixed other) {}
-
     @Test
-    void a_field_that_jackson_does_not_see_is_named_at_any_depth() {
-        var logged = new ListAppender<ILoggingEvent>();
-        var logger = (Logger) LoggerFactory.getLogger(EventClassCheck.class);
-        logged.start();
-        logger.addAppender(logged);
-        try {
-            consuming(Holder.class).publishes(Holder.class, Prefixed.class).checkEventClasses();
-        } finally {
-            logger.detachAppender(logged);
-        }
+    void a_class_that_is_not_read_as_it_is_written_is_refused() {
+        assertThatThrownBy(consuming(TwoNames.class).publishes(TwoNames.class)::checkEventClasses)
+                .hasMessageContaining("[TwoNames.code] would get wrong values");
+    }
 
-        assertThat(logged.list)
-                .map(ILoggingEvent::getFormattedMessage)
-                .filteredOn(it -> it.contains("Holder"))
-                .satisfiesExactly(
-                        it -> assertThat(it).contains("is read without the fields [text] of PartlyFluent"),
-                        it -> assertThat(it).contains("is sent without the fields [text] of PartlyFluent"));
+    @Event("class.purpose.v1")
+    @JsonIgnoreProperties("note")
+    static final class OnPurpose {
+        public String id;
+        public String note;
+
+        @JsonDeserialize(as = Circle.class)
+        public Shape shape;
+
+        @JsonIgnore
+        public Holder holder;
+
+        private Holder cache;
+
+        @JsonIgnore
+        public Holder getCache() {
+            return cache;
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {DayChanged.class, Prefixed.class, OnPurpose.class})
+    void a_class_that_comes_back_as_it_asks_to_is_accepted(Class<?> event) {
+        assertThatNoException().isThrownBy(consuming(event).publishes(event)::checkEventClasses);
     }
 
     @Test

@@ -303,7 +303,7 @@ class ExistingBrokerIT {
         assertThat(message.getBody()).asString(StandardCharsets.UTF_8).isEqualTo("{\"name\":\"ada\"}");
         assertThat(message.getProps().getContentType()).isEqualTo("application/json");
         assertThat(message.getProps().getMessageId()).isNotNull();
-        assertThat(message.getProps().getHeaders()).containsOnlyKeys("__TypeId__", "traceparent");
+        assertThat(message.getProps().getHeaders()).containsOnlyKeys("__TypeId__", "traceparent", "warren-zeros");
         await().until(() -> workshop.texts("select id from outbox").isEmpty());
     }
 }

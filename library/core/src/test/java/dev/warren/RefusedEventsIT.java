@@ -79,7 +79,9 @@ class RefusedEventsIT {
         var ids = new HashSet<String>();
         for (int i = 0; i < EVENTS; i++) {
             var properties = channel.basicGet("ledger", true).getProps();
-            assertThat(properties.getHeaders().keySet()).noneMatch(name -> name.startsWith("warren-"));
+            assertThat(properties.getHeaders().keySet())
+                    .filteredOn(name -> name.startsWith("warren-"))
+                    .containsExactly("warren-zeros");
             ids.add(properties.getMessageId());
         }
         assertThat(ids).hasSize(EVENTS);

@@ -5,40 +5,40 @@ import dev.warren.messaging.encoding.CheckedCodec;
 import dev.warren.messaging.encoding.ForeignMessage;
 import dev.warren.messaging.encoding.ForwardingCodec;
 import dev.warren.messaging.encoding.MessageBody;
-import dev.warren.messaging.encoding.MisnamedFieldException;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Converts the messages of existing queues and exchanges as Micronaut RabbitMQ would. What Warren's default mapper has
  * written, such as the data of sagas and the messages of released versions, is still read with that mapper.
  *
+ * @param isChosen whether {@code warren.json} is set
  * @param forOwnEvents whether the application's mapper also writes the events for Warren's exchanges
- * @param naming a mapper with the application's global naming strategy, if it has one
  */
-record ApplicationCodec(
-        CheckedCodec own,
-        ApplicationMapper application,
-        boolean forOwnEvents,
-        @Nullable CheckedCodec naming) implements ForwardingCodec {
+record ApplicationCodec(CheckedCodec own, ApplicationMapper application, boolean isChosen, boolean forOwnEvents)
+        implements ForwardingCodec {
 
     /** Format 8 had no {@code warren.json}, so an application that sets it has chosen to change its JSON. */
     @Override
     public CheckedCodec asInFormat8() {
-        return forOwnEvents ? this : own;
+        return isChosen ? this : own;
     }
 
     @Override
-    public List<String> disputedFields(Type event) {
-        return application.disputedFields(event, own);
+    public List<String> disputedFields(Type event, boolean isPublished) {
+        return application.disputedFields(event, isPublished, own);
     }
 
     @Override
-    public void requireFrameworkContent(Class<?> event) {
-        application.requireContent(event);
+    public void requireFrameworkContent(Class<?> event, boolean isPlain) {
+        application.requireContent(event, isPlain);
+    }
+
+    @Override
+    public boolean frameworkWritesZeros() {
+        return application.writesZeros();
     }
 
     @Override
@@ -67,11 +67,6 @@ record ApplicationCodec(
             throw new IOException("Micronaut Serde has written it, and Warren's mapper may read other values."
                     + " Annotate the class and the classes of its fields with @Serdeable");
         }
-        if (event.isPresent() && hasSkippedFields(json, event.get(), type)) {
-            throw new IOException(
-                    "its fields do not follow the application's property-naming-strategy, and would stay"
-                            + " empty. Give the class the publisher's naming, or set warren.json=default to use Warren's mapper");
-        }
         return event.isPresent() ? event.get() : own.read(json, type);
     }
 
@@ -80,29 +75,5 @@ record ApplicationCodec(
         return message.mapper() == MessageBody.Mapper.UNMARKED
                 && message.properties().getAppId() != null
                 && Headers.of(message.properties()).containsKey("cloudEvents:dataschema");
-    }
-
-    /**
-     * An application may have a naming strategy for its HTTP API, which the publishers of its queues do not follow. A
-     * class that has its own naming does not follow it either, as its JSON shows.
-     */
-    private boolean hasSkippedFields(byte[] json, Object event, Type type) throws IOException {
-        return ignoresNaming(json, type)
-                && application
-                        .write(event)
-                        .filter(it -> !ignoresNaming(it, type))
-                        .isPresent();
-    }
-
-    private boolean ignoresNaming(byte[] json, Type type) {
-        if (naming == null) {
-            return false;
-        }
-        try {
-            var unused = naming.read(json, type);
-            return false;
-        } catch (IOException e) {
-            return e instanceof MisnamedFieldException;
-        }
     }
 }

@@ -2,10 +2,12 @@ package dev.warren.micronaut;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.encoding.CheckedCodec;
+import dev.warren.messaging.encoding.EventClass;
 import dev.warren.messaging.encoding.EventClassCheck;
 import dev.warren.messaging.encoding.Jackson2Codec;
 import io.micronaut.context.ApplicationContext;
@@ -13,6 +15,7 @@ import io.micronaut.core.beans.exceptions.IntrospectionException;
 import io.micronaut.core.type.Argument;
 import io.micronaut.json.JsonMapper;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +34,7 @@ final class ApplicationMapper {
 
     private final JsonMapper mapper;
     private final ApplicationContext beans;
+    private final SecondReading secondReading;
     /** Serde names the missing part of a class only at the first attempt. */
     private final Map<Type, Boolean> readable = new ConcurrentHashMap<>();
 
@@ -39,23 +43,48 @@ final class ApplicationMapper {
     ApplicationMapper(JsonMapper mapper, ApplicationContext beans) {
         this.mapper = mapper;
         this.beans = beans;
+        String prefix = isSerde() ? "micronaut.serde" : "jackson";
+        secondReading = new SecondReading(beans.getProperty(prefix + ".property-naming-strategy", String.class, ""));
     }
 
     boolean isSerde() {
         return mapper.getClass().getName().startsWith("io.micronaut.serde.");
     }
 
-    List<String> disputedFields(Type event, CheckedCodec jackson) {
-        return isSerde() && knows(event) ? new SerdeCheck(mapper, beans).disputedFields(event, jackson) : List.of();
+    private String inclusionProperty() {
+        return isSerde() ? SerdeCheck.INCLUSION : "jackson.serialization-inclusion";
     }
 
-    /** @throws IllegalArgumentException if the event would be sent without its content */
-    void requireContent(Class<?> event) {
+    boolean writesZeros() {
+        return !beans.getProperty(inclusionProperty(), String.class, "").matches("(?i)non.default|custom");
+    }
+
+    List<String> disputedFields(Type event, boolean isPublished, CheckedCodec jackson) {
+        return isSerde() && knows(event)
+                ? new SerdeCheck(mapper, beans).disputedFields(event, isPublished, jackson)
+                : List.of();
+    }
+
+    /** @throws IllegalArgumentException if the event would be sent without a part of its content */
+    void requireContent(Class<?> event, boolean isPlain) {
         if (isSerde()) {
             new SerdeCheck(mapper, beans).requireContent(event);
         } else {
             beans.findBean(ObjectMapper.class)
                     .ifPresent(it -> EventClassCheck.requireContent(new Jackson2Codec(it), event));
+        }
+        // The consumers of an existing exchange expect what a @RabbitClient sends.
+        if (!isPlain && !beans.containsProperty(inclusionProperty())) {
+            new EventClass(event).parts().forEach(part -> requireEmptyValues(event, part));
+        }
+    }
+
+    private void requireEmptyValues(Class<?> event, Class<?> part) {
+        if (EventClass.fields(part).map(Field::getType).anyMatch(it -> it == String.class || SerdeCheck.canBeEmpty(it))
+                && EventClass.elements(part).noneMatch(it -> it.isAnnotationPresent(JsonInclude.class))) {
+            throw new IllegalArgumentException("""
+                    Micronaut's mapper leaves out the empty strings and collections of %s, so consumers would get null. \
+                    Add @JsonInclude(ALWAYS) to %s, or set %s=ALWAYS""".formatted(event.getName(), part.getSimpleName(), inclusionProperty()));
         }
     }
 
@@ -94,6 +123,12 @@ final class ApplicationMapper {
         }
         if (event == null) {
             throw new IOException("the body is null");
+        }
+        // Jackson misjudges a class that has its own names or serializers, as the application's own JSON then shows.
+        Optional<String> problem = secondReading.problem(json, type);
+        if (problem.isPresent()
+                && write(event).filter(it -> secondReading.problem(it, type).isEmpty()).isPresent()) {
+            throw new IOException(problem.get());
         }
         return Optional.of(event);
     }

@@ -2,7 +2,9 @@ package dev.warren.micronaut;
 
 import dev.warren.messaging.encoding.CheckedCodec;
 import dev.warren.messaging.encoding.EventClass;
+import dev.warren.messaging.encoding.JsonFields;
 import io.micronaut.context.ApplicationContext;
+import io.micronaut.core.beans.BeanIntrospection;
 import io.micronaut.core.beans.BeanIntrospector;
 import io.micronaut.core.reflect.ClassUtils;
 import io.micronaut.json.JsonMapper;
@@ -20,10 +22,13 @@ import java.util.Collection;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Finds the event classes that Micronaut Serde writes without their data, or differently from Jackson. */
 record SerdeCheck(JsonMapper serde, ApplicationContext beans) {
+    static final String INCLUSION = "micronaut.serde.serialization.inclusion";
+
     private static final String SERIALIZER = "io.micronaut.serde.Serializer";
     private static final String CONFIG = "io.micronaut.serde.config.annotation.SerdeConfig";
     private static final ZonedDateTime TIME = ZonedDateTime.parse("2027-03-01T10:15:30.123+01:00[Europe/Paris]");
@@ -44,11 +49,11 @@ record SerdeCheck(JsonMapper serde, ApplicationContext beans) {
             new byte[] {1});
 
     /** Ignores that Serde also leaves out an empty string, because nearly every class would be reported. */
-    List<String> disputedFields(Type event, CheckedCodec jackson) {
+    List<String> disputedFields(Type event, boolean isPublished, CheckedCodec jackson) {
         List<String> names = new EventClass(event)
                 .parts().stream()
                         .flatMap(part -> EventClass.fields(part)
-                                .filter(it -> isOmittedIfEmpty(it)
+                                .filter(it -> (isPublished && isOmittedIfEmpty(it))
                                         || isUnseen(part, it)
                                         || differs(it.getGenericType(), jackson))
                                 .map(it ->
@@ -58,10 +63,12 @@ record SerdeCheck(JsonMapper serde, ApplicationContext beans) {
     }
 
     private boolean isOmittedIfEmpty(Field field) {
-        Class<?> type = field.getType();
-        return (type.isArray() || Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type))
-                && beans.getProperty("micronaut.serde.serialization.inclusion", String.class, "NON_EMPTY")
-                        .matches("(?i)non.empty");
+        return canBeEmpty(field.getType())
+                && beans.getProperty(INCLUSION, String.class, "NON_EMPTY").matches("(?i)non.empty");
+    }
+
+    static boolean canBeEmpty(Class<?> type) {
+        return type.isArray() || Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type);
     }
 
     private static boolean isUnseen(Class<?> owner, Field field) {
@@ -87,17 +94,27 @@ record SerdeCheck(JsonMapper serde, ApplicationContext beans) {
         }
     }
 
-    /** @throws IllegalArgumentException if the class has fields, and Serde writes none of them */
+    /** @throws IllegalArgumentException if Serde would leave out a field of the class */
     void requireContent(Class<?> event) {
-        boolean hasNoProperty = BeanIntrospector.SHARED
-                .findIntrospection(event)
-                .filter(it -> it.getBeanProperties().stream().allMatch(property -> property.isWriteOnly()))
-                .filter(it -> it.getBeanMethods().isEmpty())
-                .isPresent();
-        if (hasNoProperty && EventClass.fields(event).findAny().isPresent() && !hasOwnSerializer(event)) {
+        for (Class<?> part : new EventClass(event).parts()) {
+            var introspection = BeanIntrospector.SHARED.findIntrospection(part).orElse(null);
+            if (introspection != null && introspection.getBeanMethods().isEmpty() && !hasOwnSerializer(part)) {
+                requireFields(event, introspection);
+            }
+        }
+    }
+
+    private static void requireFields(Class<?> event, BeanIntrospection<?> part) {
+        var written = part.getBeanProperties().stream()
+                .filter(it -> !it.isWriteOnly())
+                .map(it -> new JsonFields.Property(it.getName(), it.getName(), List.of()))
+                .toList();
+        List<String> hidden = new JsonFields(part.getBeanType(), false, true, written).hiddenFields(Set.of());
+        if (!hidden.isEmpty()) {
             throw new IllegalArgumentException("""
-                    The event class %s would be sent as {}, because Serde sees none of its fields. Add getters or \
-                    @Introspected(accessKind = FIELD), or set warren.json=default to use Warren's mapper""".formatted(event.getName()));
+                    The event class %s would be sent %s, because Serde does not see the fields %s of %s. Add getters, \
+                    @JsonIgnore or @Introspected(accessKind = FIELD), or set warren.json=default to use Warren's \
+                    mapper""".formatted(event.getName(), written.isEmpty() ? "as {}" : "in part", hidden, part.getBeanType().getSimpleName()));
         }
     }
 

@@ -238,7 +238,7 @@ class StartupTest {
             listener | rate | Invalid @WarrenListener on hasty.on: rateLimit must be a number and a period such as 10/1s but was 10/s
             listener | none | Warren needs a PostgreSQL data source
             warren.enabled | flase | warren.enabled must be true or false but was "flase"
-            warren.json | serde | warren.json must be default or application but was "serde"
+            warren.json | serde | warren.json must be default, application or application-for-existing but was "serde"
             messaging.batch-size | many | messaging.batch-size must be of type int but was many
             messaging.management-uri | http://me:100%@broker | messaging.management-uri must have the form
             micronaut.application.name | '' | micronaut.application.name must be set

@@ -1,6 +1,7 @@
 package dev.warren.spring;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.warren.messaging.encoding.ChangedValueException;
 import dev.warren.messaging.encoding.CheckedCodec;
 import dev.warren.messaging.encoding.EventClass;
 import dev.warren.messaging.encoding.ForeignMessage;
@@ -11,9 +12,11 @@ import dev.warren.messaging.encoding.MisnamedFieldException;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -32,13 +35,12 @@ final class BothJacksonsCodec implements CheckedCodec {
     private final Supplier<CheckedCodec> twoWithNames =
             lazy(() -> new Jackson2Codec(Jackson2Codec.withParameterNames()));
     private final Supplier<CheckedCodec> three = lazy(Jackson3Codec::byDefault);
-    private final Supplier<CheckedCodec> threeLikeTwo = lazy(() -> Jackson3Codec.after(two, true));
+    private final Supplier<CheckedCodec> threeLikeTwo = lazy(() -> Jackson3Codec.after(two, true, it -> true));
     private final Supplier<CheckedCodec> threeWithoutAliases = lazy(Jackson3Codec::withEnumNames);
-    private final Supplier<CheckedCodec> threeWithoutFormats = lazy(() -> Jackson3Codec.after(two, false));
     private final Supplier<CheckedCodec> threeForOthers = lazy(Jackson3Codec::forOtherPublishers);
     private final Map<Type, Choice> choices = new ConcurrentHashMap<>();
     private final Map<Type, DeclaredNames> declaredNames = new ConcurrentHashMap<>();
-    private final Map<Type, AliasWarning> aliasWarnings = new ConcurrentHashMap<>();
+    private final Map<Set<String>, List<Supplier<CheckedCodec>>> byKotlinNames = new ConcurrentHashMap<>();
     private final Map<Type, Boolean> fitsBoth = new ConcurrentHashMap<>();
     private final boolean othersUseJackson3;
 
@@ -146,7 +148,7 @@ final class BothJacksonsCodec implements CheckedCodec {
                 return readWithAliases(json, type);
             }
             Object event = choice.reader().read(json, type);
-            return event == null || isWrittenByTwo ? event : orAsWrittenBefore(event, json, type);
+            return event == null || isWrittenByTwo || MessageSource.current().sendsZeros() ? event : orAsWrittenBefore(event, json, type);
         } catch (IOException failure) {
             if (!isWrittenByTwo && !(failure instanceof MisnamedFieldException)) {
                 throw failure;
@@ -160,17 +162,28 @@ final class BothJacksonsCodec implements CheckedCodec {
         }
     }
 
-    /** Reads the forms of Warren's own writer, and any other message by the names and formats that its class declares. */
+    /**
+     * Reads the forms of Warren's own writer, and any other message by the names and formats that its class declares.
+     * A field with the Kotlin name of a renamed parameter means something else, unless the publisher says that it wrote
+     * the parameter so. Sagas and earlier releases do not say it.
+     */
     private Object readWithAliases(byte[] json, Type type) throws IOException {
         DeclaredNames declared = declaredNames.computeIfAbsent(type, it -> DeclaredNames.of(threeLikeTwo.get(), it));
+        boolean isChecked = MessageSource.current().isChecked();
+        var kotlinNames = new HashSet<>(declared.names());
+        if (isChecked) {
+            kotlinNames.retainAll(MessageSource.current().kotlinNames());
+        }
+        var readers = byKotlinNames.computeIfAbsent(
+                kotlinNames,
+                names -> List.of(
+                        lazy(() -> Jackson3Codec.after(two, true, names::contains)),
+                        lazy(() -> Jackson3Codec.after(two, false, names::contains))));
         var failures = new ArrayList<IOException>();
-        for (var reader : List.of(threeLikeTwo, threeWithoutFormats)) {
+        for (var reader : readers) {
             try {
                 Object event = reader.get().read(json, type);
-                if (event == null || !declared.areUsedIn(json, event, two)) {
-                    if (event != null && MessageSource.IS_OTHER_SERVICE.get()) {
-                        aliasWarnings.computeIfAbsent(type, this::aliasWarning).check(json);
-                    }
+                if (event == null || isChecked || !declared.areUsedIn(json, event, two)) {
                     return event;
                 }
                 break;
@@ -184,10 +197,6 @@ final class BothJacksonsCodec implements CheckedCodec {
             failures.forEach(e::addSuppressed);
             throw e;
         }
-    }
-
-    private AliasWarning aliasWarning(Type event) {
-        return new AliasWarning(event, threeLikeTwo.get(), threeWithoutAliases.get(), two.mapper());
     }
 
     /**
@@ -209,7 +218,7 @@ final class BothJacksonsCodec implements CheckedCodec {
         try {
             Object earlier = two.read(json, type);
             return lost(received, two.mapper().readTree(two.write(earlier))) < lost ? earlier : event;
-        } catch (IOException notOfAnEarlierRelease) {
+        } catch (IOException | ChangedValueException notOfAnEarlierRelease) {
             return event;
         }
     }

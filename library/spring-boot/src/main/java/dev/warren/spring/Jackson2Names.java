@@ -6,6 +6,7 @@ import dev.warren.messaging.encoding.JsonFields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.AnnotationIntrospector;
 import tools.jackson.databind.PropertyName;
@@ -22,11 +23,13 @@ final class Jackson2Names extends AnnotationIntrospectorPair {
 
     private final CheckedCodec writer;
     private final boolean usesFormats;
+    private final Predicate<String> hasKotlinName;
 
-    Jackson2Names(AnnotationIntrospector standard, CheckedCodec writer, boolean usesFormats) {
+    Jackson2Names(AnnotationIntrospector standard, CheckedCodec writer, boolean usesFormats, Predicate<String> hasKotlinName) {
         super(standard, nopInstance());
         this.writer = writer;
         this.usesFormats = usesFormats;
+        this.hasKotlinName = hasKotlinName;
     }
 
     @Override
@@ -42,7 +45,10 @@ final class Jackson2Names extends AnnotationIntrospectorPair {
             JsonFields written = writer.writtenFields(owner, owner);
             PropertyName own = findNameForDeserialization(config, parameter);
             // Otherwise two fields of Warren's own message would set the parameter.
-            if (own == null || written.properties().stream().noneMatch(it -> own.hasSimpleName(it.name()))) {
+            if (own == null
+                    || own.isEmpty()
+                    || (hasKotlinName.test(own.getSimpleName())
+                            && written.properties().stream().noneMatch(it -> own.hasSimpleName(it.name())))) {
                 written.nameOf(name).map(PropertyName::new).ifPresent(aliases::add);
             }
         }

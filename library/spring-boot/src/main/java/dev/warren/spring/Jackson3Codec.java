@@ -1,5 +1,6 @@
 package dev.warren.spring;
 
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import dev.warren.messaging.encoding.CheckedCodec;
 import dev.warren.messaging.encoding.EventClass;
 import dev.warren.messaging.encoding.JsonFields;
@@ -61,14 +62,14 @@ record Jackson3Codec(ObjectMapper mapper, Jackson3Reader reader) implements Chec
      * Also reads what Jackson 2 writes without its Kotlin module.
      *
      * @param usesFormats whether {@code @JsonFormat} on a parameter applies, which that writer does not see
+     * @param hasKotlinName whether the parameter that is renamed to a name is also read under that of its property
      */
-    static CheckedCodec after(CheckedCodec jackson2, boolean usesFormats) {
+    static CheckedCodec after(CheckedCodec jackson2, boolean usesFormats, Predicate<String> hasKotlinName) {
         var mapper = defaults()
                 .disable(EnumFeature.READ_ENUMS_USING_TO_STRING)
                 .addModule(Jackson3ValueClasses.inCollections());
-        return of(
-                mapper.annotationIntrospector(new Jackson2Names(mapper.annotationIntrospector(), jackson2, usesFormats))
-                        .build());
+        var names = new Jackson2Names(mapper.annotationIntrospector(), jackson2, usesFormats, hasKotlinName);
+        return of(mapper.annotationIntrospector(names).build());
     }
 
     /** Reads what Jackson 3 writes, and still sets the fields that only Jackson 2 sets by default. */
@@ -115,15 +116,21 @@ record Jackson3Codec(ObjectMapper mapper, Jackson3Reader reader) implements Chec
         return 3;
     }
 
-    /** Reports only a class of which no field is written. */
     @Override
     public List<String> unwrittenFields(Class<?> event, Class<?> type) {
         try {
             var serializer = mapper._serializationContext().findValueSerializer(type);
-            boolean isEmpty = !Modifier.isAbstract(type.getModifiers())
-                    && (serializer instanceof UnknownSerializer || serializer instanceof BeanSerializerBase)
-                    && !serializer.properties().hasNext();
-            return isEmpty ? EventClass.fields(type).map(Field::getName).toList() : List.of();
+            var description = mapper._deserializationContext().introspectBeanDescription(mapper.constructType(type));
+            if (Modifier.isAbstract(type.getModifiers())
+                    || !(serializer instanceof UnknownSerializer || serializer instanceof BeanSerializerBase)
+                    || EventClass.elements(type).anyMatch(it -> it.isAnnotationPresent(JsonAnyGetter.class))) {
+                return List.of();
+            }
+            // Jackson records the ignored properties only for reading, and only once it has collected the others.
+            var unused = description.findProperties();
+            return serializer.properties().hasNext()
+                    ? writtenFields(event, type).hiddenFields(description.getIgnoredPropertyNames())
+                    : EventClass.fields(type).map(Field::getName).toList();
         } catch (JacksonException reportedWhenAnEventIsWritten) {
             return List.of();
         }

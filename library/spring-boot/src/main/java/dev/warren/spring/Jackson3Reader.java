@@ -2,7 +2,9 @@ package dev.warren.spring;
 
 import dev.warren.messaging.encoding.CheckingReader;
 import dev.warren.messaging.encoding.MisnamedFields;
+import dev.warren.messaging.encoding.ValueCheck;
 import java.lang.reflect.Type;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationConfig;
@@ -40,6 +42,7 @@ final class Jackson3Reader extends CheckingReader<ObjectReader, SettableBeanProp
         };
         try {
             return original.rebuild()
+                    .addModule(Jackson3Values.module())
                     .addModule(new SimpleModule("warren-unknown-fields").setDeserializerModifier(modifier))
                     .build();
         } catch (UnsupportedOperationException subclassWithoutBuilder) {
@@ -53,8 +56,10 @@ final class Jackson3Reader extends CheckingReader<ObjectReader, SettableBeanProp
     }
 
     @Override
-    protected Object read(ObjectReader reader, byte[] json, MisnamedFields misnamed) {
-        return reader.withHandler(new UnknownFields(misnamed)).readValue(json);
+    protected Object read(ObjectReader reader, byte[] json, MisnamedFields misnamed, @Nullable ValueCheck values) {
+        return (values == null ? reader : reader.withAttribute(ValueCheck.class, values))
+                .withHandler(new UnknownFields(misnamed))
+                .readValue(json);
     }
 
     @Override

@@ -4,15 +4,22 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.warren.messaging.encoding.CheckedCodec;
 import dev.warren.messaging.encoding.EventClassCheck;
 import dev.warren.messaging.encoding.Jackson2Codec;
+import dev.warren.messaging.encoding.MessageSource;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.ZonedDateTime;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import tools.jackson.databind.annotation.JsonNaming;
 import tools.jackson.databind.json.JsonMapper;
@@ -121,9 +128,65 @@ class BothJacksonsCodecTest {
 
     @Test
     void annotations_that_the_mapper_would_ignore_are_refused() {
-        assertThatThrownBy(() -> EventClassCheck.consumed(released, Paid.class, Paid.class, false))
+        assertThatThrownBy(() -> EventClassCheck.consumed(released, Paid.class, Paid.class))
                 .hasMessageContainingAll("Paid", "@JsonNaming in Line", "Jackson 3", "codec(");
-        assertThatThrownBy(() -> EventClassCheck.consumed(codec, Mixed.class, Mixed.class, false))
+        assertThatThrownBy(() -> EventClassCheck.consumed(codec, Mixed.class, Mixed.class))
                 .hasMessageContaining("@JsonDeserialize in Mixed");
+    }
+
+    record Counted(int total, @JsonIgnore int hash, long[] sizes, Stock stock, Map<String, Object> extras) {}
+
+    static class Stock {
+        public int units;
+        public int packs = 1;
+
+        @JsonIgnore
+        private int hash;
+    }
+
+    private static Object readWithJackson3(String json) {
+        return new MessageSource(true, true, false, Set.of()).during(() -> {
+            try {
+                return Jackson3Codec.byDefault().read(json.replace('\'', '"').getBytes(UTF_8), Counted.class);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {'total':19.99}                                   | "total" of Counted would lose digits
+            {'total':1,'sizes':[0.5]}                         | "sizes" of Counted would lose digits
+            {'total':1,'extras':{'a':[12345678901234567.89]}} | "extras" of Counted would lose digits
+            {'total':null}                                    | "total" of Counted is null
+            {'sum':1}                                         | "total" of Counted is missing
+            {'total':1,'stock':{}}                            | "units" of Stock is missing
+            """)
+    void jackson_3_refuses_a_value_that_would_change(String json, String reason) {
+        assertThatThrownBy(() -> readWithJackson3(json)).hasMessageContaining(reason);
+    }
+
+    @Test
+    void jackson_3_reads_a_value_that_fits() {
+        assertThat(readWithJackson3("{'total':20.0,'stock':{'units':0},'extras':{'a':0.1}}"))
+                .hasFieldOrPropertyWithValue("total", 20);
+    }
+
+    static class Fluent {
+        public String id;
+        private int units;
+
+        int units() {
+            return units;
+        }
+    }
+
+    @Test
+    void a_field_that_jackson_3_does_not_see_is_refused() {
+        EventClassCheck.requireContent(Jackson3Codec.byDefault(), Counted.class);
+
+        assertThatThrownBy(() -> EventClassCheck.requireContent(Jackson3Codec.byDefault(), Fluent.class))
+                .hasMessageContaining("[units] of Fluent");
     }
 }

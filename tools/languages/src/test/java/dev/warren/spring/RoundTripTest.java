@@ -8,17 +8,21 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import dev.warren.languages.Capitals;
+import dev.warren.languages.Computed;
 import dev.warren.languages.JavaShapes;
 import dev.warren.languages.ParamRenamed;
 import dev.warren.languages.ShapesKt;
+import dev.warren.messaging.encoding.ChangedValueException;
 import dev.warren.messaging.encoding.CheckedCodec;
 import dev.warren.messaging.encoding.EventClassCheck;
 import dev.warren.messaging.encoding.Jackson2Codec;
+import dev.warren.messaging.encoding.KotlinTypes;
+import dev.warren.messaging.encoding.MessageSource;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -27,11 +31,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.slf4j.LoggerFactory;
 
 /** Writes and reads a table of Java and Kotlin classes with each combination of mappers that a starter chooses. */
 class RoundTripTest {
@@ -59,21 +63,21 @@ class RoundTripTest {
         }
     }
 
-    private record Result(String name, String json, boolean isEqual, String read, String warning) {}
+    private record Result(String name, String json, boolean isEqual, String read, String refusal) {}
 
     @ParameterizedTest
     @EnumSource
-    void each_event_comes_back_equal_or_is_warned_about(Mappers mappers) throws IOException {
+    void each_event_comes_back_equal_or_is_refused(Mappers mappers) throws IOException {
         List<Result> results = roundTrips(mappers);
 
-        assertThat(results).filteredOn(it -> !it.isEqual() && it.warning().isEmpty()).isEmpty();
-        assertThat(results).filteredOn(it -> it.isEqual() && it.warning().contains("not read as it is written")).isEmpty();
+        assertThat(results).filteredOn(it -> !it.isEqual() && it.refusal().isEmpty()).isEmpty();
+        assertThat(results).filteredOn(it -> it.isEqual() && it.refusal().contains("as it is written")).isEmpty();
     }
 
     @Test
     void on_spring_boot_4_the_usual_kotlin_classes_come_back_equal_in_the_released_json() throws IOException {
         assertThat(roundTrips(Mappers.BOOT_4))
-                .filteredOn(it -> it.isEqual() && it.warning().isEmpty())
+                .filteredOn(it -> it.isEqual() && it.refusal().isEmpty())
                 .extracting(Result::name, Result::json)
                 .contains(
                         tuple("ParamRenamed", "{\"order\":\"A\",\"discountCode\":\"TEN\"}"),
@@ -86,6 +90,24 @@ class RoundTripTest {
         byte[] json = "{\"order\":\"A\",\"coupon\":\"TEN\",\"discountCode\":\"other\"}".getBytes(UTF_8);
 
         assertThat(new BothJacksonsCodec(true).read(json, ParamRenamed.class)).isEqualTo(new ParamRenamed("A", "TEN"));
+    }
+
+    @Test
+    void a_kotlin_name_fills_a_renamed_parameter_only_if_its_publisher_says_so_or_is_an_earlier_release() throws IOException {
+        var codec = new BothJacksonsCodec(true);
+        String json = "{\"order\":\"A\",\"discountCode\":\"TEN\"}";
+
+        assertThat(read(codec, json, ParamRenamed.class, Set.of("other"))).isEqualTo(new ParamRenamed("A", null));
+        assertThat(codec.read(json.getBytes(UTF_8), ParamRenamed.class)).isEqualTo(new ParamRenamed("A", "TEN"));
+        assertThat(read(codec, json, ParamRenamed.class, Set.of("coupon"))).isEqualTo(new ParamRenamed("A", "TEN"));
+    }
+
+    @Test
+    void a_number_may_be_missing_if_kotlin_gives_it_a_default() {
+        var codec = new BothJacksonsCodec(true);
+
+        assertThat(read(codec, "{\"paid\":true}", Capitals.class, Set.of())).isEqualTo(new Capitals(true, null, null, 0));
+        assertThatThrownBy(() -> read(codec, "{\"gross\":4}", Computed.class, Set.of())).hasMessageContaining("is missing");
     }
 
     private static List<Result> roundTrips(Mappers mappers) throws IOException {
@@ -116,35 +138,39 @@ class RoundTripTest {
 
     private static Result roundTrip(CheckedCodec codec, Object event) {
         Class<?> type = event.getClass();
-        String warning = check(codec, type);
+        String refusal = check(codec, type);
         String json = "";
         try {
             json = new String(codec.write(event), UTF_8);
-            Object read = codec.read(json.getBytes(UTF_8), type);
-            return new Result(type.getSimpleName(), json, event.equals(read), read.toString(), warning);
-        } catch (IOException e) {
+            Object read = read(codec, json, type, KotlinTypes.unwrittenNames(codec, type));
+            return new Result(type.getSimpleName(), json, event.equals(read), read.toString(), refusal);
+        } catch (IOException | UncheckedIOException | ChangedValueException e) {
             // The publisher gets the failure of a write.
-            return new Result(type.getSimpleName(), json, false, e.toString(), json.isEmpty() ? e.toString() : warning);
+            return new Result(type.getSimpleName(), json, false, e.toString(), json.isEmpty() ? e.toString() : refusal);
         }
     }
 
-    /** Returns the warnings or the refusal of a start. */
+    /** Returns the refusal of a start, or an empty string. */
     private static String check(CheckedCodec codec, Class<?> type) {
-        var logger = (Logger) LoggerFactory.getLogger(EventClassCheck.class);
-        var log = new ListAppender<ILoggingEvent>();
-        log.start();
-        logger.addAppender(log);
-        logger.setAdditive(false);
         try {
             EventClassCheck.requireContent(codec, type);
-            EventClassCheck.consumed(codec, type, type, false);
+            EventClassCheck.published(codec, type);
+            EventClassCheck.consumed(codec, type, type);
             EventClassCheck.publishedAndConsumed(codec, type, type);
-            return String.join("\n", log.list.stream().map(ILoggingEvent::getFormattedMessage).toList());
+            return "";
         } catch (IllegalArgumentException refused) {
             return refused.getMessage();
-        } finally {
-            logger.detachAppender(log);
-            logger.setAdditive(true);
         }
+    }
+
+    /** Reads a message that this release has published. */
+    private static Object read(CheckedCodec codec, String json, Class<?> type, Set<String> kotlinNames) {
+        return new MessageSource(true, true, false, kotlinNames).during(() -> {
+            try {
+                return codec.read(json.getBytes(UTF_8), type);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
     }
 }

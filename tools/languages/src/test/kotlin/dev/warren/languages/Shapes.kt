@@ -59,9 +59,6 @@ data class OddNames(val tags: List<ETag>, val switches: List<Switch>, val words:
 data class Attributed(val attributes: List<Attributes>)
 data class Summed(val sum: Sum)
 data class SameNames(val coupon: String, val discountCode: String, val line: ParamRenamed)
-data class OptionalCoupon(val coupon: String? = null, val line: ParamRenamed)
-data class DeclaredAlias(@param:JsonProperty("code") @param:JsonAlias("voucher") val voucher: String? = null)
-data class ThrowingRenamed(@param:JsonProperty("refunded") val amount: Int = 0) { val tax: Int get() = throw AssertionError("called") }
 data class RenamedDay(val order: String, @param:JsonProperty("on") @param:JsonFormat(pattern = "dd.MM.yyyy") val day: LocalDate? = null)
 data class Price(@param:JsonProperty("amount") val cents: Long, val note: String?) { val amount get() = cents / 100 }
 data class Timed(val wait: Duration)

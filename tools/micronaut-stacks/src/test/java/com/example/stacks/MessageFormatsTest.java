@@ -4,6 +4,7 @@ import static com.example.stacks.TestApplication.HAS_SERDE_AND_JPA;
 import static com.example.stacks.TestApplication.LIMIT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
@@ -26,6 +27,7 @@ import io.micronaut.rabbitmq.connect.ChannelInitializer;
 import io.micronaut.rabbitmq.connect.ChannelPool;
 import io.micronaut.serde.annotation.Serdeable;
 import io.micronaut.serde.config.naming.IdentityStrategy;
+import io.micronaut.serde.config.naming.KebabCaseStrategy;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -43,6 +45,8 @@ import org.junit.jupiter.api.Test;
 /** An application whose mapper uses snake case, and which has chosen that mapper for Warren's own events. */
 class MessageFormatsTest {
     private static final String ENVIRONMENT = "formats";
+    private static final String INCLUSION =
+            HAS_SERDE_AND_JPA ? "micronaut.serde.serialization.inclusion" : "jackson.serialization-inclusion";
     private static final Duration STAY = Duration.ofSeconds(90);
     private static final List<Object> received = new CopyOnWriteArrayList<>();
     private static TestApplication application;
@@ -74,12 +78,17 @@ class MessageFormatsTest {
     @Event(value = "format.seen.v1", aliases = "seen")
     record Seen(String carPlate, Duration stay) {}
 
+    @Serdeable(naming = KebabCaseStrategy.class)
+    @JsonNaming(PropertyNamingStrategies.KebabCaseStrategy.class)
+    @Event("format.paid.v1")
+    record Paid(String carPlate, long totalCents) {}
+
     @Singleton
     @Requires(env = ENVIRONMENT)
     static class Listeners extends ChannelInitializer implements WarrenCustomizer {
         @Override
         public void initialize(Channel channel, String name) throws IOException {
-            for (String queue : List.of("parked", "towed", "tap", "fined", "washed", "left")) {
+            for (String queue : List.of("parked", "towed", "tap", "fined", "washed", "left", "paid")) {
                 channel.queueDeclare(queue, true, false, false, null);
             }
         }
@@ -125,6 +134,11 @@ class MessageFormatsTest {
             received.add(washed);
         }
 
+        @WarrenListener(queues = "paid", transactional = false)
+        void paid(Paid paid) {
+            received.add(paid);
+        }
+
         @WarrenListener
         void seen(Seen seen) {
             received.add(seen);
@@ -142,6 +156,7 @@ class MessageFormatsTest {
                 ENVIRONMENT,
                 Map.of(
                         "warren.json", "application",
+                        INCLUSION, "ALWAYS",
                         "jackson.property-naming-strategy", "SNAKE_CASE",
                         "micronaut.serde.property-naming-strategy", "SNAKE_CASE"));
         channel = application.context.getBean(ChannelPool.class).getChannel();
@@ -200,6 +215,26 @@ class MessageFormatsTest {
         application.warren().awaitIdle(LIMIT);
         assertThat(received).containsExactly(new Parked("A-7", null));
         assertThat(application.query("select reason from dead_letters")).singleElement().asString().contains("naming-strategy");
+    }
+
+    @Test
+    void a_value_that_the_applications_mapper_would_change_becomes_a_dead_letter() throws Exception {
+        var complete = new BasicProperties.Builder().headers(Map.of("warren-zeros", "sent"));
+        send("paid", new BasicProperties.Builder(), "{'car-plate':'A-7','total-cents':20}");
+        send("paid", new BasicProperties.Builder(), "{'car-plate':'B-8'}");
+        send("paid", new BasicProperties.Builder(), "{'car-plate':'C-9','total-cents':19.99}");
+        send("paid", complete, "{'car-plate':'D-1','sum':20}");
+
+        application.warren().awaitIdle(LIMIT);
+        assertThat(received).containsExactlyInAnyOrder(new Paid("A-7", 20), new Paid("B-8", 0));
+        assertThat(application.query("select reason from dead_letters")).hasSize(2).allMatch(it -> it.contains("total-cents"));
+    }
+
+    @Test
+    void own_events_must_keep_their_empty_values() {
+        var settings = Map.<String, Object>of("warren.enabled", false, "warren.json", "application");
+
+        assertThatThrownBy(() -> ApplicationContext.run(settings, ENVIRONMENT).close()).hasMessageContaining(INCLUSION + "=ALWAYS");
     }
 
     @Test
@@ -277,7 +312,7 @@ class MessageFormatsTest {
 
     @Test
     void the_tester_converts_an_event_as_production_does() {
-        var settings = Map.<String, Object>of("warren.enabled", false, "warren.json", "application");
+        var settings = Map.<String, Object>of("warren.enabled", false, "warren.json", "application", INCLUSION, "ALWAYS");
         try (var disabled = ApplicationContext.run(settings, ENVIRONMENT)) {
             disabled.getBean(WarrenTester.class).deliver(new Seen("A-7", STAY));
             disabled.getBean(WarrenTester.class).deliver(new Towed("B-8", STAY));

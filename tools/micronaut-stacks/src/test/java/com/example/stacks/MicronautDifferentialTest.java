@@ -27,7 +27,7 @@ class MicronautDifferentialTest {
 
     @Test
     void moving_from_micronaut_rabbitmq_changes_no_result() throws Exception {
-        try (var application = new TestApplication(BeforeAndAfter.ENVIRONMENT, Map.of())) {
+        try (var application = new TestApplication(BeforeAndAfter.ENVIRONMENT, Map.of("warren.json", "application-for-existing"))) {
             var client = application.context.getBean(BeforeAndAfter.Client.class);
             bookings.forEach(client::send);
             client.send(priced);

@@ -52,8 +52,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * An application without {@code warren.json} runs on new tables, and then with the rows that format 8 leaves, a backlog
- * and a second broker. The expected JSON was recorded from the releases of formats 8 and 10.
+ * An application runs with Serde on new tables, and then with Jackson, the rows that format 8 leaves, a backlog and a
+ * second broker. The expected JSON was recorded from the releases of formats 8 and 10.
  */
 @Tag("serde")
 class RestartTest {
@@ -68,7 +68,7 @@ class RestartTest {
     private static Run onNewTables;
     private static Run fromFormat8;
 
-    private record Run(String sent, Booked read, List<String> warnings) {}
+    private record Run(String sent, Booked read) {}
 
     @Serdeable
     @Event("garage.booked.v1")
@@ -198,7 +198,7 @@ class RestartTest {
 
     @BeforeAll
     static void runTwice() throws Exception {
-        application = new TestApplication(ENVIRONMENT, Map.of());
+        application = new TestApplication(ENVIRONMENT, Map.of("warren.json", "application-for-existing"));
         String uri = application.vhost.amqpUri().toString();
         var factory = new ConnectionFactory();
         factory.setUri(uri);
@@ -211,8 +211,8 @@ class RestartTest {
         application.query("delete from warren_instances; update warren_services set id = default");
         application.query("update outbox set claimed_at = claimed_at - interval '1 hour'");
         send("scans", "backlog");
-        application.start(
-                Map.of("washing", true, "rabbitmq.servers.default.uri", uri, "rabbitmq.servers.partner.uri", uri));
+        application.start(Map.of(
+                "warren.json", "default", "washing", true, "rabbitmq.servers.default.uri", uri, "rabbitmq.servers.partner.uri", uri));
         fromFormat8 = exchange("{'from':1803896130123,'stay':90.000000000,'month':'MARCH','extras':[],'note':''}");
     }
 
@@ -229,7 +229,7 @@ class RestartTest {
 
     private static Run exchange(String json) throws Exception {
         send("in", json);
-        return new Run(sent(BOOKED), received.removeFirst(), application.startupWarnings);
+        return new Run(sent(BOOKED), received.removeFirst());
     }
 
     private static String sent(Object event) throws Exception {
@@ -243,9 +243,6 @@ class RestartTest {
         assertThat(onNewTables.sent())
                 .isEqualTo("{'from':'2027-03-01T10:15:30.123Z','stay':90000000000,'month':'MARCH'}");
         assertThat(onNewTables.read()).isEqualTo(new Booked(BOOKED.from(), BOOKED.stay(), Month.MARCH, null, null));
-        assertThat(onNewTables.warnings()).filteredOn(it -> it.contains("warren.json")).singleElement().asString()
-                .contains("[from, stay, extras] of " + Booked.class.getName(), "json=default", "json=application")
-                .doesNotContain("format 8");
     }
 
     @Test
@@ -254,14 +251,19 @@ class RestartTest {
                 "{'from':'2027-03-01T10:15:30.123+00:00','stay':90.000000000,'month':'MARCH','extras':[],'note':''}");
         assertThat(sent(new Washed())).isEqualTo("{'car':'A-7'}");
         assertThat(fromFormat8.read()).isEqualTo(BOOKED);
-        assertThat(fromFormat8.warnings()).filteredOn(it -> it.contains("warren.json")).singleElement().asString()
-                .contains("Set warren.json=default to keep it");
     }
 
     @Test
     void a_class_that_serde_would_send_empty_stops_the_start() {
+        var settings = Map.<String, Object>of("warren.enabled", false, "washing", true, "warren.json", "application-for-existing");
+
+        assertThatThrownBy(() -> ApplicationContext.run(settings).close()).hasMessageContaining("Washed would be sent as {}");
+    }
+
+    @Test
+    void a_field_on_which_the_mappers_disagree_stops_the_start_until_one_is_chosen() {
         assertThatThrownBy(() -> ApplicationContext.run(Map.of("warren.enabled", false, "washing", true)).close())
-                .hasMessageContaining("Washed would be sent as {}");
+                .hasMessageContainingAll("[car] of " + Washed.class.getName(), "json=default", "json=application-for-existing");
     }
 
     @Test

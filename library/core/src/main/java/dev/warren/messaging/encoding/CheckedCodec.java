@@ -37,6 +37,11 @@ public interface CheckedCodec {
         return false;
     }
 
+    /** Returns whether that mapper is known to write a number that is 0. */
+    default boolean frameworkWritesZeros() {
+        return false;
+    }
+
     /** Returns the body of a message, or empty if {@link #write} is responsible for it. */
     default Optional<byte[]> writeWithFramework(Object event, boolean isPlain) throws IOException {
         return Optional.empty();
@@ -48,12 +53,12 @@ public interface CheckedCodec {
     }
 
     /** Describes the fields of an event that Serde and Jackson are known to encode differently. */
-    default List<String> disputedFields(Type event) {
+    default List<String> disputedFields(Type event, boolean isPublished) {
         return List.of();
     }
 
-    /** @throws IllegalArgumentException if the framework's mapper would write none of the fields of a class */
-    default void requireFrameworkContent(Class<?> event) {}
+    /** @throws IllegalArgumentException if the framework's mapper would not write all the values of a class */
+    default void requireFrameworkContent(Class<?> event, boolean isPlain) {}
 
     /** Is told at startup of each class whose consumers do not use Warren. */
     default void publishesToExistingExchange(Class<?> event) {}

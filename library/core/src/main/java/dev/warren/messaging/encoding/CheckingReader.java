@@ -13,8 +13,8 @@ import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads as a mapper does, but refuses {@link MisnamedFields}. A subclass connects it to one version of Jackson.
- * Thread-safe.
+ * Reads as a mapper does, but refuses {@link MisnamedFields} and what the {@link ValueCheck} finds. A subclass connects
+ * it to one version of Jackson. Thread-safe.
  *
  * @param <R> that version's {@code ObjectReader}
  * @param <P> its property of a bean
@@ -26,14 +26,25 @@ public abstract class CheckingReader<R, P> {
 
     protected abstract R readerFor(Type type);
 
-    /** Reads the JSON, and passes each unknown field to {@link #report}. */
-    protected abstract Object read(R reader, byte[] json, MisnamedFields misnamed) throws IOException;
+    /** Reads the JSON, passes each unknown field to {@link #report}, and each value to the check if there is one. */
+    protected abstract Object read(R reader, byte[] json, MisnamedFields misnamed, @Nullable ValueCheck values)
+            throws IOException;
 
     protected abstract String nameOf(P property);
 
     public final Object read(byte[] json, Type type) throws IOException {
         R reader = readers.computeIfAbsent(type, this::readerFor);
-        return MisnamedFields.read(json, (body, misnamed) -> read(reader, body, misnamed));
+        MessageSource source = MessageSource.current();
+        ValueCheck values = source.isChecked() ? new ValueCheck(source) : null;
+        var misnamed = new MisnamedFields();
+        Object event = read(reader, json, misnamed, values);
+        // It comes first, because it explains a missing value better.
+        misnamed.requireNoneLost(json, (body, remaining) -> read(reader, body, remaining, null));
+        if (values != null) {
+            values.requireUnchanged();
+            misnamed.requireKnownField(json, event);
+        }
+        return event;
     }
 
     /**
@@ -55,8 +66,13 @@ public abstract class CheckingReader<R, P> {
             String unknown,
             Iterator<P> properties,
             Function<P, List<String>> aliases) {
+        boolean isChecked = MessageSource.current().isChecked();
+        if (properties.hasNext()) {
+            misnamed.addUnknown(owner, unknown);
+        }
         properties.forEachRemaining(known -> {
-            if (MisnamedFields.areAlike(unknown, nameOf(known))) {
+            if (MisnamedFields.areAlike(unknown, nameOf(known))
+                    || (isChecked && MisnamedFields.differInIs(unknown, nameOf(known)))) {
                 misnamed.add(owner, unknown, nameOf(known), aliases.apply(known));
             }
         });

@@ -2,12 +2,14 @@ package dev.warren.messaging.encoding;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.GenericArrayType;
+import java.lang.reflect.Member;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -18,6 +20,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -33,8 +36,15 @@ public final class EventClass {
     private static final Pattern GETTER_CAPITALS = Pattern.compile("(?:is(?=\\p{Lu}))?(\\p{Lu}+|\\p{Ll}\\p{Lu}+)");
 
     private final Set<Class<?>> parts = new LinkedHashSet<>();
+    private final Predicate<Field> isFollowed;
 
     public EventClass(Type event) {
+        this(event, field -> true);
+    }
+
+    /** Leaves out the classes that only the other fields contain. */
+    EventClass(Type event, Predicate<Field> isFollowed) {
+        this.isFollowed = isFollowed;
         add(event);
     }
 
@@ -49,7 +59,7 @@ public final class EventClass {
             case Class<?> array when array.isArray() -> add(array.componentType());
             case Class<?> part
             when isOfTheApplication(part) && parts.add(part) -> {
-                fields(part).forEach(field -> add(field.getGenericType()));
+                fields(part).filter(isFollowed).forEach(field -> add(field.getGenericType()));
                 Stream.ofNullable(part.getPermittedSubclasses())
                         .flatMap(Stream::of)
                         .forEach(this::add);
@@ -84,7 +94,30 @@ public final class EventClass {
                 .filter(it -> !it.isSynthetic() && !it.isAnnotationPresent(JsonIgnore.class));
     }
 
-    static Stream<AnnotatedElement> elements(Class<?> type) {
+    /** Returns null also if the field's module does not allow access. */
+    static @Nullable Object valueOf(Field field, Object owner) {
+        try {
+            return field.trySetAccessible() ? field.get(owner) : null;
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Returns whether a member is the field of this name, or its getter, setter or builder method. */
+    static boolean isAccessor(Member member, String field) {
+        return Stream.of("", "get", "is", "set", "with").anyMatch(it -> member.getName().equalsIgnoreCase(it + field));
+    }
+
+    /** Returns whether the annotations of a class keep a property from being read. */
+    static boolean ignores(Class<?> owner, String property) {
+        return elements(owner)
+                .anyMatch(it -> it instanceof Member member
+                        ? it.isAnnotationPresent(JsonIgnore.class) && isAccessor(member, property)
+                        : it.getAnnotation(JsonIgnoreProperties.class) instanceof JsonIgnoreProperties ignored
+                                && List.of(ignored.value()).contains(property));
+    }
+
+    public static Stream<AnnotatedElement> elements(Class<?> type) {
         return hierarchy(type)
                 .flatMap(it -> Stream.<AnnotatedElement[]>of(
                         new AnnotatedElement[] {it},

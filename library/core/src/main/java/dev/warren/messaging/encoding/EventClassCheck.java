@@ -1,5 +1,6 @@
 package dev.warren.messaging.encoding;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Member;
@@ -7,17 +8,12 @@ import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Refuses the event classes that Jackson cannot read, or would read with wrong values. */
+/** Refuses the event classes whose values would not arrive as they were sent. */
 @ApiStatus.Internal
 public final class EventClassCheck {
-    private static final Logger log = LoggerFactory.getLogger(EventClassCheck.class);
-
     /** The annotations by which other JSON libraries rename properties, and the attribute that does it. */
     private static final Map<String, String> RENAMING = Map.of(
             "com.google.gson.annotations.SerializedName", "value",
@@ -32,7 +28,8 @@ public final class EventClassCheck {
 
     private static final String CREATE = """
             Make it a record, or give it a constructor without parameters or with @JsonCreator. With Lombok, add \
-            @Jacksonized @Builder; with Kotlin, add jackson-module-kotlin""";
+            @Jacksonized @Builder; with Kotlin, add jackson-module-kotlin. An interface needs \
+            @JsonTypeInfo""";
 
     private static final String SHOW = "Add getters or @JsonProperty";
 
@@ -40,102 +37,86 @@ public final class EventClassCheck {
 
     /**
      * @param type the event class with its type arguments
-     * @param isForeign whether its messages come from an existing queue or exchange, and so not from Warren's mapper
      * @throws IllegalArgumentException if the codec would misread the event
      */
-    public static void consumed(CheckedCodec codec, Class<?> event, Type type, boolean isForeign) {
-        var shape = new EventClass(type);
-        ignoredAnnotations(codec, event, shape).findFirst().ifPresent(it -> refuse(event, it));
-        codec.cannotCreate(event, event).ifPresent(reason -> refuse(event, reason + ". " + CREATE));
+    public static void consumed(CheckedCodec codec, Class<?> event, Type type) {
+        var shape = new EventClass(type, it -> codec.readFields(event, it.getDeclaringClass()).converts(it));
+        ignoredAnnotations(codec, event, type).findFirst().ifPresent(it -> refuse(event, "read", it));
+        codec.cannotCreate(event, event).ifPresent(reason -> refuse(event, "read", reason + ". " + CREATE));
         if (isEveryField(event, codec.unreadFields(event, event))) {
-            refuse(event, "Jackson sees none of its fields. " + SHOW);
+            refuse(event, "read", "Jackson sees none of its fields. " + SHOW);
         }
-        warnOfHiddenFields(event, shape, "read", part -> codec.unreadFields(event, part));
-        // Only a warning, because the field may always be null. Otherwise its events become dead letters.
-        shape.parts().stream()
-                .filter(part -> !part.equals(event)
-                        && EventClass.whyConstantIsNoEvent(part).isEmpty())
-                .forEach(part -> codec.cannotCreate(event, part)
-                        .ifPresent(it -> log.warn(
-                                "{} cannot be read if it contains a {}: {}. Such events become dead letters." + " {}",
-                                event,
-                                part,
-                                it,
-                                CREATE)));
-        List<String> renamings = shape.parts().stream()
-                .flatMap(EventClassCheck::renamings)
-                .distinct()
-                .toList();
-        if (!renamings.isEmpty()) {
-            String problem = "Jackson does not understand %s. Add @JsonProperty or @JsonNaming. %s"
-                    .formatted(renamings, OTHER_MAPPER);
-            if (isForeign) {
-                refuse(event, problem);
+        for (Class<?> part : shape.parts()) {
+            requireNoneHidden(event, "read", part, codec.unreadFields(event, part));
+            if (EventClass.whyConstantIsNoEvent(part).isEmpty()) {
+                codec.cannotCreate(event, part)
+                        .ifPresent(it -> refuse(event, "read", "it contains a %s: %s. %s".formatted(part.getName(), it, CREATE)));
             }
-            log.warn("{} is read under the names of its fields: {}", event, problem);
         }
     }
 
-    /** @throws IllegalArgumentException if the event would be sent without its content */
+    /** @throws IllegalArgumentException if the event would be sent without a part of its content */
     public static void requireContent(CheckedCodec codec, Class<?> event) {
         if (isEveryField(event, codec.unwrittenFields(event, event))) {
             throw new IllegalArgumentException(
                     "The event class %s would be sent as {}, because Jackson sees none of its fields. %s"
                             .formatted(event.getName(), SHOW));
         }
-        warnOfHiddenFields(event, new EventClass(event), "sent", part -> codec.unwrittenFields(event, part));
+        var shape = new EventClass(event, it -> codec.writtenFields(event, it.getDeclaringClass()).converts(it));
+        for (Class<?> part : shape.parts()) {
+            requireNoneHidden(event, "sent", part, codec.unwrittenFields(event, part));
+        }
     }
 
     private static boolean isEveryField(Class<?> event, List<String> fields) {
         return !fields.isEmpty() && fields.size() == EventClass.fields(event).count();
     }
 
-    /** Only warns, because a field may be meant to stay out of the message. */
-    private static void warnOfHiddenFields(
-            Class<?> event, EventClass shape, String verb, Function<Class<?>, List<String>> hiddenFields) {
-        for (Class<?> part : shape.parts()) {
-            List<String> fields = hiddenFields.apply(part);
-            if (!fields.isEmpty()) {
-                log.warn(
-                        "{} is {} without the fields {} of {}, which Jackson does not see. {}, or mark them with @JsonIgnore",
-                        event,
-                        verb,
-                        fields,
-                        part.getSimpleName(),
-                        SHOW);
-            }
+    private static void requireNoneHidden(Class<?> event, String verb, Class<?> part, List<String> hidden) {
+        if (!hidden.isEmpty()) {
+            refuse(
+                    event,
+                    verb,
+                    "Jackson does not see the fields %s of %s. %s, or mark them with @JsonIgnore"
+                            .formatted(hidden, part.getSimpleName(), SHOW));
         }
     }
 
-    /** Only warns, because its consumers already expect the JSON as it is. */
+    /** @throws IllegalArgumentException if the event would be sent with other names than its annotations give it */
     public static void published(CheckedCodec codec, Class<?> event) {
-        ignoredAnnotations(codec, event, new EventClass(event))
-                .forEach(it -> log.warn("{} is written without some of its annotations: {}", event, it));
+        ignoredAnnotations(codec, event, event).findFirst().ifPresent(it -> refuse(event, "sent", it));
     }
 
-    /** Only warns, because the fields may not matter to the application's listeners. */
+    /** @throws IllegalArgumentException if the event would not be read as it is written */
     public static void publishedAndConsumed(CheckedCodec codec, Class<?> event, Type type) {
         List<String> lost = new RoundTrip(codec, event).lostFields(new EventClass(type));
         if (!lost.isEmpty()) {
-            log.warn(
-                    "{} is not read as it is written: {} would get wrong values, or make the event a dead letter. {}",
+            refuse(
                     event,
-                    lost,
-                    codec.isDefault()
-                            ? "Change these properties, or use your own mapper with a starter's warren.json=application, which changes the JSON. Kotlin needs jackson-module-kotlin, and java.time.Duration in place of its own"
-                            : "Change these properties, or configure the mapper for them");
+                    "read as it is written",
+                    "%s would get wrong values. Change these properties, or %s"
+                            .formatted(
+                                    lost,
+                                    codec.isDefault()
+                                            ? "use your own mapper with a starter's warren.json=application, which changes the JSON. Kotlin needs jackson-module-kotlin, and java.time.Duration in place of its own"
+                                            : "configure the mapper for them"));
         }
     }
 
-    private static Stream<String> ignoredAnnotations(CheckedCodec codec, Class<?> event, EventClass shape) {
+    private static Stream<String> ignoredAnnotations(CheckedCodec codec, Class<?> event, Type type) {
+        var shape = new EventClass(type);
         int version = codec.jacksonVersion(event);
         int other = version == 2 ? 3 : 2;
         List<String> ignored = shape.annotationsOnlyFor(other);
-        return ignored.isEmpty()
-                ? Stream.empty()
-                : Stream.of(
-                        "Jackson %1$s does not understand %2$s of Jackson %3$s. Use the annotations of Jackson %1$s. %4$s"
-                                .formatted(version, ignored, other, OTHER_MAPPER));
+        if (!ignored.isEmpty()) {
+            return Stream.of(
+                    "Jackson %1$s does not understand %2$s of Jackson %3$s. Use the annotations of Jackson %1$s. %4$s"
+                            .formatted(version, ignored, other, OTHER_MAPPER));
+        }
+        return shape.parts().stream()
+                .flatMap(EventClassCheck::renamings)
+                .map(it -> "Jackson does not understand %s. Add @JsonProperty or @JsonNaming with the names that its messages have. %s"
+                        .formatted(it, OTHER_MAPPER));
     }
 
     private static Stream<String> renamings(Class<?> part) {
@@ -167,7 +148,8 @@ public final class EventClassCheck {
         }
     }
 
-    private static void refuse(Class<?> event, String reason) {
-        throw new IllegalArgumentException("The event class %s cannot be read: %s".formatted(event.getName(), reason));
+    private static void refuse(Class<?> event, String verb, String reason) {
+        throw new IllegalArgumentException(
+                "The event class %s cannot be %s: %s".formatted(event.getName(), verb, reason));
     }
 }

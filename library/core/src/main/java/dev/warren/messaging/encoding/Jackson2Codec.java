@@ -30,6 +30,7 @@ import java.lang.reflect.Type;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -136,7 +137,7 @@ public final class Jackson2Codec implements CheckedCodec {
                 return List.of();
             }
             return serializer.properties().hasNext()
-                    ? withoutProperty(description, BeanPropertyDefinition::couldSerialize, EventClass.fields(type))
+                    ? writtenFields(event, type).hiddenFields(ignoredNames(type))
                     : EventClass.fields(type).map(Field::getName).toList();
         } catch (JsonProcessingException reportedWhenAnEventIsWritten) {
             return List.of();
@@ -158,10 +159,10 @@ public final class Jackson2Codec implements CheckedCodec {
                             && !bean.getValueInstantiator().canCreateUsingDelegate()
                             && !bean.getValueInstantiator().canCreateFromString()
                             && description.findAnySetterAccessor() == null
-                    ? withoutProperty(
-                            description,
-                            property -> true,
-                            EventClass.fields(type).filter(it -> !Modifier.isFinal(it.getModifiers())))
+                    ? fields(description, true, property -> true).hiddenFields(ignoredNames(type)).stream()
+                            .filter(name -> EventClass.fields(type)
+                                    .anyMatch(it -> it.getName().equals(name) && !Modifier.isFinal(it.getModifiers())))
+                            .toList()
                     : List.of();
         } catch (JsonProcessingException reportedByCannotCreate) {
             return List.of();
@@ -224,17 +225,15 @@ public final class Jackson2Codec implements CheckedCodec {
                 .anyMatch(it -> it.toString().contains("Kotlin"));
     }
 
-    /** Returns none if a property has no field of its name, because it may stand for any of the fields. */
-    private static List<String> withoutProperty(
-            BeanDescription description, Predicate<BeanPropertyDefinition> isUsed, Stream<Field> fields) {
-        Class<?> type = description.getBeanClass();
-        var known = new HashSet<String>();
-        description.findProperties().stream().filter(isUsed).forEach(it -> known.add(it.getInternalName()));
-        if (!EventClass.fields(type).map(Field::getName).toList().containsAll(known)) {
-            return List.of();
-        }
-        known.addAll(description.getIgnoredPropertyNames());
-        return fields.map(Field::getName).filter(it -> !known.contains(it)).toList();
+    /** Jackson records the ignored properties only for reading, and only once it has collected the others. */
+    private Set<String> ignoredNames(Class<?> type) {
+        var config = mapper.getDeserializationConfig();
+        var description = config.introspect(mapper.constructType(type));
+        var unused = description.findProperties();
+        var names = new HashSet<>(description.getIgnoredPropertyNames());
+        Optional.ofNullable(config.getDefaultPropertyIgnorals(type, description.getClassInfo()))
+                .ifPresent(it -> names.addAll(it.getIgnored()));
+        return names;
     }
 
     private static final class ParameterNames extends NopAnnotationIntrospector {

@@ -16,6 +16,7 @@ import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import java.io.IOException;
 import java.lang.reflect.Type;
+import org.jspecify.annotations.Nullable;
 
 /** Connects a Jackson 2 mapper to the {@link CheckingReader}. */
 final class Jackson2Reader extends CheckingReader<ObjectReader, SettableBeanProperty> {
@@ -39,6 +40,7 @@ final class Jackson2Reader extends CheckingReader<ObjectReader, SettableBeanProp
         };
         try {
             return original.copy()
+                    .registerModule(Jackson2Values.module())
                     .registerModule(new SimpleModule("warren-unknown-fields").setDeserializerModifier(modifier));
         } catch (IllegalStateException subclassWithoutCopy) {
             return original;
@@ -51,8 +53,9 @@ final class Jackson2Reader extends CheckingReader<ObjectReader, SettableBeanProp
     }
 
     @Override
-    protected Object read(ObjectReader reader, byte[] json, MisnamedFields misnamed) throws IOException {
-        return ZoneIds.withZones(mapper, reader, json)
+    protected Object read(ObjectReader reader, byte[] json, MisnamedFields misnamed, @Nullable ValueCheck values)
+            throws IOException {
+        return ZoneIds.withZones(mapper, values == null ? reader : reader.withAttribute(ValueCheck.class, values), json)
                 .withHandler(new UnknownFields(misnamed))
                 .readValue(json);
     }

@@ -1,11 +1,15 @@
 package dev.warren.messaging.encoding;
 
 import java.lang.reflect.Field;
+import java.lang.reflect.Member;
+import java.lang.reflect.Parameter;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -16,9 +20,37 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public record JsonFields(Class<?> owner, boolean knowsKotlin, boolean isBean, List<Property> properties) {
+    private static final Set<String> CUSTOMIZING = Set.of("JsonSerialize", "JsonDeserialize", "JsonTypeInfo");
 
     /** @param member Jackson's name for the field, getter or parameter, before any renaming */
     public record Property(String member, String name, List<String> aliases) {}
+
+    /** Returns whether the mapper converts a field according to its class, and not as an annotation on it says. */
+    boolean converts(Field field) {
+        return isBean
+                && nameOf(field.getName()).isPresent()
+                && EventClass.elements(owner)
+                        .filter(it -> it instanceof Member member
+                                ? EventClass.isAccessor(member, field.getName())
+                                : it instanceof Parameter parameter && parameter.getType() == field.getType())
+                        .flatMap(it -> Stream.of(it.getDeclaredAnnotations()))
+                        .noneMatch(it -> CUSTOMIZING.contains(it.annotationType().getSimpleName()));
+    }
+
+    /**
+     * Returns the fields that have no property and are not ignored on purpose. Returns none if a property has no field
+     * of its name, because it may stand for any of them.
+     */
+    public List<String> hiddenFields(Set<String> ignored) {
+        if (properties.stream().anyMatch(it -> fieldOf(it.member()).isEmpty())) {
+            return List.of();
+        }
+        return EventClass.fields(owner)
+                .map(Field::getName)
+                .filter(it -> nameOf(it).isEmpty() && !it.contains("$") && !EventClass.ignores(owner, it))
+                .filter(it -> ignored.stream().noneMatch(name -> MisnamedFields.areAlike(name, it) || MisnamedFields.differInIs(name, it)))
+                .toList();
+    }
 
     /** Returns the JSON name of the field that a field's, parameter's or accessor's name refers to. */
     public Optional<String> nameOf(String member) {

@@ -1,6 +1,10 @@
 package dev.warren.messaging.encoding;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.lang.reflect.Parameter;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -27,6 +31,23 @@ public final class KotlinTypes {
                         || (!value.getType().getName().startsWith("java.")
                                 && EventClass.fields(value.getType())
                                         .anyMatch(it -> it.getName().equalsIgnoreCase(value.getName()))));
+    }
+
+    /** Returns the names that {@code @JsonProperty} gives to parameters which a codec writes under their Kotlin names. */
+    public static Set<String> unwrittenNames(CheckedCodec codec, Class<?> event) {
+        var names = new TreeSet<String>();
+        for (Class<?> part : new EventClass(event).parts()) {
+            if (isKotlin(part)) {
+                var written = codec.writtenFields(event, part).properties();
+                EventClass.elements(part)
+                        .filter(Parameter.class::isInstance)
+                        .flatMap(it -> Stream.ofNullable(it.getAnnotation(JsonProperty.class)))
+                        .map(JsonProperty::value)
+                        .filter(name -> written.stream().noneMatch(it -> it.name().equals(name)))
+                        .forEach(names::add);
+            }
+        }
+        return names;
     }
 
     static boolean isDuration(Class<?> type) {

@@ -1,15 +1,26 @@
 package dev.warren.messaging.encoding;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import org.jetbrains.annotations.ApiStatus;
 
-/** The JSON of an event, and the mapper that has written it. A header identifies that mapper for consumers. */
+/**
+ * The JSON of an event, and how it was written. Headers state that for consumers.
+ *
+ * @param source the headers for a {@link MessageSource}
+ */
 @ApiStatus.Internal
 @SuppressWarnings("ArrayRecordComponent") // it is only passed on, and never compared
-public record MessageBody(byte[] json, Mapper mapper) {
+public record MessageBody(byte[] json, Mapper mapper, Map<String, Object> source) {
     private static final String MARKER = "warren-json";
+
+    public Map<String, Object> headers() {
+        var headers = new HashMap<>(mapper.headers());
+        headers.putAll(source);
+        return headers;
+    }
 
     /** The names are sent. */
     public enum Mapper {

@@ -1,11 +1,15 @@
 package dev.warren.messaging.encoding;
 
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -55,6 +59,7 @@ public final class MisnamedFields {
     }
 
     private final Set<Suspect> suspects = new LinkedHashSet<>();
+    private final Map<Class<?>, Set<String>> unknownFields = new HashMap<>();
 
     /** Allocates nothing, because each added field of each message is compared with all known ones. */
     public static boolean areAlike(String unknown, String known) {
@@ -65,6 +70,18 @@ public final class MisnamedFields {
             j = afterSeparators(known, j + 1);
         }
         return i == unknown.length() && j == known.length();
+    }
+
+    /** Jackson 2 writes {@code isPaid} as {@code paid} for a Lombok or Kotlin class, but not for a record. */
+    static boolean differInIs(String one, String other) {
+        return isWithIs(one, other) || isWithIs(other, one);
+    }
+
+    private static boolean isWithIs(String flag, String name) {
+        return flag.startsWith("is")
+                && flag.length() > 2
+                && !Character.isLowerCase(flag.charAt(2))
+                && areAlike(flag.substring(2), name);
     }
 
     private static int afterSeparators(String name, int start) {
@@ -80,15 +97,40 @@ public final class MisnamedFields {
         suspects.add(new Suspect(owner, unknown, known, aliases));
     }
 
+    void addUnknown(Class<?> owner, String name) {
+        unknownFields.computeIfAbsent(owner, it -> new HashSet<>()).add(name);
+    }
+
     /** @throws MisnamedFieldException if one of the fields has a value that its known counterpart lacks */
-    public static Object read(byte[] json, Reader reader) throws IOException {
-        var misnamed = new MisnamedFields();
-        Object value = reader.read(json, misnamed);
-        for (Suspect suspect : misnamed.suspects) {
+    void requireNoneLost(byte[] json, Reader reader) throws IOException {
+        for (Suspect suspect : suspects) {
             if (suspect.isLostIn(json, reader)) {
                 throw new MisnamedFieldException(suspect.owner(), suspect.unknown(), suspect.known());
             }
         }
-        return value;
+    }
+
+    /** Refuses a message of which every field was skipped. Reads only up to its first known field. */
+    void requireKnownField(byte[] json, Object event) throws IOException {
+        for (var unknown : unknownFields.entrySet()) {
+            Class<?> owner = unknown.getKey();
+            boolean isRoot = owner.isInstance(event) || owner.getName().contains("Builder");
+            if (isRoot && hasOnly(unknown.getValue(), json)) {
+                throw new ChangedValueException("""
+                        the message has none of the fields of %s. Give the class the publisher's names and nesting, \
+                        or add @JsonAlias to its fields""".formatted(event.getClass().getSimpleName()));
+            }
+        }
+    }
+
+    private static boolean hasOnly(Set<String> names, byte[] json) throws IOException {
+        try (var parser = JSON.createParser(json)) {
+            parser.nextToken();
+            while (parser.nextToken() == JsonToken.FIELD_NAME && names.contains(parser.currentName())) {
+                parser.nextToken();
+                parser.skipChildren();
+            }
+            return parser.hasToken(JsonToken.END_OBJECT);
+        }
     }
 }

@@ -27,6 +27,7 @@ import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -151,7 +152,7 @@ public final class EventMessages<E> {
             headers.put(PREFIX + "causationid", causation.toString());
         }
         MessageBody body = body(type, event);
-        headers.putAll(body.mapper().headers());
+        headers.putAll(body.headers());
         Traces.write(trace, headers::put);
         var properties = properties(id, type, published)
                 .contentType(encoding == null ? ReceivedEvents.JSON : encoding.mediaType())
@@ -169,7 +170,10 @@ public final class EventMessages<E> {
     private MessageBody body(String type, E event) {
         return contract.write() instanceof MessageBody.Writer writer
                 ? writer.body(event)
-                : new MessageBody(contract.write().apply(type, event), MessageBody.Mapper.UNMARKED);
+                : new MessageBody(
+                        contract.write().apply(type, event),
+                        MessageBody.Mapper.UNMARKED,
+                        MessageSource.describing(true, Set.of()));
     }
 
     private Routes.@Nullable Destination destination(String type) {
@@ -187,7 +191,7 @@ public final class EventMessages<E> {
                     writer.frameworkHeaders().of(published.event(), destination.exchange(), routingKey, body.json()));
         }
         headers.putAll(destination.headers());
-        headers.putAll(body.mapper().headers());
+        headers.putAll(body.headers());
         Traces.write(trace, headers::put);
         var properties = properties(id, type, published)
                 .contentType(ReceivedEvents.JSON)
@@ -340,15 +344,13 @@ public final class EventMessages<E> {
     }
 
     private Object deserialize(BasicProperties properties, String type, byte[] json, @Nullable ForeignMessage foreign) {
-        MessageSource.IS_OTHER_SERVICE.set(!participant.name().equals(properties.getAppId()));
         try {
-            return ForeignMessage.read(contract.read(), type, json, foreign);
+            return MessageSource.of(properties, PlainMessages.isIdentified(properties))
+                    .during(() -> ForeignMessage.read(contract.read(), type, json, foreign));
         } catch (UnreadableMessageException e) {
             throw e;
         } catch (RuntimeException e) {
             throw new UnreadableMessageException(Failures.inWords(e), e);
-        } finally {
-            MessageSource.IS_OTHER_SERVICE.set(false);
         }
     }
 

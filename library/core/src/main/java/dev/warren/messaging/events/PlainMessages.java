@@ -8,12 +8,14 @@ import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.encoding.ContentTypes;
 import dev.warren.messaging.encoding.ForeignMessage;
+import dev.warren.messaging.encoding.MessageSource;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -128,6 +130,9 @@ public record PlainMessages(Routes routes, Map<String, String> aliases) {
         return match(properties, message).map(match -> {
             var headers = new HashMap<>(Headers.of(properties));
             headers.put(IDENTIFIED, true);
+            if (!isFromWarren(properties) && !MessageSource.isEventOfWarren(properties)) {
+                MessageSource.describing(false, Set.of()).forEach(headers::putIfAbsent);
+            }
             Optional.ofNullable(properties.getMessageId()).ifPresent(it -> headers.put(ORIGINAL_ID, it));
             Optional.ofNullable(properties.getType()).ifPresent(it -> headers.put(ORIGINAL_TYPE, it));
             return properties

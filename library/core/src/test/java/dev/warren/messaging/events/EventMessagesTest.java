@@ -88,6 +88,7 @@ class EventMessagesTest {
                                 Map.entry("cloudEvents:correlationid", Greeting.PROCESS.toString()),
                                 Map.entry("cloudEvents:causationid", CAUSE.toString()),
                                 Map.entry("cloudEvents:sequence", "3"),
+                                Map.entry("warren-zeros", "sent"),
                                 Map.entry("traceparent", "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01")))
                         .build());
     }

@@ -1,0 +1,15 @@
+package dev.warren.messaging.encoding;
+
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * A value would not arrive as it was sent, so the message becomes a dead letter. It is not an {@code IOException},
+ * after which a codec may try a more lenient reader.
+ */
+@ApiStatus.Internal
+public final class ChangedValueException extends IllegalArgumentException {
+
+    ChangedValueException(String message) {
+        super(message);
+    }
+}

@@ -1,0 +1,184 @@
+package dev.warren.messaging.encoding;
+
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Field;
+import java.lang.reflect.Member;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the first value of one message that Jackson would change. Its deserializers report the values while they read,
+ * so the message is parsed only once.
+ */
+@ApiStatus.Internal
+public final class ValueCheck {
+    private static final Set<Class<?>> INTEGERS = Set.of(
+            byte.class, short.class, int.class, long.class, Byte.class, Short.class, Integer.class, Long.class,
+            BigInteger.class, OptionalInt.class, OptionalLong.class);
+    private static final Set<Class<?>> FLOATS = Set.of(float.class, Float.class);
+    private static final Set<Class<?>> OTHERS =
+            Set.of(double.class, Double.class, OptionalDouble.class, Object.class, boolean.class, Duration.class);
+
+    /** The numbers of decimal digits that a float and a double always keep. */
+    private static final int FLOAT_DIGITS = 6;
+
+    private static final int DOUBLE_DIGITS = 15;
+
+    /**
+     * A property that a value is read into.
+     *
+     * @param type for an array, that of its elements
+     * @param name its name in the JSON, or an empty string if it is the whole message
+     * @param field the name that its Java field probably has
+     * @param isRequired whether it is a number that would be 0 if it were missing
+     */
+    public record Target(Class<?> type, Class<?> owner, String name, String field, boolean isRequired) {
+
+        public static Target of(Class<?> type) {
+            return new Target(type.isArray() ? type.componentType() : type, type, "", "", false);
+        }
+
+        /** @param member the field, setter or creator that gets the property */
+        public static Target of(Class<?> type, String name, Member member) {
+            Class<?> owner = member.getDeclaringClass();
+            return new Target(
+                    of(type).type(),
+                    owner,
+                    name,
+                    EventClass.fields(owner)
+                            .map(Field::getName)
+                            .filter(it -> EventClass.isAccessor(member, it))
+                            .findFirst()
+                            .orElse(name),
+                    isNumber(type) && !EventClass.ignores(owner, name));
+        }
+
+        boolean isSameField(Target other) {
+            return owner == other.owner && field.equals(other.field);
+        }
+    }
+
+    private final MessageSource source;
+    private List<Target> received = new ArrayList<>();
+    private @Nullable String problem;
+
+    ValueCheck(MessageSource source) {
+        this.source = source;
+    }
+
+    /** A missing boolean is false, because publishers commonly omit flags that are not set. */
+    public static boolean isNumber(Class<?> type) {
+        return type.isPrimitive() && type != boolean.class && type != char.class;
+    }
+
+    /** Returns whether a deserializer must report its values. That of an application may convert them on purpose. */
+    public static boolean covers(Class<?> type, Object deserializer) {
+        String name = deserializer.getClass().getName();
+        return (name.startsWith("com.fasterxml.jackson.") || name.startsWith("tools.jackson."))
+                && (type.isArray()
+                        ? isNumber(type.componentType()) && type != byte[].class
+                        : INTEGERS.contains(type) || FLOATS.contains(type) || OTHERS.contains(type));
+    }
+
+    /** Reports a scalar, or null. Jackson reads an empty string like null. */
+    public void value(Target target, boolean isNumber, String text) {
+        Class<?> type = target.type();
+        if (target.isRequired()) {
+            received.add(target);
+        }
+        if (!isNumber) {
+            if (type.isPrimitive() && (text.isBlank() || text.equals("null"))) {
+                fail(target, "is null, which its type %s cannot hold. Declare it as %s".formatted(type, boxed(type)));
+            }
+            return;
+        }
+        boolean isDecimal = text.indexOf('.') >= 0 || text.indexOf('e') >= 0 || text.indexOf('E') >= 0;
+        if (type == Duration.class) {
+            if (source.isSerde() && !isDecimal && !text.equals("0")) {
+                fail(target, """
+                        has the nanoseconds of Micronaut Serde, which Jackson reads as seconds. Read it with Serde, or \
+                        set warren.json=default in the publisher""");
+            }
+        } else if (losesDigits(type, text, isDecimal)) {
+            fail(target, "would lose digits of its number. Declare it as BigDecimal");
+        }
+    }
+
+    /** Jackson converts a decimal to an integer through a double, and reads it as a double where no type is declared. */
+    private static boolean losesDigits(Class<?> type, String number, boolean isDecimal) {
+        boolean isFloat = FLOATS.contains(type);
+        boolean isInteger = INTEGERS.contains(type);
+        if (!isDecimal && !isFloat && type != double.class && type != Double.class && type != OptionalDouble.class) {
+            return false;
+        }
+        if (!isInteger && number.length() <= (isFloat ? FLOAT_DIGITS : DOUBLE_DIGITS)) {
+            return false;
+        }
+        BigDecimal sent = new BigDecimal(number).stripTrailingZeros();
+        double read = isFloat ? sent.floatValue() : sent.doubleValue();
+        return (isInteger && sent.scale() > 0)
+                || Double.isInfinite(read)
+                || (read == 0 ? sent.signum() != 0 : new BigDecimal(read).subtract(sent).abs().compareTo(sent.ulp()) >= 0);
+    }
+
+    /** Reports a parameter of a constructor for which the message has no field. */
+    public void missing(Target target) {
+        if (target.isRequired() && source.sendsZeros()) {
+            fail(target, """
+                    is missing, and would be read as 0. If the publisher has another name for it, add @JsonAlias with \
+                    that name. To add a field to an event that is already in use, declare it as %s, which is null in \
+                    older events, or add @JsonSetter(nulls = Nulls.AS_EMPTY) to read 0""".formatted(boxed(target.type())));
+        }
+    }
+
+    /** Starts an object that is filled through fields, setters or a builder, for which Jackson reports nothing missing. */
+    public List<Target> enter() {
+        List<Target> outer = received;
+        received = new ArrayList<>();
+        return outer;
+    }
+
+    /** @param outer the result of {@link #enter} */
+    public void leave(List<Target> outer, @Nullable Object bean, List<Target> properties) {
+        for (Target target : properties) {
+            if (bean != null && received.stream().noneMatch(target::isSameField) && isZero(bean, target)) {
+                missing(target);
+            }
+        }
+        received = outer;
+    }
+
+    /** A field to which the class gives another value is optional. */
+    private static boolean isZero(Object bean, Target target) {
+        return EventClass.fields(bean.getClass())
+                .filter(it -> it.getName().equals(target.field()))
+                .anyMatch(it -> EventClass.valueOf(it, bean) instanceof Number number && number.doubleValue() == 0);
+    }
+
+    private static String boxed(Class<?> primitive) {
+        return MethodType.methodType(primitive).wrap().returnType().getSimpleName();
+    }
+
+    private void fail(Target target, String what) {
+        if (problem == null) {
+            problem = target.name().isEmpty()
+                    ? "a value " + what
+                    : "the field \"%s\" of %s %s".formatted(target.name(), target.owner().getSimpleName(), what);
+        }
+    }
+
+    void requireUnchanged() {
+        if (problem != null) {
+            throw new ChangedValueException(problem);
+        }
+    }
+}

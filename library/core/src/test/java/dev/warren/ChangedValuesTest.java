@@ -1,0 +1,251 @@
+package dev.warren;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.messaging.PublishedEvent;
+import dev.warren.messaging.broker.Delivery;
+import dev.warren.messaging.broker.Headers;
+import dev.warren.messaging.encoding.MessageSource;
+import dev.warren.messaging.events.EventMessages;
+import dev.warren.messaging.events.Message;
+import dev.warren.messaging.events.PlainMessages;
+import dev.warren.messaging.events.UnreadableMessageException;
+import io.opentelemetry.api.trace.SpanContext;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The publisher and the consumer of an event each have their own class. */
+class ChangedValuesTest {
+    private static final String TYPE = "till.charged.v1";
+
+    @Event(TYPE)
+    record Sent(String order, BigDecimal amount) {}
+
+    @Event(TYPE)
+    record Charged(String order, long amount) {}
+
+    @Event(TYPE)
+    record Many(
+            String order,
+            boolean isPaid,
+            Integer count,
+            double rate,
+            int[] sizes,
+            List<Line> lines,
+            Bean bean,
+            Method method,
+            Map<String, Object> extras,
+            JsonNode tree,
+            Duration pause) {}
+
+    record Line(@JsonAlias("count") int quantity, @JsonSetter(nulls = Nulls.AS_EMPTY) int added, @JsonIgnore int hash) {}
+
+    static class Bean {
+        public int quantity;
+        public int packs = 1;
+        public Line line;
+
+        @JsonUnwrapped
+        public Size size;
+    }
+
+    static class Size {
+        public int width;
+    }
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
+    @JsonSubTypes(@JsonSubTypes.Type(value = Card.class, name = "card"))
+    static class Method {}
+
+    static class Card extends Method {
+        public long fee;
+    }
+
+    private static Message write(WarrenBuilder publisher, Object event, String encoding) {
+        publisher.publishes(event.getClass());
+        return new EventMessages<>(publisher.participant(), publisher.contract(), encoding)
+                .write(new PublishedEvent(event, 1, Instant.EPOCH), null, SpanContext.getInvalid());
+    }
+
+    private static Message write(Object event) {
+        return write(Warren.service("till"), event, "json");
+    }
+
+    private static Object read(Class<?> type, BasicProperties properties, byte[] body) {
+        var consumer = Warren.service("ledger").on(type, (it, transaction) -> {});
+        return new EventMessages<>(consumer.participant(), consumer.contract())
+                .read(properties, body)
+                .event();
+    }
+
+    private static Object read(Class<?> type, Message message) {
+        return read(type, message.properties(), message.body());
+    }
+
+    private static BasicProperties published() {
+        return write(new Charged("A", 1)).properties();
+    }
+
+    private static byte[] bytes(String json) {
+        return json.replace('\'', '"').getBytes(UTF_8);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            'rate':0,'count':19.99                                   | "count" of Many would lose digits
+            'rate':0,'sizes':[1,2.5]                                 | "sizes" of Many would lose digits
+            'rate':9007199254740993                                  | "rate" of Many would lose digits
+            'rate':0,'extras':{'a':[{'b':12345678901234567.89}]}     | "extras" of Many would lose digits
+            'rate':0,'tree':{'b':12345678901234567.89}               | "tree" of Many would lose digits
+            'rate':0,'method':{'fee':0.5,'kind':'card'}              | "fee" of Card would lose digits
+            'rate':null                                              | "rate" of Many is null
+            'rate':''                                                | "rate" of Many is null
+            'rate':0,'isPaid':null                                   | "isPaid" of Many is null
+            'rate':0,'sizes':[null]                                  | "sizes" of Many is null
+            'rate':0,'bean':{'quantity':null,'width':1}              | "quantity" of Bean is null
+            'ratio':2                                                | "rate" of Many is missing
+            'rate':0,'lines':[{'quantity':1},{'qty':2}]              | "quantity" of Line is missing
+            'rate':0,'bean':{'line':{'quantity':1},'width':1}        | "quantity" of Bean is missing
+            'rate':0,'bean':{'quantity':1}                           | "width" of Size is missing
+            'rate':0,'method':{'kind':'card'}                        | "fee" of Card is missing
+            'rate':0,'paid':true                                     | "isPaid" of Many would stay empty
+            """)
+    void a_value_that_would_change_is_refused_unless_an_earlier_release_published_it(String fields, String reason) {
+        byte[] body = bytes("{'order':'A'," + fields + "}");
+        var earlier = new HashMap<>(published().getHeaders());
+        earlier.remove(MessageSource.HEADER);
+
+        assertThatThrownBy(() -> read(Many.class, published(), body))
+                .isInstanceOf(UnreadableMessageException.class)
+                .hasMessageContaining(reason);
+        assertThat(read(Many.class, published().builder().headers(earlier).build(), body))
+                .isInstanceOf(Many.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'rate':0,'added':{'rate':null}",
+                "'rate':0.10000000000000001,'count':20.00,'sizes':[1e2]",
+                "'rate':19.990000000000000000,'count':null,'pause':90",
+                "'rate':0,'extras':{'a':0.30000000000000004,'b':12345678901234567890,'c':null},'tree':[0.1,'']",
+                "'rate':0,'lines':[{'count':1},{'quantity':0,'added':null}]",
+                "'rate':0,'bean':{'quantity':0,'width':0}"
+            })
+    void a_value_that_fits_is_read_and_an_optional_field_may_be_missing(String fields) {
+        assertThat(read(Many.class, published(), bytes("{'order':'A'," + fields + "}")))
+                .isInstanceOf(Many.class);
+    }
+
+    @Test
+    void the_reason_says_how_to_add_a_field() {
+        assertThatThrownBy(() -> read(Charged.class, published(), bytes("{'order':'A'}")))
+                .hasMessageContainingAll("@JsonAlias", "already in use, declare it as Long");
+    }
+
+    @Test
+    void cbor_is_checked_like_json() {
+        var whole = write(Warren.service("till"), new Sent("A", new BigDecimal("20.00")), "cbor");
+        var fraction = write(Warren.service("till"), new Sent("A", new BigDecimal("19.99")), "cbor");
+
+        assertThat(read(Charged.class, whole)).isEqualTo(new Charged("A", 20));
+        assertThatThrownBy(() -> read(Charged.class, fraction)).hasMessageContaining("would lose digits");
+    }
+
+    @Test
+    void a_duration_of_serde_is_not_read_as_seconds() {
+        var serde = Headers.with(published(), "warren-json", "serde");
+
+        assertThatThrownBy(() -> read(Many.class, serde, bytes("{'order':'A','rate':0,'pause':90000000000}")))
+                .hasMessageContaining("nanoseconds");
+    }
+
+    @Event(TYPE)
+    @JsonInclude(Include.NON_DEFAULT)
+    record Sparse(String order, long amount) {}
+
+    @Test
+    void a_publisher_that_omits_zeros_says_so() {
+        var omitting = new ObjectMapper().setDefaultPropertyInclusion(Include.NON_DEFAULT);
+        var byMapper = write(Warren.service("till").json(omitting), new Charged("A", 0), "json");
+
+        assertThat(List.of(byMapper, write(new Sparse("A", 0)))).allSatisfy(it -> {
+            assertThat(it.body()).isEqualTo(bytes("{'order':'A'}"));
+            assertThat(read(Charged.class, it)).isEqualTo(new Charged("A", 0));
+        });
+    }
+
+    private static Object readForeign(String json) {
+        var consumer = Warren.service("ledger")
+                .consumes(Charged.class, from -> from.queue("charges"))
+                .on(Charged.class, (it, transaction) -> {});
+        var messages = new EventMessages<>(consumer.participant(), consumer.contract());
+        var properties = new BasicProperties.Builder().messageId("1").build();
+        Delivery delivery = messages.identified(PlainMessages.from("charges", Delivery.stored(properties, bytes(json))));
+        return messages.read(delivery.properties(), delivery.body()).event();
+    }
+
+    @Test
+    void a_foreign_publisher_may_omit_zeros_but_not_every_field() {
+        assertThat(readForeign("{'till':7,'order':'A'}")).isEqualTo(new Charged("A", 0));
+        assertThatThrownBy(() -> readForeign("{'order':'A','amount':19.99}")).hasMessageContaining("would lose digits");
+        assertThatThrownBy(() -> readForeign("{'data':{'order':'A','amount':5}}"))
+                .hasMessageContaining("none of the fields of Charged");
+    }
+
+    @Test
+    void a_foreign_message_that_an_earlier_release_has_stored_is_read_as_before() {
+        var stored = published().builder().appId(null).headers(Map.of("warren-plain-json", true));
+
+        assertThat(read(Charged.class, stored.build(), bytes("{'order':'A','amount':null}")))
+                .isEqualTo(new Charged("A", 0));
+    }
+
+    @Test
+    void the_data_of_a_saga_gets_zero_for_an_added_field() throws IOException {
+        assertThat(new Description("ledger").codec.read(bytes("{'order':'A'}"), Charged.class))
+                .isEqualTo(new Charged("A", 0));
+    }
+
+    static class Pay {
+        public String payer = "Ada";
+    }
+
+    static class Voucher extends Pay {
+        public String code = "TEN";
+    }
+
+    @Event(TYPE)
+    record Paid(String order, List<Pay> parts, Method method) {}
+
+    @Test
+    void a_subclass_is_published_only_if_it_would_be_read_as_itself() {
+        assertThatNoException().isThrownBy(() -> write(new Paid("A", List.of(new Pay()), new Card())));
+        assertThatThrownBy(() -> write(new Paid("A", List.of(new Pay(), new Voucher()), new Card())))
+                .hasMessageContainingAll("Voucher, which would be read as its superclass", "@JsonTypeInfo");
+    }
+}

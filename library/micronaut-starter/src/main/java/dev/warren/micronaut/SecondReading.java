@@ -1,0 +1,82 @@
+package dev.warren.micronaut;
+
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.PropertyNamingStrategy;
+import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
+import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
+import dev.warren.messaging.encoding.ChangedValueException;
+import dev.warren.messaging.encoding.Jackson2Codec;
+import dev.warren.messaging.encoding.MessageSource;
+import dev.warren.messaging.encoding.MisnamedFieldException;
+import java.io.IOException;
+import java.lang.reflect.Type;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a message again with Jackson, because Micronaut's mappers do not report what they change or skip. */
+final class SecondReading {
+    private static final Pattern SERDE_NAMING = Pattern.compile("io\\.micronaut\\.serde\\.config\\.naming\\.(\\w+)Strategy");
+
+    private static final Map<String, PropertyNamingStrategy> NAMINGS = Map.of(
+            "snakecase", PropertyNamingStrategies.SNAKE_CASE,
+            "uppersnakecase", PropertyNamingStrategies.UPPER_SNAKE_CASE,
+            "kebabcase", PropertyNamingStrategies.KEBAB_CASE,
+            "lowercase", PropertyNamingStrategies.LOWER_CASE,
+            "lowerdotcase", PropertyNamingStrategies.LOWER_DOT_CASE,
+            "uppercamelcase", PropertyNamingStrategies.UPPER_CAMEL_CASE);
+
+    private final Jackson2Codec jackson;
+    private final boolean hasNaming;
+
+    /** @param naming the application's global naming strategy, such as {@code SNAKE_CASE}, or an empty string */
+    SecondReading(String naming) {
+        var mapper = Jackson2Codec.withParameterNames().setPropertyNamingStrategy(strategy(naming));
+        mapper.setConfig(mapper.getDeserializationConfig().withAppendedAnnotationIntrospector(new SerdeNaming()));
+        jackson = new Jackson2Codec(mapper);
+        hasNaming = strategy(naming) != null;
+    }
+
+    private static @Nullable PropertyNamingStrategy strategy(String name) {
+        return NAMINGS.get(name.replace("_", "").toLowerCase(Locale.ROOT));
+    }
+
+    /** Returns why a value would not arrive as it was sent. */
+    Optional<String> problem(byte[] json, Type type) {
+        MessageSource source = MessageSource.current();
+        if (!source.isChecked() && !hasNaming) {
+            return Optional.empty();
+        }
+        // The durations of this reading are not used.
+        return new MessageSource(source.isChecked(), source.sendsZeros(), false, Set.of()).during(() -> {
+            try {
+                var unused = jackson.read(json, type);
+                return Optional.empty();
+            } catch (ChangedValueException e) {
+                return Optional.ofNullable(e.getMessage());
+            } catch (MisnamedFieldException e) {
+                return Optional.of("""
+                        its fields do not follow the application's property-naming-strategy, and would stay empty. Give \
+                        the class the publisher's naming, or set warren.json=default to use Warren's mapper""");
+            } catch (IOException | RuntimeException onlyTheApplicationReadsIt) {
+                return Optional.empty();
+            }
+        });
+    }
+
+    /** Looks at the text of the annotations, because Serde is optional. */
+    private static final class SerdeNaming extends NopAnnotationIntrospector {
+        @Override
+        public @Nullable Object findNamingStrategy(AnnotatedClass type) {
+            return Stream.of(type.getRawType().getAnnotations())
+                    .flatMap(it -> SERDE_NAMING.matcher(it.toString()).results())
+                    .flatMap(it -> Stream.ofNullable(strategy(it.group(1))))
+                    .findFirst()
+                    .orElse(null);
+        }
+    }
+}
