@@ -319,7 +319,6 @@ final class Description {
                 var subjects = new HashMap<UUID, Instant>();
                 subjects.put(events.definition(call.event().getClass()).subjectId(call.event()), publishedAt);
                 privacy.scope().aliases(call.event()).forEach(it -> subjects.put(it, publishedAt));
-                ErasureScope.warnOfOtherSubject(call, subjects.keySet());
                 new Erasures(privacy)
                         .erasePublished(schema.on(Objects.requireNonNull(call.transaction())), subjects, now);
             }

@@ -27,7 +27,8 @@ public @interface Event {
 
     /**
      * The property that holds the event's <em>subject</em>: the entity that the event is about, such as the id of an
-     * order. The default is the first record component or the first field.
+     * order. The default is the first record component or the first field. If an order, an erasure or a saga depends
+     * on the subject, it must be set when that field is named like {@code eventId} or {@code tenant}.
      */
     String subject() default "";
 
@@ -47,7 +48,8 @@ public @interface Event {
     /**
      * Whether ordered events with the same subject are handled in the order in which they were committed. While one of
      * them is being retried or is a parked dead letter, the later ones are {@linkplain HeldEvents held back}. Set this
-     * on both the publisher's record and the consumer's. By default, events can arrive in any order.
+     * on both the publisher's record and the consumer's: an event that only the consumer orders becomes a dead letter.
+     * By default, events can arrive in any order.
      */
     boolean ordered() default false;
 

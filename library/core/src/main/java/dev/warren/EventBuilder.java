@@ -20,6 +20,7 @@ public final class EventBuilder<E> {
     private final Class<E> type;
     private final String name;
     private Function<Object, ? extends @Nullable Object> subject;
+    private boolean isSubjectNamed;
     private boolean plainSubject;
     private boolean ordered;
     private boolean journal = true;
@@ -35,6 +36,7 @@ public final class EventBuilder<E> {
     /** Sets the function that returns the event's {@linkplain Event#subject() subject}. */
     public EventBuilder<E> subject(Function<? super E, ?> subject) {
         this.subject = event -> subject.apply(type.cast(event));
+        isSubjectNamed = true;
         return this;
     }
 
@@ -69,6 +71,6 @@ public final class EventBuilder<E> {
     }
 
     EventDefinition build() {
-        return new EventDefinition(type, name, ordered, schema, aliases, subject, plainSubject, journal);
+        return new EventDefinition(type, name, ordered, schema, aliases, subject, isSubjectNamed, plainSubject, journal);
     }
 }

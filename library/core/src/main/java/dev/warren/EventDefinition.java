@@ -1,11 +1,14 @@
 package dev.warren;
 
 import dev.warren.messaging.events.Subjects;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param schema empty if the application maintains none
  * @param subject returns the entity that an event is about
+ * @param isSubjectNamed false if the subject is the first field by default
  */
 record EventDefinition(
         Class<?> type,
@@ -21,10 +25,14 @@ record EventDefinition(
         String schema,
         List<String> aliases,
         Function<Object, ? extends @Nullable Object> subject,
+        boolean isSubjectNamed,
         boolean plainSubject,
         boolean journal) {
 
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]*(\\.[a-z][a-z0-9-]*)+\\.v[1-9][0-9]*");
+
+    private static final Pattern EVENT_ID_OR_TENANT =
+            Pattern.compile("(event|message|msg)_?(id|uuid)|tenant_?(id|uuid|key|code|name)?", Pattern.CASE_INSENSITIVE);
 
     EventDefinition {
         if (!NAME.matcher(name).matches()) {
@@ -51,6 +59,7 @@ record EventDefinition(
                 event.schema(),
                 List.of(event.aliases()),
                 event.subject().isEmpty() ? Subjects.first(type) : Subjects.named(type, event.subject()),
+                !event.subject().isEmpty(),
                 event.plainSubject(),
                 event.journal());
     }
@@ -63,6 +72,39 @@ record EventDefinition(
     /** Returns empty if a function computes the subject. */
     Optional<Subjects.Property> subjectProperty() {
         return subject instanceof Subjects.Property it ? Optional.of(it) : Optional.empty();
+    }
+
+    /**
+     * @param use what depends on the subject, such as "is ordered by"
+     * @throws IllegalArgumentException if the subject identifies nothing, or the default is unlikely to be it
+     */
+    void requireClearSubject(String use) {
+        subjectProperty().map(Subjects.Property::type).filter(EventDefinition::hasNoText).ifPresent(it -> {
+            throw new IllegalArgumentException(
+                    "%s %s its subject, but equal values of %s have different texts. Give that class a toString()"
+                            .formatted(type.getName(), use, it.getName()));
+        });
+        String first = subjectProperty().map(Subjects.Property::name).orElse("");
+        var others = Subjects.fields(type).map(Field::getName).filter(it -> !it.equals(first)).toList();
+        if (!isSubjectNamed && EVENT_ID_OR_TENANT.matcher(first).matches() && !others.isEmpty()) {
+            throw new IllegalArgumentException(
+                    ("%s %s its subject, which is its first field \"%s\" by default. Name the field that identifies the"
+                                    + " entity, such as @Event(value = \"%s\", subject = \"%s\"), or confirm the first"
+                                    + " field with subject = \"%3$s\"")
+                            .formatted(type.getName(), use, first, name, others.getFirst()));
+        }
+    }
+
+    /** An id class with one field stands for its value. */
+    private static boolean hasNoText(Class<?> id) {
+        return id != Object.class
+                && (id.isArray() || !Modifier.isAbstract(id.getModifiers()))
+                && Subjects.wrapped(id).isEmpty()
+                && Stream.of(id.getMethods())
+                                .filter(it -> it.getName().equals("toString") || it.getName().equals("hashCode"))
+                                .filter(it -> it.getDeclaringClass() == Object.class)
+                                .count()
+                        == 2;
     }
 
     String subjectText(Object event) {

@@ -58,6 +58,9 @@ final class Routing {
         var publications = new HashMap<String, Routes.Publication>();
         for (Class<?> type : published) {
             EventDefinition event = events.definition(type);
+            if (event.ordered()) {
+                event.requireClearSubject("is ordered by");
+            }
             var destination = destinations.get(type);
             publications.put(
                     event.name(),

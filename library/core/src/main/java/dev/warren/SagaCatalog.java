@@ -114,6 +114,9 @@ final class SagaCatalog {
     }
 
     void requireComplete(Events events) {
+        models.values().forEach(saga -> saga.consumed().stream()
+                .filter(it -> !saga.starts().containsKey(it) && !saga.correlations().containsKey(it))
+                .forEach(it -> events.definition(it).requireClearSubject("finds its saga by")));
         sagas.forEach((name, saga) -> {
             if (removed.contains(name)) {
                 throw new IllegalArgumentException(

@@ -330,11 +330,12 @@ public final class WarrenBuilder extends FrameworkHooks {
 
     /**
      * Makes an event erase its subject's personal data from Warren's tables, in the transaction that handles the event
-     * or that passes it to {@code publish}. Dead letters whose subject it is, or that contain its UUID, are deleted,
-     * and later ones are not stored. The journal cannot be erased; see {@link Event#journal()}.
+     * or that passes it to {@code publish}. Dead letters and earlier delayed and held events whose subject it is, or
+     * that contain its UUID, are deleted, and later dead letters are not stored. The journal cannot be erased; see
+     * {@link Event#journal()}.
      *
-     * <p>Customer 42 is not order 42. A number therefore erases only the events whose subject property has the same
-     * name, and the sagas that use {@code erasedWith}. See {@link #erasesSubjectOn(Class, Class...)}.
+     * <p>Customer 42 is not order 42. An id that is not a UUID therefore needs
+     * {@link #erasesSubjectOn(Class, Class...)}.
      */
     public WarrenBuilder erasesSubjectOn(Class<?> event) {
         return erasesSubjectOn(event, new Class<?>[0]);

@@ -96,10 +96,10 @@ class BuilderFeaturesIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void an_erasure_deletes_present_and_later_dead_letters_of_its_subject(boolean isPublishedHere) throws Exception {
+    void an_erasure_deletes_the_dead_letters_and_delayed_events_of_its_subject(boolean isPublishedHere) throws Exception {
         var service = workshop.service()
                 .publishes(Named.class)
-                .erasesSubjectOn(Erased.class)
+                .erasesSubjectOn(Erased.class, Named.class)
                 .on(Named.class, (named, transaction) -> {
                     throw new NonRetryableException("rejected");
                 });
@@ -126,8 +126,6 @@ class BuilderFeaturesIT {
                                 "amq.direct", "erased", null, "{\"person\":\"ada\"}".getBytes(StandardCharsets.UTF_8));
             }
         }
-        workshop.awaitDeadLetters(1);
-        workshop.execute("update outbox set said_at = now(), claimed_at = now() where said_at > now()");
 
         await().until(() -> workshop.texts("select id from dead_letter_audit where action = 'ERASED'")
                         .size()

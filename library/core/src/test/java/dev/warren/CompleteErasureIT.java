@@ -48,7 +48,7 @@ class CompleteErasureIT {
     private WarrenBuilder members() {
         return service(workshop, welcome)
                 .publishes(Left.class, Joined.class)
-                .erasesSubjectOn(Left.class)
+                .erasesSubjectOn(Left.class, Joined.class)
                 .on(Joined.class, (it, transaction) -> {
                     throw new NonRetryableException("cannot greet " + it);
                 });

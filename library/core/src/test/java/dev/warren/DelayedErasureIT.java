@@ -1,41 +1,102 @@
 package dev.warren;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
-import dev.warren.messaging.outbox.Publisher;
+import dev.warren.local.Await;
+import dev.warren.messaging.NonRetryableException;
+import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
+/** What an erasure does to the events that wait in the database. */
 @Tag("slow")
 class DelayedErasureIT {
+
+    private static final UUID ANN = UUID.randomUUID();
+    private static final UUID BOB = UUID.randomUUID();
+    private static final Instant LATER = Instant.now().plus(Duration.ofDays(1));
 
     @Event("workshop.apprentice-erased.v1")
     record ApprenticeErased(UUID apprentice) {}
 
-    @Test
-    void a_service_that_schedules_an_erasure_which_it_does_not_consume_is_warned() throws Exception {
-        var logged = new ListAppender<ILoggingEvent>();
-        logged.start();
-        try (var workshop = new Workshop()) {
-            Warren warren = workshop.start(
-                    workshop.service().publishes(ApprenticeErased.class).erasesSubjectOn(ApprenticeErased.class));
-            var logger = (Logger) LoggerFactory.getLogger(Publisher.class);
-            logger.addAppender(logged);
-            try {
-                warren.transact(it -> warren.publishAt(Instant.now(), it, new ApprenticeErased(UUID.randomUUID())));
-            } finally {
-                logger.detachAppender(logged);
-            }
-        }
+    @Event("workshop.reminded.v1")
+    record Reminded(UUID apprentice) {}
 
-        assertThat(logged.list)
-                .map(ILoggingEvent::getFormattedMessage)
-                .anyMatch(it -> it.contains("workshop.apprentice-erased.v1") && it.contains("erases nothing"));
+    @Event(value = "workshop.bench-used.v1", ordered = true)
+    record BenchUsed(String bench, UUID apprentice, int number) {}
+
+    @AutoClose
+    private final Workshop workshop = new Workshop();
+
+    DelayedErasureIT() throws SQLException {}
+
+    private WarrenBuilder service() {
+        return workshop.service()
+                .publishes(ApprenticeErased.class, Reminded.class, BenchUsed.class)
+                .erasesSubjectOn(ApprenticeErased.class);
+    }
+
+    private List<String> erased() throws SQLException {
+        return workshop.texts("select message_id from dead_letter_audit where action = 'ERASED'");
+    }
+
+    @Test
+    void an_erasure_that_the_service_does_not_consume_cannot_be_scheduled() throws Exception {
+        Warren warren = workshop.start(service());
+
+        assertThatThrownBy(() -> warren.transact(it -> warren.publishAt(LATER, it, new ApprenticeErased(ANN))))
+                .hasMessageContaining("would erase nothing");
+    }
+
+    @Test
+    void earlier_delayed_events_are_deleted_and_those_in_or_after_the_erasure_stay() throws Exception {
+        Warren warren = workshop.start(service().handler("leaving", ApprenticeErased.class, handler -> handler.transactional(
+                (event, transaction) -> Workshop.store(transaction, "left"))));
+        warren.pause("leaving");
+        UUID earlier = warren.transact(it -> warren.publishAt(LATER, it, new Reminded(ANN)));
+        UUID ofAnother = warren.transact(it -> warren.publishAt(LATER, it, new Reminded(BOB)));
+
+        UUID within = warren.transact(it -> {
+            it.setSavepoint();
+            UUID id = warren.publishAt(LATER, it, new Reminded(ANN));
+            warren.publish(it, new ApprenticeErased(ANN));
+            return id;
+        });
+        UUID after = warren.transact(it -> warren.publishAt(LATER, it, new Reminded(ANN)));
+        warren.resume("leaving");
+        await().until(() -> workshop.done().size() == 1);
+
+        assertThat(erased()).containsExactly(earlier.toString());
+        assertThat(workshop.texts("select id from outbox where routing_key = 'workshop.reminded.v1'"))
+                .map(UUID::fromString)
+                .containsExactlyInAnyOrder(ofAnother, within, after);
+    }
+
+    @Test
+    void an_erased_held_event_is_skipped_and_its_successor_waits_for_the_one_before_it() throws Exception {
+        Warren warren = workshop.start(service().on(BenchUsed.class, (used, transaction) -> {
+            if (used.number() == 1) {
+                throw new NonRetryableException("the bench is broken");
+            }
+            Workshop.store(transaction, "use " + used.number());
+        }));
+        workshop.publish(new BenchUsed("oak", BOB, 1), new BenchUsed("oak", ANN, 2), new BenchUsed("oak", BOB, 3));
+        var letter = workshop.awaitDeadLetters(1).getFirst();
+        await().until(() -> workshop.texts("select message_id from held_events").size() == 2);
+
+        workshop.publish(new ApprenticeErased(ANN));
+
+        assertThat(erased()).hasSize(1);
+        await().until(() -> workshop.texts("select waits_for from held_events").equals(List.of(letter.messageId())));
+        warren.deadLetters().discard(letter.id(), "beyond repair", "operator");
+        warren.awaitIdle(Await.LIMIT);
+        assertThat(workshop.done()).containsExactly("use 3");
     }
 }

@@ -2,10 +2,8 @@ package dev.warren;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.warren.Workshop.Note;
@@ -13,13 +11,11 @@ import dev.warren.local.Await;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.database.Migrated;
 import dev.warren.saga.SagaDefinition;
-import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 /** The publisher has a UUID, and each consumer declares its own classes. */
 @Tag("slow")
@@ -100,32 +96,60 @@ class ErasedIdTypesIT {
 
     record AccountNumber(@JsonValue long value) {}
 
+    @Event("crm.opened.v1")
+    record Opened(long account) {}
+
+    @Event("crm.opened.v1")
+    record OpenedAsValue(AccountNumber account) {}
+
     @Test
-    void a_publisher_that_sends_another_subject_for_a_number_is_reported() throws Exception {
-        var logged = new ListAppender<ILoggingEvent>();
-        var logger = (Logger) LoggerFactory.getLogger(ErasureScope.class);
-        logged.start();
-        logger.addAppender(logged);
+    void a_publisher_may_wrap_a_number_in_a_class_that_the_consumer_does_not_know() throws Exception {
         try (var workshop = new Workshop();
                 var crmDatabase = Migrated.pool()) {
             Warren consumer = workshop.start(workshop.service()
-                    .erasesSubjectOn(Closed.class, Note.class)
-                    .on(Closed.class, (event, transaction) -> {}));
-            for (Object closed : List.of(new Closed(41), new ClosedAsValue(new AccountNumber(42)))) {
-                assertThat(logged.list).isEmpty();
-                try (var crm = Warren.service("crm")
-                        .database(crmDatabase)
-                        .broker(workshop.vhost.amqpUri().toString())
-                        .publishes(closed.getClass())
-                        .start()) {
-                    send(crm, consumer, closed);
-                }
-            }
-        } finally {
-            logger.detachAppender(logged);
-        }
+                    .erasesSubjectOn(Closed.class, Opened.class)
+                    .on(Closed.class, (event, transaction) -> {})
+                    .on(Opened.class, (event, transaction) -> {
+                        throw new NonRetryableException("no template");
+                    }));
+            try (var crm = Warren.service("crm")
+                    .database(crmDatabase)
+                    .broker(workshop.vhost.amqpUri().toString())
+                    .publishes(OpenedAsValue.class, ClosedAsValue.class)
+                    .start()) {
+                var account = new AccountNumber(42);
+                send(crm, consumer, new OpenedAsValue(account), new OpenedAsValue(new AccountNumber(43)));
+                workshop.awaitDeadLetters(2);
 
-        assertThat(logged.list).anyMatch(it -> it.getFormattedMessage().contains("may miss dead letters"));
+                send(crm, consumer, new ClosedAsValue(account));
+                send(crm, consumer, new OpenedAsValue(account));
+            }
+
+            await().until(() -> workshop.texts("select id from dead_letter_audit").size() == 2);
+            assertThat(workshop.awaitDeadLetters(1).getFirst().body()).asString().contains("43");
+        }
+    }
+
+    record Visit(int number, CustomerId customer) {}
+
+    @Test
+    void a_saga_may_wrap_the_persons_id_in_a_record() throws Exception {
+        var visit = SagaDefinition.of("visit", Visit.class, Visit::number)
+                .step("note", s -> s.publish(Note.class, it -> new Note("hello")).noCompensation())
+                .erasedWith(Visit::customer);
+        try (var workshop = new Workshop()) {
+            Warren warren = workshop.start(workshop.service()
+                    .publishes(Erased.class)
+                    .erasesSubjectOn(Erased.class)
+                    .saga(visit));
+            warren.transact(it -> warren.startSaga(it, visit, new Visit(1, new CustomerId(ANN)))
+                    && warren.startSaga(it, visit, new Visit(2, new CustomerId(BOB))));
+
+            workshop.publish(new Erased(ANN));
+
+            assertThat(workshop.texts("select key from warren_sagas where not erased"))
+                    .containsExactly("2");
+        }
     }
 
     private static void send(Warren from, Warren to, Object... events) throws Exception {

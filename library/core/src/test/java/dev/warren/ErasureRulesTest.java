@@ -37,22 +37,60 @@ class ErasureRulesTest {
             Warren.service("library").publishes(ReaderLeft.class, ReaderMoved.class, BookLost.class, CardClosed.class);
 
     @Test
-    void a_number_in_a_text_erases_only_the_events_that_name_the_person_in_any_version() {
-        library.erasesSubjectOn(ReaderLeft.class);
+    void a_listed_event_is_erased_in_any_version() {
+        library.erasesSubjectOn(ReaderLeft.class, ReaderMoved.class);
 
         assertThat(erases("17", "library.reader-moved.v1")).isTrue();
-        assertThat(erases("17", "library.book-lost.v1")).isFalse();
         assertThat(erases("17", "library.unknown.v1")).isFalse();
     }
 
     @Test
-    void other_ids_erase_everything_that_has_them() {
-        library.saga(LOAN).erasesSubjectOn(ReaderLeft.class);
+    void a_text_without_a_list_is_refused_with_the_line_to_write() {
+        assertThatThrownBy(library.saga(LOAN).erasesSubjectOn(ReaderLeft.class)::start)
+                .hasMessageContaining("erasesSubjectOn(ReaderLeft.class, BookLost.class, CardClosed.class, Loan.class,"
+                        + " ReaderMoved.class)");
+    }
 
-        assertThat(erases("ada17@example.com", "library.book-lost.v1")).isTrue();
-        assertThat(erases(UUID.randomUUID(), "library.book-lost.v1")).isTrue();
-        assertThat(erasesLoan("ada17@example.com", "ada17@example.com", "17")).isTrue();
-        assertThat(erasesLoan("17", "17", "17")).isFalse();
+    @Event("library.tenant-reader-left.v1")
+    record TenantReaderLeft(UUID tenantId, UUID reader) {}
+
+    @Event(value = "library.lent.v1", ordered = true)
+    record Lent(UUID eventId, UUID book) {}
+
+    @Event(value = "library.seat-booked.v1", ordered = true, subject = "eventId")
+    record SeatBooked(UUID eventId, int seat) {}
+
+    @Event("library.opened.v1")
+    record Opened(UUID eventId, UUID branch) {}
+
+    @Test
+    void an_event_id_or_a_tenant_is_no_default_subject_of_an_order_an_erasure_or_a_saga() {
+        library.publishes(SeatBooked.class, Opened.class, TenantReaderLeft.class).participant();
+
+        assertThatThrownBy(library.erasesSubjectOn(TenantReaderLeft.class)::start)
+                .hasMessageContaining("@Event(value = \"library.tenant-reader-left.v1\", subject = \"reader\")");
+        assertThatThrownBy(Warren.service("library").publishes(Lent.class)::start)
+                .hasMessageContaining("subject = \"book\"");
+        var waiting = LOAN.step("open", s -> s.completesOn(Opened.class).noTimeout());
+        assertThatThrownBy(Warren.service("library").saga(waiting)::start).hasMessageContaining("subject = \"branch\"");
+    }
+
+    @Event("library.card-lost.v1")
+    record CardLost(byte[] card) {}
+
+    @Test
+    void a_subject_without_a_stable_text_is_refused() {
+        assertThatThrownBy(library.publishes(CardLost.class).erasesSubjectOn(CardLost.class)::start)
+                .hasMessageContaining("have different texts");
+    }
+
+    static final class CardId {
+        final long value = 17;
+    }
+
+    @Test
+    void an_id_class_without_a_text_has_the_subject_of_its_value() {
+        assertThat(Subjects.id(new CardId())).isEqualTo(Subjects.id(17));
     }
 
     @Test
@@ -69,7 +107,7 @@ class ErasureRulesTest {
 
     @Test
     void an_instance_that_is_stored_under_its_key_belongs_to_the_person_in_its_data() {
-        library.saga(LOAN.erasedWith(Loan::reader)).erasesSubjectOn(ReaderLeft.class);
+        library.saga(LOAN.erasedWith(Loan::reader)).erasesSubjectOn(ReaderLeft.class, ReaderMoved.class);
 
         assertThat(erasesLoan("17", "3", "17")).isTrue();
         assertThat(erasesLoan("17", "17", "17")).isTrue();
@@ -79,8 +117,7 @@ class ErasureRulesTest {
     @Test
     void a_number_of_unknown_meaning_and_an_unknown_class_are_refused() {
         assertThatThrownBy(library.erasesSubjectOn(CardClosed.class)::start)
-                .hasMessageContaining("library.book-lost.v1")
-                .hasMessageContaining("erasesSubjectOn(CardClosed.class, …)");
+                .hasMessageContaining("erasesSubjectOn(CardClosed.class, BookLost.class, ");
         assertThatThrownBy(library.erasesSubjectOn(CardClosed.class, Loan.class)::start)
                 .hasMessageContaining("Loan is passed to erasesSubjectOn");
     }

@@ -65,11 +65,11 @@ class ErasureScopeIT {
     }
 
     @Test
-    void an_erasure_spares_what_shares_the_number_and_releases_the_ordered_events_of_the_person() throws Exception {
+    void an_erasure_spares_what_shares_the_number_and_skips_the_ordered_events_of_the_person() throws Exception {
         try (var ward = new Workshop()) {
             Warren warren = ward.start(ward.service()
                     .publishes(PatientErased.class, Measured.class, BedBroke.class)
-                    .erasesSubjectOn(PatientErased.class)
+                    .erasesSubjectOn(PatientErased.class, Measured.class)
                     .saga(CLEANING)
                     .saga(BILLING)
                     .on(Measured.class, (it, transaction) -> chart(transaction, "own", it))
@@ -88,8 +88,7 @@ class ErasureScopeIT {
             assertThat(ward.texts("select type from dead_letters")).containsExactly("ward.bed-broke.v1");
             ward.publish(new Measured(5, "bad again"), new Measured(5, "second"), new BedBroke(5, "rail"));
 
-            await().untilAsserted(() -> assertThat(ward.done())
-                    .containsExactlyInAnyOrder("own first", "named first", "own second", "named second"));
+            await().untilAsserted(() -> assertThat(ward.done()).containsExactlyInAnyOrder("own second", "named second"));
             assertThat(ward.awaitDeadLetters(2)).allMatch(it -> "ward.bed-broke.v1".equals(it.type()));
             assertThat(ward.texts("select saga || ' ' || key from warren_sagas where not erased"))
                     .containsExactlyInAnyOrder("cleaning 5", "cleaning 6", "billing 5");
@@ -156,7 +155,7 @@ class ErasureScopeIT {
         try (var ward = new Workshop()) {
             Warren warren = ward.start(ward.service()
                     .publishes(PatientErased.class)
-                    .erasesSubjectOn(PatientErased.class)
+                    .erasesSubjectOn(PatientErased.class, PatientErased.class)
                     .saga(waiting));
             warren.transact(it ->
                     warren.startSaga(it, waiting, new Stay(1, 5)) && warren.startSaga(it, waiting, new Stay(2, 6)));
@@ -210,7 +209,7 @@ class ErasureScopeIT {
         try (var ward = new Warehouse()) {
             Supplier<WarrenBuilder> service = () -> ward.service()
                     .publishes(PatientErased.class, Measured.class, BedBroke.class)
-                    .erasesSubjectOn(PatientErased.class)
+                    .erasesSubjectOn(PatientErased.class, Measured.class)
                     .on(PatientErased.class, (it, transaction) -> {})
                     .on(Measured.class, (it, transaction) -> Workshop.store(transaction, it.value()))
                     .on(BedBroke.class, (it, transaction) -> Workshop.store(transaction, it.part()));

@@ -24,10 +24,9 @@ import org.junit.jupiter.api.Test;
 /** When events stop waiting although no further event arrives. {@link OrderedIT} covers redrives, discards and skips. */
 @Tag("slow")
 class HeldEventsIT {
-    private static final Duration LONGEST_WAIT = Duration.ofDays(8);
 
     @AutoClose
-    private final Workshop workshop = new Workshop(DatabaseTime.settable());
+    private final Workshop workshop = new Workshop();
 
     private final AtomicBoolean isFirstFailing = new AtomicBoolean();
 
@@ -47,9 +46,10 @@ class HeldEventsIT {
                         }));
     }
 
-    private void start() throws Exception {
-        workshop.start(service());
+    private Warren start() throws Exception {
+        Warren warren = workshop.start(service());
         workshop.execute("update ordered_types set since = since - interval '1 year'");
+        return warren;
     }
 
     private void lose(Instant publishedAt) throws SQLException {
@@ -111,17 +111,44 @@ class HeldEventsIT {
         assertThat(workshop.texts("select id from dead_letters")).isEmpty();
     }
 
-    /** Waits for the service's own sweep, so that its timer is tested too. */
     @Test
-    void events_continue_when_a_missing_one_is_eight_days_old() throws Exception {
-        start();
-        lose(Instant.now().minus(LONGEST_WAIT).plus(Duration.ofMinutes(5)));
+    void events_wait_for_a_missing_one_of_any_age_until_it_is_skipped() throws Exception {
+        Warren warren = start();
+        workshop.execute("insert into inbox values (gen_random_uuid(), now() - interval '25 days')");
+        lose(Instant.now().minus(Duration.ofDays(20)));
         publishAndAwaitHeld(1, 3);
-        assertThat(sweep(Instant.now())).isZero();
 
-        workshop.execute(DatabaseTime.aheadBy(Duration.ofMinutes(5)));
+        assertThat(sweep(Instant.now().plus(Duration.ofDays(365)))).isZero();
 
+        warren.heldEvents().skip(warren.heldEvents().awaited(1).getFirst().event());
         await().until(() -> workshop.done().equals(steps(1, 3)));
+    }
+
+    @Test
+    void an_event_that_the_inbox_may_have_forgotten_is_not_missing() throws Exception {
+        start();
+        workshop.execute("insert into inbox values (gen_random_uuid(), now() - interval '25 days')");
+        lose(Instant.now().minus(Duration.ofDays(40)));
+
+        workshop.publish(new Step("chair", 1));
+
+        await().until(() -> workshop.done().equals(steps(1, 1)));
+    }
+
+    @Test
+    void only_an_unfinished_event_is_remembered_for_a_skip_after_eight_days() throws Exception {
+        workshop.start(service().set("messaging.retention.interval", Duration.ofSeconds(1)));
+        isFirstFailing.set(true);
+        workshop.publish(new Step("chair", 1));
+        workshop.awaitDeadLetters(1);
+        publishAndAwaitHeld(2, 2);
+
+        workshop.execute("""
+                insert into warren_waiting_events values (gen_random_uuid(), gen_random_uuid(), '', gen_random_uuid(), now());
+                update warren_waiting_events set at = now() - interval '9 days'""");
+
+        await().untilAsserted(() -> assertThat(workshop.texts("select type from warren_waiting_events"))
+                .containsExactly("workshop.step.v1", "workshop.step.v1"));
     }
 
     @Test
@@ -131,8 +158,9 @@ class HeldEventsIT {
         publishAndAwaitHeld(1, 105);
         assertThat(sweep(Instant.now())).isZero();
 
-        // By then every event of the line is more than eight days old, but not its release.
-        Instant later = Instant.now().plus(LONGEST_WAIT);
+        // By then every event of the line is older than the order of its type.
+        workshop.execute("update ordered_types set since = now() + interval '99 days'");
+        Instant later = Instant.now().plus(Duration.ofDays(100));
         int released = sweep(later);
 
         assertThat(released).isBetween(1, 100);

@@ -39,6 +39,16 @@ public record Privacy(Optional<String> erasedBy, Set<String> impersonal, Scope s
             return Set.of();
         }
 
+        /** Returns the types that {@link #person} reads. */
+        default Set<String> listedTypes() {
+            return Set.of();
+        }
+
+        /** Reads the person with this service's class, because the publisher may have sent another subject. */
+        default Optional<UUID> person(@Nullable String type, byte[] properties, byte[] body) {
+            return Optional.empty();
+        }
+
         /** @param properties in AMQP's encoding */
         default boolean includesMessage(UUID person, @Nullable String type, byte[] properties, byte[] body) {
             return true;

@@ -1,18 +1,22 @@
 package dev.warren.messaging;
 
+import java.math.BigInteger;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jetbrains.annotations.ApiStatus;
 
-/** In which version events are said: the newest, unless an older one is chosen. */
-final class Versions {
+/** Relates the versions of an event type, such as {@code order.placed.v1} and {@code order.placed.v2}. */
+@ApiStatus.Internal
+public final class Versions {
 
-    private static final Pattern VERSIONED = Pattern.compile("(.+)\\.v[1-9][0-9]*");
+    private static final Pattern VERSIONED = Pattern.compile("(.+)\\.v([1-9][0-9]*)");
 
     private Versions() {}
 
@@ -53,8 +57,28 @@ final class Versions {
         return known.stream().filter(condition).collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** Returns the two versions that follow a type, or nothing if a later version is among the known ones. */
+    public static List<String> after(String type, Set<String> known) {
+        BigInteger version = number(type);
+        if (version.signum() == 0
+                || known.stream().anyMatch(it -> areSameEvent(it, type) && number(it).compareTo(version) > 0)) {
+            return List.of();
+        }
+        String prefix = unversioned(type) + ".v";
+        return List.of(prefix + version.add(BigInteger.ONE), prefix + version.add(BigInteger.TWO));
+    }
+
+    private static BigInteger number(String type) {
+        var versioned = VERSIONED.matcher(type);
+        return versioned.matches() ? new BigInteger(versioned.group(2)) : BigInteger.ZERO;
+    }
+
+    public static boolean areSameEvent(String one, String other) {
+        return unversioned(one).equals(unversioned(other));
+    }
+
     /** The name of a type in whichever version. */
-    static String unversioned(String type) {
+    public static String unversioned(String type) {
         var versioned = VERSIONED.matcher(type);
         return versioned.matches() ? versioned.group(1) : type;
     }

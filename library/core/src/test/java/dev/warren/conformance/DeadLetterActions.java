@@ -142,7 +142,7 @@ final class DeadLetterActions {
                         .publish(
                                 system.publishers.first(), new Erased(it.first().person()));
             }
-            if (it.releasesSecond()) {
+            if (it.releasesSecond() && !it.erasesSecond(features)) {
                 expectations.handled(List.of(it.second()));
             }
             if (!it.staysParked()) {
@@ -189,7 +189,9 @@ final class DeadLetterActions {
                 }
             }
             boolean isHandled = it.staysParked() && !it.isSkipped();
-            expectations.handled(isHandled ? List.of(first, it.second()) : List.of(it.second()));
+            if (!it.erasesSecond(features)) {
+                expectations.handled(isHandled ? List.of(first, it.second()) : List.of(it.second()));
+            }
         }
         expectations.check("after the redrives");
     }

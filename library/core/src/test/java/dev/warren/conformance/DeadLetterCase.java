@@ -52,6 +52,13 @@ record DeadLetterCase(Parcel first, Parcel second, FeatureSet actions) {
         return actions.hasAny(SKIP_AWAITED, RESTORE_DISCARDED, DISCARD, ERASURE);
     }
 
+    /** Returns whether the second parcel is still held when its person is erased. */
+    boolean erasesSecond(FeatureSet features) {
+        return features.acts(Feature.ORDERED)
+                && actions.has(ERASURE)
+                && !actions.hasAny(SKIP_AWAITED, RESTORE_DISCARDED, DISCARD);
+    }
+
     boolean staysParked() {
         return !actions.hasAny(DISCARD, ERASURE);
     }

@@ -20,6 +20,7 @@ import dev.warren.messaging.events.EventScope;
 import dev.warren.messaging.events.Heard;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.events.Traces;
+import dev.warren.messaging.events.VersionsHeader;
 import io.opentelemetry.api.trace.SpanContext;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -171,9 +172,9 @@ final class Fold<K extends Comparable<K>, S, I, F> {
         SpanContext trace = arrival.trace();
         // First of all: what cannot be said must not have changed anything.
         var events = decided.published();
-        var written = events.stream()
+        var written = VersionsHeader.addToAll(events.stream()
                 .map(said -> write(key, decided.state(), said, arrival))
-                .toList();
+                .toList());
         received(key, arrival);
         for (int i = 0; i < written.size(); i++) {
             PublishedEvent said = events.get(i);

@@ -14,6 +14,9 @@ sealed interface Action {
 
     record IgnoreReplay(Delivery delivery) implements Action {}
 
+    /** The service also gets it in a version that it consumes. */
+    record SkipOtherVersion(Delivery delivery) implements Action {}
+
     record Fail(Delivery delivery, Outcome.Failed failure) implements Action {}
 
     /** It returns to its queue at once, for another instance. */

@@ -8,6 +8,7 @@ import dev.warren.messaging.broker.Listener;
 import dev.warren.messaging.deadletters.Forecast;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.instances.InstanceDeclarations;
+import dev.warren.messaging.ordering.RequiredOrder;
 import dev.warren.messaging.replay.CatchUp;
 import dev.warren.messaging.retry.UnknownTypes;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -74,6 +75,10 @@ public final class Deliveries {
     /** Lets messages wait for the handlers of other instances. */
     public void shareWith(InstanceDeclarations instances) {
         router.peers.shareWith(instances);
+    }
+
+    public RequiredOrder requiredOrder() {
+        return router.order;
     }
 
     /** Describes the messages that wait for the handler of another instance. */

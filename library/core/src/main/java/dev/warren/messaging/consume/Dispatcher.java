@@ -2,14 +2,20 @@ package dev.warren.messaging.consume;
 
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.Retries;
+import dev.warren.messaging.Versions;
 import dev.warren.messaging.broker.Delivery;
+import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.consume.Dispatch.Origin;
 import dev.warren.messaging.consume.Dispatch.Target;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Heard;
 import dev.warren.messaging.events.Replays;
 import dev.warren.messaging.events.UnreadableMessageException;
+import dev.warren.messaging.events.VersionsHeader;
 import dev.warren.messaging.inbox.Recipient;
+import dev.warren.messaging.ordering.Predecessors;
+import dev.warren.messaging.ordering.RequiredOrder;
+import dev.warren.messaging.retry.FailedMessages;
 import dev.warren.messaging.retry.FailedMessages.Failure;
 import dev.warren.messaging.retry.UnknownTypes;
 import java.util.List;
@@ -25,6 +31,7 @@ record Dispatcher(
         Participant service,
         RouteTable table,
         PeerRouting peers,
+        RequiredOrder order,
         EventMessages<?> messages,
         UnknownTypes unknownTypes) {
     private static final Failure FOR_PEER = Failure.postponed("another instance has its handler");
@@ -37,6 +44,9 @@ record Dispatcher(
         Delivery delivery = messages.identified(delivered);
         String type = UnknownTypes.typeOf(delivery);
         boolean isUnknown = type != null && !service.consumes().contains(type);
+        if (isUnknown && isSentInConsumedVersion(queue, delivery)) {
+            return new Action.SkipOtherVersion(delivery);
+        }
         // A decider's contract may be able to read a type that only a newer release consumes.
         Optional<Action> postponed =
                 isUnknown && table.hasRouteForAllTypes() ? postponement(queue, delivery) : Optional.empty();
@@ -52,6 +62,18 @@ record Dispatcher(
         return Redeliveries.needsCopy(delivery)
                 ? new Action.Replace(delivery)
                 : new Action.AwaitCopies(delivery, () -> forEvent(queue, delivery, event, isReplay));
+    }
+
+    /**
+     * An ordered event is postponed first, until the other instances are known. One that has just begun to consume the
+     * type would wait for it.
+     */
+    private boolean isSentInConsumedVersion(String queue, Delivery delivery) {
+        var properties = delivery.properties();
+        return VersionsHeader.read(properties).stream().anyMatch(service.consumes()::contains)
+                && !Headers.of(properties).containsKey(FailedMessages.REDRIVEN)
+                && (table.isCopy(delivery) || !Predecessors.areNamed(properties))
+                && !peers.mayHandle(table.recipient(queue, delivery), delivery);
     }
 
     private Action forUnreadable(String queue, Delivery delivery, boolean isUnknown, Throwable thrown) {
@@ -70,7 +92,7 @@ record Dispatcher(
     private Action forEvent(String queue, Delivery delivery, Heard event, boolean isReplay) {
         var routes = receivers(queue, delivery, event.type(), isReplay);
         if (routes.isEmpty()) {
-            return withoutHandler(queue, delivery, event.type(), isReplay);
+            return withoutHandler(queue, delivery, event, isReplay);
         }
         var here = routes.stream()
                 .filter(it -> !table.hasOwnQueue(it) || it.queue().equals(queue))
@@ -86,7 +108,7 @@ record Dispatcher(
                 : !ofPeers.isEmpty() && messages.isForeign(delivery) ? Origin.FOREIGN : Origin.EVENT;
         return switch (Dispatch.decide(
                 origin, target(queue, delivery), table.unnamed(event.type()).isPresent(), local, ofPeers)) {
-            case Dispatch.Handle handle -> new Action.Handle(delivery, event, here.orElseThrow());
+            case Dispatch.Handle handle -> handle(delivery, event, here.orElseThrow());
             case Dispatch.LeaveToPeer leave -> leaveToPeer(queue, delivery, Optional.empty());
             case Dispatch.Forward(var destinations, var entry) -> {
                 UUID inboxId = switch (entry) {
@@ -99,13 +121,30 @@ record Dispatcher(
         };
     }
 
-    private Action withoutHandler(String queue, Delivery delivery, String type, boolean isReplay) {
+    private Action handle(Delivery delivery, Heard event, Route route) {
+        if (!order.isMissing(route.recipient(), event, delivery.properties()) || messages.isForeign(delivery)) {
+            return new Action.Handle(delivery, event, route);
+        }
+        String reason = ("%s is ordered in %s, but its publisher has sent it without an order. Set ordered = true on the"
+                        + " publisher's class, or remove it here. A redrive handles this event in no particular order")
+                .formatted(event.type(), service.name());
+        return new Action.Fail(delivery, new Outcome.Failed(reason, null, Retries.NONE, false));
+    }
+
+    private Action withoutHandler(String queue, Delivery delivery, Heard event, boolean isReplay) {
+        String type = event.type();
         if (isReplay && !table.routes(type).isEmpty()) {
             // The handlers of the type have reserved queues, or the message names another one.
             return forUnwantedReplay(queue, delivery);
         }
+        Recipient recipient = table.recipient(queue, delivery);
+        // The queue was bound to this version while it was unknown, and a later release gave it to other handlers.
+        var successors = table.ofOtherVersion(recipient, type);
+        if (!successors.isEmpty() && !peers.mayHandle(recipient, delivery)) {
+            return new Action.Forward(delivery, event, successors, recipient.inboxId(event.id()), Optional.empty());
+        }
         return postponement(queue, delivery).orElseGet(() -> {
-            String problem = noHandler(table.recipient(queue, delivery).label(), type);
+            String problem = noHandler(recipient.label(), type);
             boolean needsBinding =
                     table.routes(type).stream().anyMatch(it -> it.queue().equals(queue));
             String reason = needsBinding ? problem : withRemedy(problem, queue, delivery);
@@ -171,7 +210,12 @@ record Dispatcher(
         return new Action.Postpone(delivery, FOR_PEER, returning);
     }
 
-    private static String withRemedy(String reason, String queue, Delivery delivery) {
+    private String withRemedy(String reason, String queue, Delivery delivery) {
+        String type = String.valueOf(UnknownTypes.typeOf(delivery));
+        if (service.consumes().stream()
+                .anyMatch(it -> Versions.after(it, service.consumes()).contains(type))) {
+            return reason + ". Release the service with a handler for this newer version, and then redrive the event";
+        }
         return UnknownTypes.howToUnbind(delivery, queue)
                 .map(it -> reason + ". " + it)
                 .orElse(reason);

@@ -5,6 +5,7 @@ import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.consume.Outages.AbandonedException;
 import dev.warren.messaging.consume.Settlement.Source;
 import dev.warren.messaging.events.Message;
+import dev.warren.messaging.events.VersionsHeader;
 import dev.warren.messaging.inbox.Recipient;
 import dev.warren.messaging.ordering.Predecessors;
 import dev.warren.messaging.ordering.Turns;
@@ -86,7 +87,12 @@ final class MessageCopies {
             throws AbandonedException {
         var properties = delivery.properties();
         String id = String.valueOf(properties.getMessageId());
-        boolean isOrdered = Predecessors.areNamed(properties) && Predecessors.isId(id);
+        // Nothing must wait for a version that will be skipped.
+        var consumed = context.service().consumes();
+        boolean isOrdered = Predecessors.areNamed(properties)
+                && Predecessors.isId(id)
+                && (consumed.contains(String.valueOf(properties.getType()))
+                        || VersionsHeader.read(properties).stream().noneMatch(consumed::contains));
         Instant due = outages.transact(delivery, transaction -> {
             Instant now = context.machine().now();
             if (isOrdered && FailedMessages.postponements(Headers.of(properties)) == 0) {

@@ -1,6 +1,7 @@
 package dev.warren.messaging.consume;
 
 import dev.warren.messaging.Participant;
+import dev.warren.messaging.Versions;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.events.PlainMessages;
@@ -68,6 +69,18 @@ final class RouteTable {
         return routes(type).stream()
                 .filter(it -> Objects.equals(name, it.recipient().name()))
                 .findFirst();
+    }
+
+    /** Returns the handlers of a type if the recipient handles another version of it, and otherwise none. */
+    List<Destination> ofOtherVersion(Recipient recipient, String type) {
+        boolean hasOtherVersion = routesByType.keySet().stream()
+                .anyMatch(it -> !it.equals(type)
+                        && Versions.areSameEvent(it, type)
+                        && named(recipient.name(), it).isPresent());
+        return routes(type).stream()
+                .filter(it -> hasOtherVersion && !service.routes().isReturnQueue(it.queue()))
+                .map(it -> new Destination(it.recipient(), it.queue()))
+                .toList();
     }
 
     boolean hasOwnQueue(Route route) {

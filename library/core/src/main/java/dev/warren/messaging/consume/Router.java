@@ -8,6 +8,7 @@ import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Heard;
 import dev.warren.messaging.inbox.Recipient;
 import dev.warren.messaging.instances.Declared;
+import dev.warren.messaging.ordering.RequiredOrder;
 import dev.warren.messaging.retry.UnknownTypes;
 import dev.warren.messaging.tracing.Tracing;
 import io.opentelemetry.api.trace.Span;
@@ -16,6 +17,7 @@ import io.opentelemetry.api.trace.Span;
 final class Router {
     final RouteTable table;
     final PeerRouting peers;
+    final RequiredOrder order;
     private final ServiceContext context;
     private final Participant service;
     private final EventMessages<?> messages;
@@ -35,7 +37,8 @@ final class Router {
         this.messages = messages;
         peers = new PeerRouting(service);
         table = new RouteTable(service);
-        dispatcher = new Dispatcher(service, table, peers, messages, unknownTypes);
+        order = new RequiredOrder(service);
+        dispatcher = new Dispatcher(service, table, peers, order, messages, unknownTypes);
         this.settlement = settlement;
     }
 
@@ -52,6 +55,7 @@ final class Router {
         Tracing tracing = context.machine().tracing();
         switch (action) {
             case Action.IgnoreReplay(var delivery) -> settlement.ignoreReplay(delivery);
+            case Action.SkipOtherVersion(var delivery) -> settlement.skipDuplicate(delivery);
             case Action.Fail(var delivery, var failure) -> settlement.fail(source(queue, delivery), failure);
             case Action.PassOn(var delivery) -> settlement.passOn(source(queue, delivery));
             case Action.Postpone(var delivery, var reason, var returning) ->

@@ -123,6 +123,11 @@ final class Settlement {
         acknowledgements.finish(delivery);
     }
 
+    void skipDuplicate(Delivery delivery) {
+        meters.duplicates.increment();
+        acknowledgements.finish(delivery);
+    }
+
     /** Ends a delivery that has not reached a route. */
     void fail(Source source, Outcome.Failed failed) {
         submit(source.delivery(), () -> store(source, failed.classified(), failed, Optional.empty()));

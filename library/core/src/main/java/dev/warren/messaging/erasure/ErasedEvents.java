@@ -9,7 +9,7 @@ import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Records the ordered event of an erased dead letter as handled. Without its dead letter it would count as missing, and
- * its successors would wait for days. The sweep of held events releases those that wait already.
+ * its successors would wait for it. The sweep of held events releases those that wait already.
  */
 @ApiStatus.Internal
 public final class ErasedEvents {

@@ -1,6 +1,7 @@
 package dev.warren.messaging.erasure;
 
 import dev.warren.messaging.Privacy;
+import dev.warren.messaging.Versions;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.TransactionLease;
@@ -29,13 +30,13 @@ public record ErasedLetters(Privacy privacy) {
 
     private static final String NEXT_IDS = "select id from /*warren.*/dead_letters where id > ? order by id limit ?";
 
-    /** The scope reads a message only for an id that was derived from a text (UUID version 3). */
+    /** A body is read only for an id that was derived from a text (UUID version 3). The query finds any other. */
     private static final String LETTERS = """
         select id, type, handler, message_id, properties, case when ? then body else '' end as body
         from %s
         where id between ? and ? and coalesce(type, '') <> all(?::text[])
           and (position(? in body) > 0 or position(? in body) > 0
-               or position(? in properties) > 0 or position(? in properties) > 0)""";
+               or position(? in properties) > 0 or position(? in properties) > 0 or type = any(?::text[]))""";
 
     private static final String ORIGINALS = """
         (select id, original_type as type, handler, message_id, original_properties as properties, original_body as body
@@ -135,7 +136,7 @@ public record ErasedLetters(Privacy privacy) {
     }
 
     private String erasedBy() {
-        return privacy.erasedBy().orElseThrow().replaceFirst("\\.v[0-9]+$", "");
+        return Versions.unversioned(privacy.erasedBy().orElseThrow());
     }
 
     /** Returns the next position, or null after the last page. */
@@ -164,7 +165,8 @@ public record ErasedLetters(Privacy privacy) {
                         lower,
                         upper,
                         lower,
-                        upper)
+                        upper,
+                        Erasures.typesToRead(privacy, search.subject()))
                 .stream()
                 .flatMap(Optional::stream)
                 .toList();
@@ -196,7 +198,7 @@ public record ErasedLetters(Privacy privacy) {
     private Optional<Letter> letter(Search search, Row row) throws SQLException {
         byte[] properties = row.bytes("properties");
         return new Erasures(privacy)
-                        .covers(search.subject(), search.publishedAt(), row.text("type"), properties, row.bytes("body"))
+                        .finds(search.subject(), search.publishedAt(), row.text("type"), properties, row.bytes("body"))
                 ? Optional.of(new Letter(
                         row.id("id"), row.text("handler"), row.text("message_id"), ErasedEvents.isOrdered(properties)))
                 : Optional.empty();

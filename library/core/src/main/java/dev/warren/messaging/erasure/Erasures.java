@@ -27,9 +27,9 @@ import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Erases persons. Their dead letters are deleted and later ones are not stored; an audit row remains for each. A message
- * that cannot be read may have lost its subject, so the person's id counts anywhere in it, within the
- * {@link Privacy.Scope}. Stateless; the caller owns the transaction.
+ * Erases persons. Their dead letters and their delayed and held events are deleted, and later dead letters are not
+ * stored; an audit row remains for each. A message that cannot be read may have lost its subject, so the person's id
+ * counts anywhere in it, within the {@link Privacy.Scope}. Stateless; the caller owns the transaction.
  */
 @API(status = INTERNAL)
 public record Erasures(Privacy privacy) {
@@ -39,7 +39,8 @@ public record Erasures(Privacy privacy) {
     /** Kept for good: a message that comes back months later must find it. */
     private static final String REMEMBER = """
             insert into /*warren.*/erased_subjects (subject, erased_at) values (?, ?)
-            on conflict (subject) do update set erased_at = greatest(erased_subjects.erased_at, excluded.erased_at)""";
+            on conflict (subject) do update set erased_at = excluded.erased_at
+            where erased_subjects.erased_at < excluded.erased_at""";
 
     private static final String ERASED =
             "select subject, erased_at from /*warren.*/erased_subjects where subject = any(?)";
@@ -63,7 +64,10 @@ public record Erasures(Privacy privacy) {
         for (var subject : new TreeMap<>(subjects).entrySet()) {
             Instant stated = subject.getValue();
             Instant publishedAt = stated.isAfter(Instant.EPOCH) && stated.isBefore(now) ? stated : now;
-            Sql.update(transaction, REMEMBER, subject.getKey(), publishedAt);
+            // A service can publish an erasure and handle it several times. What it published since then must stay.
+            if (Sql.update(transaction, REMEMBER, subject.getKey(), publishedAt) > 0) {
+                new ErasedWaitingEvents(this).erase(transaction, subject.getKey(), publishedAt, now);
+            }
             new ErasedLetters(privacy).begin(transaction, subject.getKey(), publishedAt, now);
         }
         // A saga's data may hold the person's UUID as a text, and then its instance is stored under the hash.
@@ -91,6 +95,23 @@ public record Erasures(Privacy privacy) {
     public boolean covers(UUID person, Instant erasedAt, @Nullable String type, byte[] properties, byte[] body) {
         return privacy.scope().includesMessage(person, type, properties, body)
                 && !privacy.scope().isOfNewOwner(person, erasedAt, properties, body);
+    }
+
+    /** Like {@link #covers}, for a message that contains the id or has one of the {@link #typesToRead}. */
+    boolean finds(UUID person, Instant erasedAt, @Nullable String type, byte[] properties, byte[] body) {
+        return (!Subjects.isDerived(person) || persons(type, properties, body).contains(person))
+                && covers(person, erasedAt, type, properties, body);
+    }
+
+    /** A message can be about a person without containing the id, if that is the hash of a text. */
+    static Sql.Values typesToRead(Privacy privacy, UUID person) {
+        return Sql.array("text", Subjects.isDerived(person) ? privacy.scope().listedTypes() : Set.of(), it -> it);
+    }
+
+    private Set<UUID> persons(@Nullable String type, byte[] properties, byte[] body) {
+        Set<UUID> ids = ids(properties, body);
+        privacy.scope().person(type, properties, body).ifPresent(ids::add);
+        return ids;
     }
 
     /**
@@ -121,13 +142,18 @@ public record Erasures(Privacy privacy) {
         if (privacy.erasedBy().isEmpty() || type != null && privacy.isImpersonal(type)) {
             return false;
         }
-        if (times(transaction, ids(properties, body)).entrySet().stream()
+        if (times(transaction, persons(type, properties, body)).entrySet().stream()
                 .noneMatch(it -> covers(it.getKey(), it.getValue(), type, properties, body))) {
             return false;
         }
+        audit(transaction, messageId, now);
+        return true;
+    }
+
+    /** Records the erasure of a message that is no dead letter. */
+    void audit(Connection transaction, String messageId, Instant now) throws SQLException {
         UUID letter = Generators.timeBasedEpochGenerator().generate();
         Sql.update(transaction, NOT_KEPT, letter, messageId, privacy.erasedBy().orElseThrow(), now);
-        return true;
     }
 
     /** Returns a message in a form in which an erasure finds its ids. */

@@ -7,7 +7,9 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -76,15 +78,36 @@ public final class Subjects {
         if (subject instanceof UUID id) {
             return id;
         }
-        return UUID.nameUUIDFromBytes(String.valueOf(subject).getBytes(StandardCharsets.UTF_8));
+        String text = String.valueOf(subject);
+        // The text of an id class without toString() and hashCode() differs for each object.
+        return subject != null
+                        && text.indexOf('@') > 0
+                        && text.equals(Objects.toIdentityString(subject))
+                        && wrapped(subject.getClass()).isPresent()
+                ? id(unwrapped(subject))
+                : UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Returns the value of a record with one component, such as {@code CustomerId(UUID value)}, or else the subject. */
+    /** Returns the value in an id class, such as {@code CustomerId(UUID value)}, or else the subject. */
     @ApiStatus.Internal
     public static @Nullable Object unwrapped(@Nullable Object subject) {
-        return subject instanceof Record && subject.getClass().getRecordComponents().length == 1
+        return subject != null && wrapped(subject.getClass()).isPresent()
                 ? unwrapped(first(subject.getClass()).apply(subject))
                 : subject;
+    }
+
+    /** Returns the type of the value in an id class, which is an application's class with one field. */
+    @ApiStatus.Internal
+    public static Optional<Class<?>> wrapped(Class<?> type) {
+        var fields = isOfJdk(type) ? List.<Field>of() : fields(type).toList();
+        return fields.size() == 1 && fields.getFirst().getType() != type
+                ? Optional.of(fields.getFirst().getType())
+                : Optional.empty();
+    }
+
+    @ApiStatus.Internal
+    public static boolean isOfJdk(Class<?> type) {
+        return type.getPackageName().startsWith("java.");
     }
 
     /** Returns whether {@link #id} may have derived the UUID from a text, which is not unique to one entity. */
@@ -93,7 +116,8 @@ public final class Subjects {
     }
 
     /** Returns the instance fields, those of the class itself before inherited ones. */
-    private static Stream<Field> fields(Class<?> type) {
+    @ApiStatus.Internal
+    public static Stream<Field> fields(Class<?> type) {
         return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
                 .flatMap(it -> Stream.of(it.getDeclaredFields()))
                 .filter(it -> !it.isSynthetic() && !Modifier.isStatic(it.getModifiers()));

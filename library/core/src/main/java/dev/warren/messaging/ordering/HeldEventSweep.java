@@ -26,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Releases the held events that have nothing left to wait for, usually because a missing event has become too old. No
+ * Releases the held events that have nothing left to wait for, for example because their predecessor was erased. No
  * delivery would do that. Several instances may run it at once.
  */
 @API(status = INTERNAL)
@@ -100,7 +100,6 @@ public final class HeldEventSweep {
     private boolean release(List<Held> page, Instant now) throws SQLException {
         boolean hasReleased = false;
         var types = Sql.transact(database, Turns::types);
-        var missing = new ArrayList<UUID>();
         for (Held held : page) {
             if (Recipient.isOfAnotherService(service, held.properties())) {
                 continue;
@@ -109,21 +108,26 @@ public final class HeldEventSweep {
                     new Turns(service, Recipient.of(service, held.properties()).name());
             var since = turns.orderedTypes(types);
             var awaited = Turns.predecessor(held.properties(), since);
-            boolean isExpired = awaited.filter(it -> !Turns.mayStillArrive(it, held.properties(), since, now))
+            boolean neverArrives = awaited.filter(it -> !Turns.mayStillArrive(it, held.properties(), since, now))
                     .isPresent();
             // The type of the event that it waits for may no longer be ordered.
             var recipient = Recipient.of(service, held.properties());
             boolean isAwaited = Predecessors.ofTypes(held.properties(), since.keySet())
                     .anyMatch(it -> recipient.inboxId(it.id()).toString().equals(held.waitsFor()));
-            if (awaited.isPresent() && isAwaited && !isExpired && !held.isPredecessorHandled()) {
+            if (awaited.isPresent() && isAwaited && !neverArrives && !held.isPredecessorHandled()) {
                 continue;
             }
             List<Message> released = Sql.transact(database, transaction -> {
                 if (isAwaited
                         && !held.isPredecessorHandled()
                         && awaited.isPresent()
-                        && turns.isStuck(transaction, awaited.get())) {
+                        && turns.isStuck(transaction, awaited.get(), held.properties())) {
                     return List.<Message>of();
+                }
+                if (held.isPredecessorHandled()) {
+                    // An erased event counts as skipped, so the events before it may be unfinished.
+                    UUID skipped = Predecessors.awaited(recipient, held.properties(), UUID.fromString(held.waitsFor()));
+                    new WaitingEvents(recipient).bypass(transaction, skipped, now);
                 }
                 var successors = turns.releaseBehind(transaction, List.of(held.waitsFor()));
                 new Outbox().insert(transaction, successors, now);
@@ -132,17 +136,7 @@ public final class HeldEventSweep {
             if (!released.isEmpty()) {
                 relay.accept(released);
                 hasReleased = true;
-                if (isExpired && !held.isPredecessorHandled()) {
-                    missing.add(awaited.orElseThrow().id());
-                }
             }
-        }
-        if (!missing.isEmpty()) {
-            log.warn(
-                    "These ordered events did not arrive within {} days, so the events behind them continue: {}. Check"
-                            + " with their publisher whether this service's data needs a correction",
-                    Turns.REMEMBERED.toDays(),
-                    missing);
         }
         return hasReleased;
     }

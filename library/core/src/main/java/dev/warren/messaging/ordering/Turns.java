@@ -75,6 +75,8 @@ public record Turns(Participant participant, @Nullable String handler) {
                 when exists (select from /*warren.*/held_events where message_id = named::text)
                   or exists (select from letters where status in ('PARKED', 'REDRIVEN')) then 'STUCK'
                 when exists (select from letters) then 'DISCARDED'
+                -- It is retried or postponed, perhaps since before a release that knows its version.
+                when exists (select from /*warren.*/warren_waiting_events where scope = ? and message_id = ?) then 'STUCK'
                 else 'UNSEEN' end as standing, (select properties from letters limit 1)
             from (values (?::uuid)) as event (named)""";
 
@@ -197,10 +199,12 @@ public record Turns(Participant participant, @Nullable String handler) {
             if (before == null) {
                 break;
             }
-            Found found = find(transaction, before);
+            Found found = find(transaction, before, next);
             if (found.standing() == Standing.STUCK
                     || isPending.test(recipient().inboxId(before.id()))
-                    || (found.standing() == Standing.UNSEEN && mayStillArrive(before, next, since, now))) {
+                    || (found.standing() == Standing.UNSEEN
+                            && mayStillArrive(before, next, since, now)
+                            && !mayBeForgotten(transaction, before, next, now))) {
                 return before;
             }
             next = found.letter();
@@ -286,11 +290,11 @@ public record Turns(Participant participant, @Nullable String handler) {
         return Predecessors.last(properties, since.keySet()).filter(it -> since.containsKey(properties.getType()));
     }
 
-    boolean isStuck(Connection transaction, Predecessor event) throws SQLException {
-        return find(transaction, event).standing() == Standing.STUCK;
+    boolean isStuck(Connection transaction, Predecessor event, BasicProperties successor) throws SQLException {
+        return find(transaction, event, successor).standing() == Standing.STUCK;
     }
 
-    private Found find(Connection transaction, Predecessor event) throws SQLException {
+    private Found find(Connection transaction, Predecessor event, BasicProperties successor) throws SQLException {
         return Sql.select(
                         transaction,
                         STANDING,
@@ -307,6 +311,8 @@ public record Turns(Participant participant, @Nullable String handler) {
                         recipient().label(),
                         handler == null,
                         participant.name(),
+                        new WaitingEvents(recipient()).scope(successor),
+                        event.id(),
                         recipient().inboxId(event.id()))
                 .getFirst();
     }
@@ -339,14 +345,26 @@ public record Turns(Participant participant, @Nullable String handler) {
         return own;
     }
 
-    /** False if the queue was not there for the event, or the inbox may have forgotten it. */
+    /** False if the queue was not there for the event. */
     static boolean mayStillArrive(
             Predecessor event, BasicProperties successor, Map<String, Instant> since, Instant now) {
-        Instant oldest = now.minus(REMEMBERED);
-        return Headers.of(successor).get(PREDECESSOR_SEEN) instanceof Long seen
-                ? Instant.ofEpochMilli(seen).isAfter(oldest)
-                : !event.publishedAt().isBefore(since.getOrDefault(event.type(), now))
-                        && event.publishedAt().isAfter(oldest);
+        return Headers.of(successor).containsKey(PREDECESSOR_SEEN)
+                || !event.publishedAt().isBefore(since.getOrDefault(event.type(), now));
+    }
+
+    /**
+     * Returns whether an event may have been handled so long ago that its inbox row is deleted. The oldest row shows how
+     * far the inbox reaches, whatever retention applied. The hour allows for the publisher's clock.
+     */
+    private static boolean mayBeForgotten(
+            Connection transaction, Predecessor event, BasicProperties successor, Instant now) throws SQLException {
+        Instant unhandledAt = Headers.of(successor).get(PREDECESSOR_SEEN) instanceof Long seen
+                ? Instant.ofEpochMilli(seen)
+                : event.publishedAt();
+        String older = "select from /*warren.*/inbox where handled_at < ? order by handled_at limit 1";
+        return unhandledAt.isBefore(now.minus(REMEMBERED))
+                && Sql.select(transaction, older, row -> true, unhandledAt.minus(Duration.ofHours(1)))
+                        .isEmpty();
     }
 
     /** Takes those that wait for these message ids, for the outbox. Call it last: it locks until the commit. */

@@ -23,9 +23,15 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public record WaitingEvents(Recipient recipient) {
 
+    private static final String IS_FINISHED = """
+            (select true from /*warren.*/held_events where message_id = inbox_id::text) is null
+            and (select true from /*warren.*/dead_letters as letter
+                 where letter.message_id = warren_waiting_events.message_id::text
+                   and status in ('PARKED', 'REDRIVEN') limit 1) is null""";
+
     /** A row must not outlast the inbox row that shows that its event is finished. */
     public static final AgedRows FORGOTTEN =
-            AgedRows.deleted("/*warren.*/warren_waiting_events", "at", Turns.REMEMBERED);
+            AgedRows.deleted("/*warren.*/warren_waiting_events", "at", IS_FINISHED, Turns.REMEMBERED);
 
     private static final String ADD = """
             insert into /*warren.*/warren_waiting_events values (?, ?, ?, ?, ?)

@@ -19,7 +19,6 @@ import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.EventScope;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.events.Traces;
-import dev.warren.messaging.log.ProblemLog;
 import io.opentelemetry.api.trace.SpanContext;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -42,7 +41,6 @@ import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /** Stores the events of the application and its handlers in the outbox, in their transactions. Thread-safe. */
 @ApiStatus.Internal
@@ -69,7 +67,6 @@ public final class Publisher {
             Ordering ordering,
             Function<String, @Nullable UUID> commandIds) {}
 
-    private final ProblemLog problems = new ProblemLog(LoggerFactory.getLogger(Publisher.class));
     private final EventMessages<Object> messages;
     private final Set<Class<?>> ordered;
     private final Ordering ordering;
@@ -84,6 +81,7 @@ public final class Publisher {
     private final List<PublishInterceptor> interceptors;
     private final Outbox outbox = new Outbox();
     private final TimeBasedEpochGenerator ids;
+    private final SentVersions versions;
     private final AtomicLong last = new AtomicLong();
 
     /** By identity, because a pool's proxies need not implement equals. */
@@ -107,6 +105,7 @@ public final class Publisher {
         this.ordering = service.ordering();
         this.commandIds = service.commandIds();
         this.contract = service.contract();
+        this.versions = new SentVersions(contract.types());
         this.commits = commits;
         this.checks = checks;
         this.schema = checks.schema();
@@ -186,8 +185,9 @@ public final class Publisher {
     }
 
     @SuppressWarnings("ReferenceEquality") // a pool's proxies need not implement equals
-    private void store(Connection transaction, Message message, PublishedEvent event, @Nullable Cause cause)
+    private void store(Connection transaction, Message written, PublishedEvent event, @Nullable Cause cause)
             throws SQLException {
+        var message = versions.add(schema.on(transaction), written, cause);
         var erased = messages.erasedIds(message.properties().getType(), event.event());
         if (!erased.isEmpty()) {
             TransactionLease.begin(transaction);
@@ -214,7 +214,10 @@ public final class Publisher {
             throws SQLException {
         var all = intercepted(event, headers);
         var origin = origin(cause, headers);
-        return checked(transaction, it -> storeUntil(due, it, ids.generate(), event, all, origin));
+        // A consumer of ordered events recognizes a delayed one by an id whose time is not the event's.
+        Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+        UUID id = ids.construct(now.toEpochMilli() + (now.equals(due.truncatedTo(ChronoUnit.MILLIS)) ? 1 : 0));
+        return checked(transaction, it -> storeUntil(due, it, id, event, all, origin));
     }
 
     /** Runs work on Warren's tables in the caller's transaction, unless that is read-only or on another database. */
@@ -266,13 +269,13 @@ public final class Publisher {
         var message = write(transaction, id, new PublishedEvent(event, micros(time), time), headers, origin);
         String type = message.properties().getType();
         if (messages.erasesOnlyWhenPublished(type)) {
-            problems.occurred(
-                    type,
-                    ("%s is scheduled for later, and then erases nothing in this service, which does not consume it. Add a"
-                                    + " transactional handler for it")
+            throw new IllegalArgumentException(
+                    ("%s cannot be scheduled, because it would erase nothing in this service, which does not consume it."
+                                    + " Add a transactional handler for it")
                             .formatted(type));
         }
-        outbox.insertUntil(schema.on(transaction), message, time, claimAge);
+        Connection tables = schema.on(transaction);
+        outbox.insertUntil(tables, versions.add(tables, message, origin.cause()), time, claimAge);
         // Nothing goes out yet, but a service at rest would look too late.
         relay.accept(List.of());
         return id;

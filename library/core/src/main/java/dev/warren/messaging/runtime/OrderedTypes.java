@@ -7,6 +7,7 @@ import dev.warren.messaging.instances.Declared;
 import dev.warren.messaging.instances.Declared.Kind;
 import dev.warren.messaging.instances.InstanceDeclarations;
 import dev.warren.messaging.instances.Peers;
+import dev.warren.messaging.ordering.RequiredOrder;
 import dev.warren.messaging.ordering.Turns;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -28,11 +29,13 @@ final class OrderedTypes implements InstanceDeclarations.Observer {
     private static final String HAS_QUEUE = "select from /*warren.*/warren_queues where service = ? and queue = ?";
 
     private final Participant service;
+    private final RequiredOrder required;
     private final Clock clock;
     private final Set<String> ordered = new TreeSet<>();
     private final Set<String> unordered = new HashSet<>();
 
-    OrderedTypes(Participant service, List<HandlerDefinition> handlers, Clock clock) {
+    OrderedTypes(Participant service, List<HandlerDefinition> handlers, RequiredOrder required, Clock clock) {
+        this.required = required;
         this.service = service;
         this.clock = clock;
         handlers.forEach(it ->
@@ -57,6 +60,7 @@ final class OrderedTypes implements InstanceDeclarations.Observer {
                 Sql.update(transaction, INSERT, row, clock.instant().truncatedTo(ChronoUnit.MILLIS));
             }
         }
+        required.read(transaction, ordered);
         for (var row : new TreeMap<>(stored).entrySet()) {
             if (new Turns(service).isOwnType(row.getKey())
                     && !ordered.contains(row.getKey())

@@ -284,7 +284,8 @@ public final class RunningService {
     void declareToOtherInstances(ApplicationParts application, Duration timeout, Runnable startConsumers)
             throws SQLException, InterruptedException {
         var retry = new StartupRetry(timeout, path.stopping);
-        var order = new OrderedTypes(participant, application.handlers(), dependencies.clock());
+        var order = new OrderedTypes(
+                participant, application.handlers(), path.deliveries.requiredOrder(), dependencies.clock());
         instances.declare(order.declarations());
         instances.declare(application.sagas());
         instances.observe(application.sagaReleases());

@@ -1,0 +1,193 @@
+package dev.warren;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.local.Await;
+import dev.warren.messaging.broker.Headers;
+import dev.warren.messaging.database.Migrated;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.events.VersionsHeader;
+import dev.warren.messaging.outbox.WireProperties;
+import dev.warren.messaging.retry.FailedMessages;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A consumer whose publisher sends another version than it knows, or no order where it needs one. */
+@Tag("slow")
+class PublisherChangesIT {
+
+    @Event("sales.ordered.v1")
+    record OrderedV1(String order) {}
+
+    @Event("sales.ordered.v2")
+    record Ordered(String order, String channel) {}
+
+    @Event("sales.paid.v1")
+    record Paid(String order) {}
+
+    @Event(value = "sales.paid.v1", ordered = true)
+    record PaidInOrder(String order) {}
+
+    @Event(value = "sales.booked.v1", ordered = true)
+    record BookedV1(String account, int number) {}
+
+    @Event(value = "sales.booked.v2", ordered = true)
+    record Booked(String account, int number) {}
+
+    private final Workshop workshop = new Workshop();
+    private final HikariDataSource salesDatabase = Migrated.pool();
+    private final Warren sales = Warren.service("sales")
+            .database(salesDatabase)
+            .broker(workshop.vhost.amqpUri().toString())
+            .publishes(OrderedV1.class, Ordered.class, Paid.class, BookedV1.class, Booked.class)
+            .start();
+
+    PublisherChangesIT() throws Exception {}
+
+    @AfterEach
+    void stop() throws InterruptedException {
+        sales.close();
+        salesDatabase.close();
+        workshop.close();
+    }
+
+    private void send(Object... events) throws Exception {
+        sales.transact(transaction -> {
+            for (Object event : events) {
+                sales.publish(transaction, event);
+            }
+            return events;
+        });
+        sales.awaitIdle(Await.LIMIT);
+    }
+
+    private WarrenBuilder oldConsumer() {
+        return workshop.service()
+                .handler("ledger", OrderedV1.class, it -> it.transactional((old, t) -> Workshop.store(t, old.order())));
+    }
+
+    /** Spares the minute for which an unknown type waits for a newer instance. */
+    private boolean endPostponements() throws SQLException {
+        for (var row : Sql.select(
+                workshop.database,
+                "select id, properties from outbox where said_at > now()",
+                it -> Map.entry(it.id("id"), WireProperties.read(it.bytes("properties"))))) {
+            byte[] properties = WireProperties.write(Headers.with(row.getValue(), FailedMessages.POSTPONED, 99));
+            Sql.transact(
+                    workshop.database,
+                    it -> Sql.update(it, "update outbox set properties = ? where id = ?", properties, row.getKey()));
+        }
+        return !workshop.texts("select id from dead_letters").isEmpty();
+    }
+
+    @Test
+    void the_next_version_is_parked_and_can_be_redriven_after_the_upgrade() throws Exception {
+        Warren old = workshop.start(oldConsumer());
+        send(new OrderedV1("chair"));
+        send(new Ordered("chair", "web"));
+        await().until(this::endPostponements);
+        var letter = workshop.awaitDeadLetters(1).getFirst();
+        assertThat(letter.reason()).contains("newer version").doesNotContain("unbind");
+        old.close();
+
+        Warren upgraded = workshop.start(
+                oldConsumer().handler("new", Ordered.class, it -> it.transactional((event, t) -> Workshop.store(t, event.channel()))));
+        upgraded.deadLetters().redrive(letter.id(), false, "operator");
+        // The first handler's queue is still bound to this version.
+        send(new Ordered("table", "phone"));
+        upgraded.awaitIdle(Await.LIMIT);
+
+        assertThat(workshop.done()).containsExactlyInAnyOrder("chair", "web", "phone");
+        upgraded.deadLetters().find(letter.id());
+        assertThat(workshop.texts("select status from dead_letters")).containsExactly("HANDLED");
+    }
+
+    @Test
+    void a_version_that_is_sent_together_with_the_consumed_one_is_skipped() throws Exception {
+        Warren old = workshop.start(oldConsumer());
+
+        send(new OrderedV1("chair"), new Ordered("chair", "web"), new Ordered("table", "web"), new OrderedV1("table"));
+
+        await().until(() -> skipped() == 2);
+        old.awaitIdle(Await.LIMIT);
+        assertThat(workshop.done()).containsExactlyInAnyOrder("chair", "table");
+    }
+
+    @Test
+    void a_service_that_converts_an_event_skips_its_own_result() throws Exception {
+        workshop.start(workshop.service()
+                .publishes(Ordered.class)
+                .on(OrderedV1.class, (old, transaction) -> transaction.publish(new Ordered(old.order(), "web"))));
+
+        send(new OrderedV1("chair"));
+
+        await().until(() -> skipped() == 1);
+    }
+
+    @Test
+    void after_the_upgrade_an_ordered_event_waits_for_a_postponed_version_but_not_for_a_skipped_one() throws Exception {
+        Warren old = workshop.start(workshop.service().on(BookedV1.class, (booked, transaction) -> {}));
+        send(new BookedV1("both", 1), new Booked("both", 1));
+        await().until(() -> skipped() == 1);
+        send(new Booked("new", 1));
+        await().until(() -> !workshop.texts("select type from warren_waiting_events").isEmpty());
+        old.close();
+        String postpone = "update outbox set said_at = said_at + interval '%1$s', claimed_at = claimed_at + interval '%1$s'";
+        workshop.execute(postpone.formatted("1 hour"));
+
+        workshop.start(workshop.service()
+                .on(Booked.class, (booked, transaction) -> Workshop.store(transaction, booked.account() + booked.number())));
+        send(new Booked("new", 2), new Booked("both", 2));
+        await().until(() -> workshop.done().contains("both2"));
+        workshop.execute("update outbox set said_at = now(), claimed_at = now() where said_at > now()");
+
+        await().untilAsserted(() -> assertThat(workshop.done()).hasSize(3).containsSubsequence("new1", "new2"));
+    }
+
+    private double skipped() {
+        return workshop.meters.get("warren.messages.duplicate").counter().count();
+    }
+
+    @Test
+    void the_stored_events_name_each_other_too() throws Exception {
+        Instant later = Instant.now().plus(Duration.ofDays(1));
+        sales.transact(it -> List.of(
+                sales.publishAt(later, it, new Ordered("chair", "web")),
+                sales.publishAt(later, it, new OrderedV1("chair")),
+                sales.publishAt(later, it, new Ordered("table", "web"))));
+
+        assertThat(Sql.select(
+                        salesDatabase,
+                        "select properties from outbox",
+                        row -> VersionsHeader.read(WireProperties.read(row.bytes("properties")))
+                                .size()))
+                .containsExactlyInAnyOrder(2, 2, 1);
+    }
+
+    @Test
+    void an_event_that_only_the_consumer_orders_is_parked_unless_it_is_delayed_or_older() throws Exception {
+        workshop.start(workshop.service().on(PaidInOrder.class, (paid, t) -> {})).close();
+        send(new Paid("queued at the upgrade"));
+        workshop.execute("update ordered_types set required_since = now()");
+        Warren warren = workshop.start(
+                workshop.service().on(PaidInOrder.class, (paid, t) -> Workshop.store(t, paid.order())));
+
+        sales.transact(it -> sales.publishAt(Instant.now(), it, new Paid("delayed")));
+        send(new Paid("unordered"));
+
+        var letter = workshop.awaitDeadLetters(1).getFirst();
+        assertThat(letter.reason()).contains("Set ordered = true on the publisher's class");
+        await().untilAsserted(
+                () -> assertThat(workshop.done()).containsExactlyInAnyOrder("queued at the upgrade", "delayed"));
+        warren.deadLetters().redrive(letter.id(), false, "operator");
+        await().until(() -> workshop.done().contains("unordered"));
+    }
+}
