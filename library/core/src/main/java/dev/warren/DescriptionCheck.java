@@ -66,7 +66,8 @@ record DescriptionCheck(Description service) {
                                         event.getName(), service.upcast(event).getName()));
             }
         }
-        service.sagas.requireComplete(service.events());
+        service.sagas.requireComplete(
+                service.events(), service.handlers.stream().map(it -> it.event()).toList());
         requireErasure(service.declaredHandlers().stream()
                 .anyMatch(it ->
                         service.privacy().endsWith(it.type()) && it.execution().transactional()));

@@ -58,6 +58,12 @@ final class SagaCatalog {
     }
 
     void add(DeciderDefinition.Model<?, ?, ?> saga) {
+        if (saga.effects() != null && saga.onDeadline() == null) {
+            throw new IllegalArgumentException(
+                    ("Saga %s has effects but no deadline, so a crash or an exception would lose an effect. Add"
+                                    + " .deadline(…) to its definition, with an input that requests the effect again")
+                            .formatted(saga.name()));
+        }
         types.putIfAbsent(saga.name(), saga.type());
         add(
                 saga.name(),
@@ -113,7 +119,11 @@ final class SagaCatalog {
                 .toList());
     }
 
-    void requireComplete(Events events) {
+    /** @param ofHandlers the events that the service's handlers consume */
+    void requireComplete(Events events, List<? extends Class<?>> ofHandlers) {
+        var handled = new HashSet<Class<?>>(ofHandlers);
+        sagas.forEach((name, saga) -> handled.addAll(models.containsKey(name) ? List.of() : saga.consumed()));
+        ChildSagas.requireCompensations(models.values(), handled);
         models.values().forEach(saga -> saga.consumed().stream()
                 .filter(it -> !saga.starts().containsKey(it) && !saga.correlations().containsKey(it))
                 .forEach(it -> events.definition(it).requireClearSubject("finds its saga by")));

@@ -1,10 +1,8 @@
 package dev.warren;
 
 import dev.warren.messaging.PublishedEvent;
-import dev.warren.messaging.batch.Envelopes;
 import dev.warren.messaging.handlers.CurrentInvocation;
 import dev.warren.messaging.outbox.Publisher;
-import dev.warren.saga.store.SagaKey;
 import dev.warren.saga.store.SagaTransactions;
 import dev.warren.saga.store.StoredSaga;
 import java.sql.Connection;
@@ -15,19 +13,9 @@ record SagaOutput(Publisher publisher, CurrentInvocation invocation, Runnable on
         implements SagaTransactions.Outgoing {
 
     @Override
-    public void publish(Connection transaction, SagaKey from, PublishedEvent event) throws SQLException {
-        publish(transaction, from, (sequence, message) -> message, event);
-    }
-
-    @Override
     public void publish(Connection transaction, StoredSaga from, PublishedEvent event) throws SQLException {
-        publish(transaction, from.key(), from, event);
-    }
-
-    private void publish(Connection transaction, SagaKey from, Envelopes envelopes, PublishedEvent event)
-            throws SQLException {
         publisher.publish(
-                transaction, from, message -> envelopes.address(event.sequence(), message), event, invocation.get());
+                transaction, from.key(), message -> from.address(event.sequence(), message), event, invocation.get());
     }
 
     @Override

@@ -8,12 +8,10 @@ import dev.warren.messaging.health.ProgressMonitor;
 import dev.warren.messaging.health.Unfinished;
 import dev.warren.messaging.limit.Guard;
 import dev.warren.messaging.runtime.Dependencies;
-import dev.warren.saga.SagaModel;
 import dev.warren.saga.store.Command;
 import dev.warren.saga.store.PendingCalls;
 import dev.warren.saga.store.Programs;
 import dev.warren.saga.store.ReleaseCheck;
-import dev.warren.saga.store.ReplyWarnings;
 import dev.warren.saga.store.RunningCalls;
 import dev.warren.saga.store.SagaEngine;
 import dev.warren.saga.store.SagaInterceptors;
@@ -71,13 +69,6 @@ final class SagaRuntime {
         pendingCalls = new PendingCalls(programs, infrastructure.clock());
         table = new SagaTable(
                 engine, infrastructure.meters(), new SagaDeadLetters(service, infrastructure.clock()), runningCalls);
-        if (!service.sagas.isEmpty()) {
-            ChildSagas.warnings(programs.names().stream()
-                            .<SagaModel<?>>flatMap(it -> programs.model(it).stream())
-                            .toList())
-                    .forEach(it -> log.warn("{}", it));
-            ReplyWarnings.atStart(programs).forEach(it -> log.warn("{}", it));
-        }
     }
 
     /** Returns the decider that executes the sagas, or empty if there are none. */

@@ -235,18 +235,22 @@ public final class Sagas {
             throws SQLException {
         SagaOrigin origin = handling == null ? null : handling.origin();
         return transactions()
-                .start(
-                        inSchema(transaction),
-                        transactions().engine().start(saga.name(), saga.start(data), null, origin));
+                .start(inSchema(transaction), transactions().engine().start(saga.name(), saga.start(data), origin));
     }
 
-    boolean cancel(Connection transaction, SagaDefinition<?> saga, Object key, String reason) throws SQLException {
+    /** @param preventsStart whether the cancellation is kept for an instance that has not started */
+    boolean cancel(Connection transaction, SagaDefinition<?> saga, Object key, String reason, boolean preventsStart)
+            throws SQLException {
         requireText("reason", reason);
         SagaKey instance = key(saga.name(), key);
-        return transactions()
-                .apply(
-                        inSchema(transaction),
-                        new Command.SagaCommand(instance, new SagaInput.Cancel(instance.key(), reason)));
+        var command = new Command.SagaCommand(instance, new SagaInput.Cancel(instance.key(), reason));
+        if (!preventsStart && !transactions().hasStarted(inSchema(transaction), command)) {
+            throw new NoSuchElementException(
+                    ("Saga %s has no instance with the key %s. To cancel one that may start later, call"
+                                    + " cancelOrPreventSaga(…)")
+                            .formatted(saga.name(), instance.key()));
+        }
+        return transactions().apply(inSchema(transaction), command);
     }
 
     private SagaKey key(String saga, Object key) {

@@ -206,15 +206,25 @@ public final class Warren implements AutoCloseable {
     }
 
     /**
-     * Cancels an instance as part of the caller's transaction, which compensates its steps. An instance that has not
-     * started yet is cancelled when it starts. Commit soon, because the service's sagas wait for the instance's lock.
+     * Cancels an instance as part of the caller's transaction, which compensates its steps. Commit soon, because the
+     * service's sagas wait for the instance's lock.
      *
      * @param reason passed to {@link SagaDefinition#onFailure}; 1 to 1,000 characters
      * @return false if the instance has already completed, failed, been cancelled or sent its pivot
+     * @throws java.util.NoSuchElementException if no instance with this key has started, or its retention has expired
      */
     public boolean cancelSaga(Connection transaction, SagaDefinition<?> saga, Object key, String reason)
             throws SQLException {
-        return publisher.checked(transaction, it -> sagas.cancel(it, saga, key, reason));
+        return publisher.checked(transaction, it -> sagas.cancel(it, saga, key, reason, false));
+    }
+
+    /**
+     * Like {@link #cancelSaga}, but keeps the cancellation if no instance with this key has started, and returns true.
+     * An instance that starts within the saga's retention is then cancelled before its first step.
+     */
+    public boolean cancelOrPreventSaga(Connection transaction, SagaDefinition<?> saga, Object key, String reason)
+            throws SQLException {
+        return publisher.checked(transaction, it -> sagas.cancel(it, saga, key, reason, true));
     }
 
     /** Returns access to the instances of the service's sagas, to list, forecast, retry or cancel them. */

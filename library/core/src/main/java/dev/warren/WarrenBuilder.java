@@ -559,8 +559,8 @@ public final class WarrenBuilder extends FrameworkHooks {
             throws InterruptedException {
         service.check().requireNoHandlers();
         service.check().requireReadableEvents();
-        return new ServiceStarter(service, engineOptions, startupTimeout)
-                .startDecider(new Service<>(participant(), contract(), decider, states, effects));
+        var checked = new Service<>(participant(), contract(), decider, states, effects);
+        return new ServiceStarter(service, engineOptions, startupTimeout).startDecider(checked);
     }
 
     /**

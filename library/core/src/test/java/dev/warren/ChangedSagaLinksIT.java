@@ -7,6 +7,7 @@ import static dev.warren.Orders.service;
 import static dev.warren.Orders.start;
 import static java.time.Duration.ofHours;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.Orders.Charge;
 import dev.warren.Orders.Charged;
@@ -126,7 +127,7 @@ class ChangedSagaLinksIT {
     }
 
     @Test
-    void each_change_on_which_a_waiting_instance_depends_is_reported_but_allows_the_start() throws Exception {
+    void each_change_on_which_a_waiting_instance_depends_is_refused() throws Exception {
         try (Warren warren = workshop.start(release(lines("")))) {
             start(warren, lines(""), ORDER);
         }
@@ -154,6 +155,25 @@ class ChangedSagaLinksIT {
                         .upcast(Charged.class, Paid.class, it -> new Paid(it.order(), it.note()))
                         .checkSagas())
                 .isEmpty();
-        awaitPosition(workshop.start(release(lines("compensation"))), "order", "4711", "RUNNING line");
+        assertThatThrownBy(() -> workshop.start(release(lines("compensation"))))
+                .hasMessageContaining("removedStep(\"line\")");
+        assertThatThrownBy(() -> workshop.start(release(lines("key")))).hasMessageContaining("another key");
+    }
+
+    @Test
+    void an_instance_that_has_changed_its_own_key_does_not_prevent_a_restart() throws Exception {
+        var saga = saga("order")
+                .step(
+                        "pay",
+                        s -> s.completesOn(Charged.class, (it, reply) -> new Order("another", null))
+                                .noTimeout())
+                .step("job", s -> s.completesOn(Job.class).noTimeout());
+        try (Warren warren = workshop.start(service(workshop, saga))) {
+            start(warren, saga, ORDER);
+            workshop.publish(new Charged("4711", ""));
+            awaitPosition(warren, "order", "4711", "RUNNING job");
+        }
+
+        assertThat(service(workshop, saga).checkSagas()).isEmpty();
     }
 }

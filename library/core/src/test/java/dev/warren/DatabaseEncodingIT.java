@@ -19,9 +19,11 @@ import dev.warren.local.TestDatabase;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetter;
+import dev.warren.saga.Effect;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -107,19 +109,25 @@ class DatabaseEncodingIT {
     }
 
     @Test
-    void saga_data_that_the_encoding_lacks_fails_the_caller_or_becomes_a_dead_letter() throws Exception {
+    void a_saga_stores_data_and_results_that_the_encoding_lacks_but_not_such_a_key() throws Exception {
         try (var shop = workshop("LATIN1")) {
+            var quote = Effect.<Order, String>returning("quote", String.class);
             var saga = saga("pay")
-                    .startsOn(Job.class, job -> new Order(job.name().substring(0, 1), job.name()))
-                    .step("call", s -> s.call(PAY, it -> it).timeout(Duration.ofMinutes(5)));
-            Warren warren = shop.start(Orders.service(shop, saga).effect(PAY, (order, key) -> {}));
+                    .step(
+                            "quote",
+                            s -> s.call(quote, it -> it, (it, price) -> new Order(it.id(), it.note() + price))
+                                    .timeout(Duration.ofMinutes(5)))
+                    .onSuccess(Job.class, it -> new Job(it.note()));
+            var notes = new CopyOnWriteArrayList<String>();
+            Warren warren = shop.start(Orders.service(shop, saga)
+                    .effect(quote.handledBy((order, key) -> " 5 €"))
+                    .on(Job.class, (it, transaction) -> notes.add(it.name())));
 
             assertThatThrownBy(() -> Orders.start(warren, saga, new Order(PARCEL, null)))
                     .hasMessageContaining("LATIN1");
-            shop.publish(new Job("5 €"), new Job("Müller"));
+            Orders.start(warren, saga, new Order("4711", PARCEL));
 
-            assertThat(shop.awaitDeadLetters(1).getFirst().reason()).contains("LATIN1");
-            awaitPosition(warren, "pay", "M", "COMPLETED");
+            await().untilAsserted(() -> assertThat(notes).containsExactly(PARCEL + " 5 €"));
         }
     }
 

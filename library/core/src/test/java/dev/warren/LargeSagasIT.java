@@ -46,7 +46,8 @@ class LargeSagasIT {
         }
         workshop.execute("""
                 insert into warren_sagas (saga, key, status, step, since, deadline, data, progress, history)
-                select saga, key || n, status, step, since, deadline, data, progress, history
+                select saga, key || n, status, step, since, deadline,
+                    replace(data::text, key, key || n)::json, progress, history
                 from warren_sagas, generate_series(1, 400) as n""");
         var pool = workshop.database;
         var command = Jvm.brief(

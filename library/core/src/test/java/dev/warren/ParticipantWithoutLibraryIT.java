@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.ConnectionFactory;
-import dev.warren.saga.ReplyMatching;
 import dev.warren.saga.SagaDefinition;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -31,7 +30,6 @@ class ParticipantWithoutLibraryIT {
     record Reserved(String trip, String room) {}
 
     private static final SagaDefinition<Trip> TRIP = SagaDefinition.of("trip", Trip.class, Trip::id)
-            .matchReplies(ReplyMatching.BY_COMMAND)
             .step(
                     "room",
                     s -> s.publish(Reserve.class, it -> new Reserve(it.id()))

@@ -15,6 +15,7 @@ import dev.warren.messaging.deadletters.Edit;
 import dev.warren.messaging.deadletters.Forecast;
 import dev.warren.messaging.recovery.Gap;
 import dev.warren.messaging.recovery.Gap.Cause;
+import dev.warren.saga.ReplyMatching;
 import dev.warren.saga.Trips;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
@@ -130,7 +131,7 @@ class RecoveryIT {
                 .service()
                 .set("messaging.recovery.repeat-undone", true)
                 .on(Moved.class, (it, transaction) -> Workshop.store(transaction, "shelf " + it.shelf()))
-                .saga(Trips.TRIP)
+                .saga(Trips.TRIP.matchReplies(ReplyMatching.FINAL_EVENTS_BY_KEY))
                 .effect(Trips.CHARGE, (it, key) -> {})
                 .effect(Trips.REFUND, (it, key) -> {});
         Warren before = warehouse.start(stock.get());

@@ -3,6 +3,7 @@ package dev.warren;
 import static java.time.Duration.ofDays;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.saga.ReplyMatching;
 import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.StepBuilder;
 import java.sql.SQLException;
@@ -70,7 +71,8 @@ final class ReleasedPurchases {
         step.publish(Collect.class, it -> new Collect(it.order(), it.payment()))
                 .completesOn(Collected.class)
                 .failsOn(Declined.class)
-                .timeout(ofDays(1));
+                .timeout(ofDays(1))
+                .noCompensation();
     }
 
     static WarrenBuilder service(DataSource database, String broker, List<SagaDefinition<Bill>> sagas) {
@@ -108,7 +110,9 @@ final class ReleasedPurchases {
             database.setJdbcUrl(arguments[0]);
             database.setUsername(arguments[1]);
             database.setPassword(arguments[2]);
-            try (var warren = service(database, arguments[3], List.of(PAYMENT, PURCHASE, SURCHARGE, INVOICE))
+            // The earliest releases have no matchReplies.
+            var purchase = arguments.length > 4 ? PURCHASE.matchReplies(ReplyMatching.BY_COMMAND) : PURCHASE;
+            try (var warren = service(database, arguments[3], List.of(PAYMENT, purchase, SURCHARGE, INVOICE))
                     .start()) {
                 begin(warren);
             }

@@ -25,6 +25,7 @@ import dev.warren.saga.SagaDefinition;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
@@ -39,16 +40,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ReplyMatchingIT {
 
     private static final String STATUSES = "select saga || ' ' || key || ' ' || status from warren_sagas";
-    private static final String KEY_OF_EACH_WARNING =
-            "select saga || ' ' || key from warren_sagas, regexp_matches(history, 'warning', 'g') order by 1";
 
     private final TestDatabase tables = TestDatabase.fresh();
 
     @AutoClose
     private final Workshop workshop = new Workshop((HikariDataSource) tables.pool());
 
-    @AutoClose
-    private final Warnings warnings = new Warnings();
+    @TempDir
+    private Path folder;
 
     private final String broker = workshop.vhost.amqpUri().toString();
 
@@ -58,20 +57,23 @@ class ReplyMatchingIT {
         return ReleasedPurchases.service(workshop.database, broker, sagas);
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"FORMAT_10", "FORMAT_10_WITH_ADDITIONS", "FORMAT_11", "FORMAT_12", "LATEST"})
-    void the_option_applies_to_the_instances_that_a_release_has_left_in_flight(
-            ReleasedLibrary release, @TempDir Path folder) throws Exception {
+    private void leaveInFlight(ReleasedLibrary release, String... options) throws Exception {
+        var arguments = new ArrayList<>(List.of(tables.jdbcUrl(), tables.owner(), tables.password(), broker));
+        arguments.addAll(List.of(options));
         Path output = folder.resolve("output");
-        int exitCode = release.program(
-                        ReleasedPurchases.class, tables.jdbcUrl(), tables.owner(), tables.password(), broker)
+        int exitCode = release.program(ReleasedPurchases.class, arguments.toArray(String[]::new))
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start()
                 .waitFor();
         assertThat(exitCode).as(Files.readString(output)).isZero();
-        // The release ran without the option, which leaves warnings from format 11 on.
-        List<String> earlierWarnings = workshop.texts(KEY_OF_EACH_WARNING);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FORMAT_10", "FORMAT_10_WITH_ADDITIONS", "FORMAT_11", "FORMAT_12", "LATEST"})
+    void the_option_applies_to_the_instances_that_a_release_has_left_in_flight(ReleasedLibrary release)
+            throws Exception {
+        leaveInFlight(release);
 
         Warren warren = workshop.start(service(List.of(
                 PAYMENT,
@@ -91,61 +93,83 @@ class ReplyMatchingIT {
                         "surcharge late express COMPLETED",
                         "invoice paid COMPLETED");
         assertThat(workshop.texts("select reason from dead_letters")).isEmpty();
-        assertThat(workshop.texts(KEY_OF_EACH_WARNING)).isEqualTo(earlierWarnings);
     }
 
     @Test
-    void without_the_option_the_results_stay_and_each_surprise_is_reported() throws Exception {
-        var service = service(List.of(PAYMENT, PURCHASE, SURCHARGE, INVOICE));
-        Warren warren = workshop.start(service);
-        assertThat(warnings.containing("the final event of saga payment"))
-                .anyMatch(it -> it.startsWith("Saga purchase: step pay") && it.contains("matchReplies"))
-                .anyMatch(it -> it.startsWith("Saga invoice: step send"));
-        assertThat(service.checkSagas()).isEmpty();
+    void instances_that_format_13_has_started_by_key_finish_by_key() throws Exception {
+        leaveInFlight(ReleasedLibrary.LATEST);
+        Warren warren = workshop.start(service(List.of(PAYMENT, PURCHASE, SURCHARGE, INVOICE)));
+        // The rule must survive a write of this release.
+        warren.sagas().retry("invoice", "paid", "send", "operator");
 
+        publish(warren, new Approved("unpaid express"), new Approved("paid goods"), new Wake("late"));
+        assertThat(workshop.texts(STATUSES))
+                .contains("purchase unpaid COMPLETED", "purchase late COMPLETED", "invoice paid RUNNING");
+
+        Orders.start(warren, INVOICE, new Bill("new", ""));
+        publish(warren, new Collected("paid", "unnamed"), new Collected("new", "unnamed"));
+        assertThat(workshop.texts(STATUSES)).contains("invoice paid COMPLETED", "invoice new RUNNING");
+    }
+
+    @Test
+    void instances_that_format_13_has_started_by_command_finish_so_without_the_option() throws Exception {
+        leaveInFlight(ReleasedLibrary.LATEST, "by command");
+        Warren warren = workshop.start(service(List.of(PAYMENT, PURCHASE, SURCHARGE, INVOICE)));
+
+        publish(warren, new Approved("unpaid express"));
+
+        assertThat(workshop.texts(STATUSES)).contains("purchase unpaid RUNNING", "surcharge unpaid express COMPLETED");
+    }
+
+    @Test
+    void the_answer_to_a_surcharge_does_not_decide_its_order() throws Exception {
+        Warren warren = workshop.start(service(List.of(PAYMENT, PURCHASE, SURCHARGE, INVOICE)));
         ReleasedPurchases.begin(warren);
-        publish(warren, new Approved("unpaid express"), new Approved("paid goods"));
 
-        assertThat(workshop.texts(STATUSES)).contains("purchase unpaid COMPLETED", "invoice paid RUNNING");
-        assertThat(actions(warren, "purchase", "unpaid"))
-                .anyMatch(it -> it.matches("warning: .*is decided by.*BY_COMMAND.*"));
-        assertThat(actions(warren, "invoice", "paid"))
-                .anyMatch(it -> it.matches("warning: .*ignores.*FINAL_EVENTS_BY_KEY.*"));
-        assertThat(warnings.containing("Saga purchase: step pay is decided by Collected"))
-                .hasSize(1);
-        assertThat(warnings.containing("Saga invoice: step send ignores the final event Collected"))
-                .hasSize(1);
+        publish(warren, new Approved("unpaid express"), new Wake("late"));
+        publish(warren, new Rejected("unpaid goods"));
+
+        assertThat(workshop.texts(STATUSES)).contains("purchase unpaid COMPENSATED", "purchase late RUNNING");
+        assertThat(workshop.texts("select reason from dead_letters")).isEmpty();
     }
 
     @Test
-    void by_command_a_reply_that_names_no_command_is_reported_and_a_later_reply_decides() throws Exception {
-        var saga = SagaDefinition.of("strict", Bill.class, Bill::order)
-                .matchReplies(BY_COMMAND)
-                .step(
-                        "send",
-                        s -> s.publish(SendInvoice.class, it -> new SendInvoice(it.order()))
-                                .completesOn(Collected.class, (it, reply) -> new Bill(it.order(), reply.payment()))
-                                .timeout(ofDays(1)));
-        Warren warren = workshop.start(service(List.of(saga))
+    void a_reply_that_names_no_command_is_a_dead_letter_only_while_the_step_waits() throws Exception {
+        Warren warren = workshop.start(service(List.of(INVOICE))
                 .publishes(Collected.class)
                 .on(
                         SendInvoice.class,
                         (it, transaction) -> Workshop.store(
                                 transaction, transaction.message().id().toString())));
         publish(warren, new Collected("1", "early"));
-        Orders.start(warren, saga, new Bill("1", ""));
+        Orders.start(warren, INVOICE, new Bill("1", ""));
         publish(warren, new Collected("1", "unnamed"));
+        assertThat(workshop.texts(STATUSES)).containsExactly("invoice 1 RUNNING");
 
         var command = UUID.fromString(workshop.done().getFirst());
         warren.transact(it -> {
             warren.reply(it, command, new Collected("1", "named"));
             return command;
         });
+        Orders.awaitPosition(warren, "invoice", "1", "COMPLETED");
+        publish(warren, new Collected("1", "late"));
 
-        assertThat(Orders.awaitPosition(warren, "strict", "1", "COMPLETED").data())
-                .contains("\"named\"");
-        assertThat(warnings.containing("Saga strict: step send ignores Collected"))
-                .hasSize(1);
+        assertThat(workshop.awaitDeadLetters(1).getFirst().reason())
+                .contains("Step send of saga invoice", "reply(…)", "FINAL_EVENTS_BY_KEY");
+        assertThat(workshop.texts("select id from dead_letters")).hasSize(1);
+    }
+
+    @Test
+    void such_a_dead_letter_decides_its_step_once_the_saga_matches_by_key() throws Exception {
+        try (Warren warren = workshop.start(service(List.of(INVOICE)).publishes(Collected.class))) {
+            Orders.start(warren, INVOICE, new Bill("1", ""));
+            publish(warren, new Collected("1", "unnamed"));
+        }
+        Warren warren = workshop.start(service(List.of(INVOICE.matchReplies(FINAL_EVENTS_BY_KEY))));
+
+        warren.deadLetters().redrive(workshop.awaitDeadLetters(1).getFirst().id(), false, "operator");
+
+        Orders.awaitPosition(warren, "invoice", "1", "COMPLETED");
     }
 
     /** The warehouse's handler answers the item, and the child saga {@code part} answers it with its final event. */
@@ -172,7 +196,8 @@ class ReplyMatchingIT {
                         "saga",
                         s -> s.publish(Rejected.class, it -> new Rejected(it.payment()))
                                 .completesOn(Collected.class)
-                                .timeout(ofDays(1)))
+                                .timeout(ofDays(1))
+                                .noCompensation())
                 .correlate(Collected.class, Collected::payment)
                 .onSuccess(Collected.class, it -> new Collected(it.order(), it.payment()));
         var part = SagaDefinition.of("part", Bill.class, Bill::payment)

@@ -37,7 +37,7 @@ class Restore {
         // No broker listens there, so no reply can arrive first.
         try (Warren warren = service.broker("amqp://127.0.0.1:1").start()) {
             for (String key : keys.subList(1, keys.size())) {
-                boolean isCancelled = warren.transact(it -> warren.cancelSaga(it, saga, key, "It had failed"));
+                boolean isCancelled = warren.transact(it -> warren.cancelOrPreventSaga(it, saga, key, "It had failed"));
                 System.out.println((isCancelled ? "Cancelled " : "Not cancelled, so compare it: ") + key);
             }
         }

@@ -87,6 +87,8 @@ class RollingReleaseIT {
             await().until(() -> count("lines") == requested.get());
             send(BATCH);
             current.close();
+            // The released library takes over the sagas once the newer definition's heartbeat is old.
+            workshop.execute("update warren_saga_definitions set seen_at = seen_at - interval '1 hour'");
             awaitWorkOf("rolled back", BATCH);
             assertThat(load).isNotDone();
         }

@@ -181,8 +181,7 @@ class SagaFunctionsIT {
                                 .noTimeout())
                 .step(
                         "pay",
-                        s -> s.publish(Charge.class, it -> new Charge(it.id(), ""))
-                                .completesOn(Charged.class, (it, reply) -> {
+                        s -> s.completesOn(Charged.class, (it, reply) -> {
                                     throw new NonRetryableException("forged receipt");
                                 })
                                 .timeout(ofMinutes(5))

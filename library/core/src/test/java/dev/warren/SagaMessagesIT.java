@@ -11,6 +11,7 @@ import static dev.warren.Orders.start;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.Orders.Charge;
@@ -28,7 +29,9 @@ import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.SagaStatus;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,7 +63,7 @@ class SagaMessagesIT {
     }
 
     @Test
-    void the_refusal_of_another_sagas_command_decides_nothing_but_a_reply_without_a_cause_does() throws Exception {
+    void the_refusal_of_another_sagas_command_decides_nothing() throws Exception {
         var gift = paying("gift");
         var book = paying("book");
         var watcher = saga("watcher")
@@ -79,8 +82,6 @@ class SagaMessagesIT {
         awaitPosition(warren, "watcher", "4711", "COMPLETED");
         warren.awaitIdle(Await.LIMIT);
         assertThat(find(warren, "book", "4711").status()).isEqualTo(SagaStatus.RUNNING);
-        workshop.publish(new Charged("4711", "by bank transfer"));
-        awaitPosition(warren, "book", "4711", "COMPLETED");
     }
 
     @Test
@@ -120,8 +121,12 @@ class SagaMessagesIT {
     @Test
     void a_handler_acts_once_on_the_attempts_of_a_command_and_of_each_compensation() throws Exception {
         var saga = paying("order");
+        var command = new AtomicReference<UUID>();
         Warren warren = workshop.start(service(workshop, saga)
-                .on(Charge.class, (it, tx) -> seen.add("charge"))
+                .on(Charge.class, (it, tx) -> {
+                    command.set(tx.message().id());
+                    seen.add("charge");
+                })
                 .on(Refund.class, (it, tx) -> seen.add("refund")));
         start(warren, saga, ORDER);
         warren.sagas().retry("order", "4711", "pay", "operator");
@@ -130,7 +135,10 @@ class SagaMessagesIT {
         warren.awaitIdle(Await.LIMIT);
         assertThat(seen).containsExactlyInAnyOrder("charge", "refund");
 
-        workshop.publish(new Charged("4711", "late"));
+        warren.transact(it -> {
+            warren.reply(it, command.get(), new Charged("4711", "late"));
+            return true;
+        });
 
         await().untilAsserted(() -> assertThat(seen).containsExactlyInAnyOrder("charge", "refund", "refund"));
     }
@@ -178,14 +186,35 @@ class SagaMessagesIT {
     }
 
     @Test
-    void an_interceptor_that_expects_only_events_does_not_prevent_the_start() throws Exception {
+    void an_interceptor_that_throws_prevents_the_start() throws Exception {
         var saga = paying("order");
         Warren warren = workshop.start(service(workshop, saga)
                 .publishInterceptor((event, headers) -> headers.put(
                         "name", event.getClass().getAnnotation(Event.class).value())));
 
-        start(warren, saga, ORDER);
+        assertThatThrownBy(() -> start(warren, saga, ORDER)).hasMessageContainingAll("interceptor", "Orders$Order");
+        assertThat(warren.sagas().find("order", "4711")).isEmpty();
+    }
 
-        awaitPosition(warren, "order", "4711", "RUNNING pay");
+    @Test
+    void a_second_start_is_a_dead_letter_if_its_class_gives_other_data_or_headers() throws Exception {
+        var saga = saga("order")
+                .startsOn(Charged.class, it -> new Order(it.order(), it.note()))
+                .startsOn(Declined.class, it -> new Order(it.order(), "another class"))
+                .sleep("wait", ofMinutes(5));
+        Warren warren = workshop.start(service(workshop, saga)
+                .publishInterceptor((event, headers) -> headers.computeIfAbsent("tenant", name -> TENANT.get()))
+                .consumeInterceptor(
+                        (message, next) -> withTenant(message.headers().get("tenant"), next)));
+        withTenant("south", () -> workshop.publish(new Charged("4711", "first")));
+        awaitPosition(warren, "order", "4711", "RUNNING wait");
+
+        withTenant("south", () -> workshop.publish(new Charged("4711", "first"), new Declined("4711")));
+        warren.awaitIdle(Await.LIMIT);
+        assertThat(workshop.texts("select reason from dead_letters")).isEmpty();
+
+        withTenant("west", () -> workshop.publish(new Charged("4711", "first")));
+        withTenant("south", () -> workshop.publish(new Charged("4711", "second")));
+        assertThat(workshop.awaitDeadLetters(2)).allMatch(it -> it.reason().contains("other data or headers"));
     }
 }

@@ -7,6 +7,7 @@ import static dev.warren.Orders.find;
 import static dev.warren.Orders.saga;
 import static dev.warren.Orders.service;
 import static dev.warren.Orders.start;
+import static java.time.Duration.ofDays;
 import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
@@ -111,7 +112,7 @@ class SagaReleasesIT {
     @Test
     void a_rollback_continues_the_instances_that_it_can_continue_without_a_loss() throws Exception {
         run(old).close();
-        var next = waiting(saga("order"), s -> s.compensate(Refund.class, it -> new Refund(it.id())));
+        var next = old.retention(ofDays(90));
         try (Warren warren = run(next)) {
             start(warren, next, ORDER);
         }
@@ -156,20 +157,21 @@ class SagaReleasesIT {
     }
 
     /** Leaves 2,001 waiting instances, of which the copies have the numbers 1 to 2,000 as keys, from old to new. */
-    private void storeMany() throws Exception {
-        try (Warren warren = run(old)) {
-            start(warren, old, ORDER);
+    private void storeMany(SagaDefinition<Order> saga) throws Exception {
+        try (Warren warren = run(saga)) {
+            start(warren, saga, ORDER);
         }
         workshop.execute("""
                 insert into warren_sagas (saga, key, status, step, since, deadline, data, progress, history)
-                select saga, n, status, step, since + n * interval '1 ms', deadline, data, progress, history
+                select saga, n, status, step, since + n * interval '1 ms', deadline,
+                    json_build_object('id', n::text), progress, history
                 from warren_sagas, generate_series(1, 2000) as n""");
         ageHeartbeats();
     }
 
     @Test
     void a_release_that_would_strand_many_instances_is_refused_with_their_number() throws Exception {
-        storeMany();
+        storeMany(old);
 
         assertThatThrownBy(() -> run(SagaDefinition.of("order", Order.class, Order::id)
                         .step("note", s -> s.publish(Note.class, it -> new Note(it.id())))))
@@ -177,8 +179,21 @@ class SagaReleasesIT {
     }
 
     @Test
+    void a_release_that_drops_a_compensation_is_refused_for_an_instance_outside_the_sample() throws Exception {
+        var next = waiting(saga("order").step("held", s -> s.when(it -> false).completesOn(Note.class).noTimeout()), s -> {});
+        storeMany(waiting(
+                saga("order").step("held", s -> s.when(it -> false).compensate(Refund.class, it -> new Refund(it.id()))),
+                s -> {}));
+        workshop.execute("""
+                update warren_sagas set progress = replace(progress::text, '"SKIPPED"', '"COMPLETED","attempts":1')::json
+                where key = '1000'""");
+
+        assertThatThrownBy(() -> run(next)).hasMessageContainingAll("1 active instance", "no longer be compensated");
+    }
+
+    @Test
     void an_instance_outside_the_sample_is_reported_after_the_start() throws Exception {
-        storeMany();
+        storeMany(old);
         workshop.execute("update warren_sagas set data = '{\"id\":{}}' where key = '1000'");
 
         Warren next = run(withStep);

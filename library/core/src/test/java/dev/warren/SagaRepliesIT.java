@@ -9,8 +9,6 @@ import static dev.warren.Orders.start;
 import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import dev.warren.Orders.Charge;
 import dev.warren.Orders.Charged;
@@ -59,17 +57,19 @@ class SagaRepliesIT {
                         (it, transaction) -> transaction.publish(new Charged("receipt", "for " + it.order()))));
         start(warren, saga, ORDER);
 
-        await().untilAsserted(() -> assertThatThrownBy(() -> warren.awaitIdle(ofMillis(1)))
-                .hasMessageContainingAll("saga order", "correlate(Charged.class"));
+        var letter = workshop.awaitDeadLetters(1).getFirst();
+        assertThat(letter.reason()).contains("saga order", "correlate(Charged.class");
+        assertThat(letter.attempts()).isEqualTo(5);
         warren.close();
         Warren fixed = workshop.start(service(
                         workshop, saga.correlate(Charged.class, it -> it.note().substring(4)))
                 .saga(paying("bystander")));
+        fixed.deadLetters().redrive(letter.id(), false, "operator");
 
         awaitPosition(fixed, "order", "4711", "COMPLETED");
         fixed.awaitIdle(Await.LIMIT);
-        assertThat(workshop.texts("select id from warren_saga_commands union all select id from dead_letters"))
-                .isEmpty();
+        assertThat(workshop.texts("select id from warren_saga_commands")).isEmpty();
+        assertThat(workshop.texts("select id from dead_letters")).containsOnly(letter.id().toString());
     }
 
     @Test
@@ -92,7 +92,8 @@ class SagaRepliesIT {
                 means -> s -> s.publish(Charge.class, it -> new Charge(it.id(), means))
                         .completesOn(Charged.class, (it, reply) -> new Order(it.id(), reply.note()))
                         .failsOn(Declined.class)
-                        .timeout(ofHours(1));
+                        .timeout(ofHours(1))
+                        .noCompensation();
         var parent = saga("order").step("card", by.apply("card")).orElse("invoice", by.apply("invoice"));
         var child = SagaDefinition.of("payment", Order.class, Order::note)
                 .startsOn(Charge.class, it -> new Order(it.order(), it.saga()))
@@ -148,7 +149,7 @@ class SagaRepliesIT {
     }
 
     @Test
-    void the_final_event_of_a_saga_counts_for_an_instance_with_another_key_than_the_one_that_started_it()
+    void the_final_event_for_an_instance_with_another_key_is_a_dead_letter_if_it_does_not_reach_that_one()
             throws Exception {
         var leaving = saga("leaving")
                 .step(
@@ -163,7 +164,8 @@ class SagaRepliesIT {
         start(warren, waiting, ORDER);
         start(warren, leaving, new Order("previous", null));
 
-        awaitPosition(warren, "order", "4711", "COMPLETED");
+        assertThat(workshop.awaitDeadLetters(1).getFirst().reason()).contains("another key");
+        awaitPosition(warren, "order", "4711", "RUNNING pay");
     }
 
     @Test

@@ -14,19 +14,23 @@ import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.Retries;
+import dev.warren.messaging.States;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.Filter;
 import dev.warren.saga.DeciderDefinition;
+import dev.warren.saga.ReplyMatching;
 import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.SagaInstance;
 import dev.warren.saga.SagaStatus;
 import dev.warren.saga.Trips.*;
 import dev.warren.saga.WaitingSagas;
 import java.io.IOException;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
@@ -103,6 +107,22 @@ class SagasIT {
                         "RoomReserved [publish BookFlight]",
                         "FlightBooked [call charge]",
                         "pay: call succeeded [publish TripBooked]");
+    }
+
+    @Test
+    void a_cancellation_of_an_unknown_key_throws_unless_the_caller_lets_it_prevent_the_start() throws Exception {
+        Warren warren = workshop.start(trips(TRIP));
+
+        assertThatThrownBy(() -> warren.transact(it -> warren.cancelSaga(it, TRIP, trip.id(), "a typo")))
+                .isInstanceOf(NoSuchElementException.class)
+                .hasMessageContaining("cancelOrPreventSaga");
+        assertThat(warren.sagas().find("trip", trip.id())).isEmpty();
+
+        warren.transact(it -> warren.cancelOrPreventSaga(it, TRIP, trip.id(), "early"));
+        start(warren, TRIP, trip);
+        assertThat(awaitStep(warren, "trip", trip.id(), SagaStatus.COMPENSATED, null)
+                        .reason())
+                .isEqualTo("early");
     }
 
     record Order(String name) {}
@@ -197,7 +217,7 @@ class SagasIT {
 
     @Test
     void waiting_instances_are_listed_and_forecast_and_a_release_must_say_where_they_go() throws Exception {
-        Warren first = workshop.start(trips(TRIP));
+        Warren first = workshop.start(trips(TRIP.matchReplies(ReplyMatching.FINAL_EVENTS_BY_KEY)));
         var ids = IntStream.range(0, 5).mapToObj(i -> new UUID(7, i)).toList();
         for (UUID id : ids) {
             start(first, TRIP, new Trip(id, 100, null));
@@ -222,7 +242,13 @@ class SagasIT {
 
         record Journey(UUID id, long price, String room) {}
         var next = SagaDefinition.of("trip", Journey.class, Journey::id)
-                .step("hotel", s -> s.completesOn(RoomReserved.class).timeout(ofMinutes(5)))
+                .step(
+                        "hotel",
+                        s -> s.publish(ReserveRoom.class, it -> new ReserveRoom(it.id()))
+                                .completesOn(RoomReserved.class)
+                                .failsOn(RoomRefused.class)
+                                .timeout(ofMinutes(5))
+                                .compensate(ReleaseRoom.class, it -> new ReleaseRoom(it.id())))
                 .onSuccess(Note.class, it -> new Note(it.id() + " costs " + it.price()));
         assertThat(workshop.service().checkSagas())
                 .singleElement()
@@ -448,6 +474,41 @@ class SagasIT {
         });
 
         await().untilAsserted(() -> assertThat(workshop.done()).containsExactly("{tenant=acme}"));
+    }
+
+    /** Requests each job as an effect, and stores nothing. */
+    record Calling() implements Decider<String, String, Job, Job>, States<String, String, Job> {
+
+        @Override
+        public String key(Job input) {
+            return input.name();
+        }
+
+        @Override
+        public Decision<String, Job> decide(String state, Job input, Instant now) {
+            return Decision.<String, Job>become("calling").perform(input);
+        }
+
+        @Override
+        public Map<String, String> load(Connection transaction, Collection<Job> inputs) {
+            return Map.of();
+        }
+
+        @Override
+        public void save(Connection transaction, Collection<Change<String>> changes) {}
+    }
+
+    @Test
+    void a_decider_whose_effects_could_be_lost_is_refused() throws Exception {
+        var calling = DeciderDefinition.of("calling", String.class, new Calling());
+
+        assertThatThrownBy(() -> workshop.service().saga(calling.effects(it -> it)))
+                .hasMessageContaining("Add .deadline(…)");
+        assertThatThrownBy(() -> Warren.service("calls").start(new Calling(), new Calling(), it -> it))
+                .hasMessageContaining("Implement due(…)");
+        Warren warren = workshop.start(workshop.service().saga(calling));
+        assertThatThrownBy(() -> warren.sagas().submit(calling, new Job("a")).get())
+                .hasMessageContaining("Add effects(…)");
     }
 
     @Test

@@ -15,6 +15,7 @@ import dev.warren.local.TestTool;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.Filter;
+import dev.warren.saga.ReplyMatching;
 import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.SagaStatus;
 import java.nio.file.Files;
@@ -37,6 +38,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 @Tag("slow")
 class SchemaIT {
     private static final SagaDefinition<Job> SAGA = SagaDefinition.of("job", Job.class, Job::name)
+            .matchReplies(ReplyMatching.FINAL_EVENTS_BY_KEY)
             .step(
                     "note",
                     step -> step.publish(Note.class, job -> new Note(job.name()))
@@ -82,7 +84,7 @@ class SchemaIT {
             warren.publish(transaction, new Job("job"));
             UUID later = warren.publishAt(Instant.now().plusSeconds(3600), transaction, new Note("later"));
             assertThat(warren.cancel(transaction, later)).isTrue();
-            return warren.cancelSaga(transaction, SAGA, "another job", "not needed");
+            return warren.cancelOrPreventSaga(transaction, SAGA, "another job", "not needed");
         });
         workshop.awaitDeadLetters(1);
         await().until(() -> warren.heldEvents().awaited(10).size() == 1);

@@ -4,7 +4,6 @@ import static java.time.Duration.ofMinutes;
 
 import dev.warren.Event;
 import dev.warren.saga.Effect;
-import dev.warren.saga.ReplyMatching;
 import dev.warren.saga.SagaDefinition;
 import java.util.List;
 
@@ -31,7 +30,6 @@ public final class Checkout {
     public static final Effect<Order> CHARGE = Effect.named("charge");
 
     public static final SagaDefinition<Order> CHECKOUT = SagaDefinition.of("checkout", Order.class, Order::id)
-            .matchReplies(ReplyMatching.BY_COMMAND)
             .forEach("reserve", Order::items, item -> item, step -> step
                     .publish(Reserve.class, each -> new Reserve(each.data().id(), each.item()))
                     .completesOn(Done.class).failsOn(Refused.class, Refused::reason).timeout(ofMinutes(5))

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import org.apiguardian.api.API;
 
 /** The sagas that the application started or cancelled while Warren was disabled. Thread-safe. */
@@ -30,13 +31,20 @@ public final class RecordedSagas {
         return addIfAbsent(starts, new Entry<>(saga.name(), saga.start(data).key(), data));
     }
 
-    public synchronized boolean cancel(SagaDefinition<?> saga, Object key, String reason) {
+    public synchronized boolean cancel(SagaDefinition<?> saga, Object key, String reason, boolean preventsStart) {
         if (reason.isBlank() || reason.length() > LONGEST_REASON || reason.indexOf('\0') >= 0) {
             throw new IllegalArgumentException(
                     "The reason must be text of 1 to %s characters without a NUL character, but was blank or had %s"
                             .formatted(LONGEST_REASON, reason.length()));
         }
-        return addIfAbsent(cancellations, new Entry<>(saga.name(), SagaModel.keyText(saga.name(), key), reason));
+        String text = SagaModel.keyText(saga.name(), key);
+        if (!preventsStart && !byKey(starts, saga.name()).containsKey(text)) {
+            throw new NoSuchElementException(
+                    ("Saga %s has no instance with the key %s. Warren is disabled, so call startSaga(…) first. To cancel"
+                                    + " an instance that may start later, call cancelOrPreventSaga(…)")
+                            .formatted(saga.name(), text));
+        }
+        return addIfAbsent(cancellations, new Entry<>(saga.name(), text, reason));
     }
 
     public <T> List<T> started(SagaDefinition<T> saga) {

@@ -110,7 +110,10 @@ public final class DeciderDefinition<S, I, F> {
         });
     }
 
-    /** Sets what performs the decider's effects. Only {@link Effects#perform} is used; there is no circuit breaker. */
+    /**
+     * Sets what performs the decider's effects. Only {@link Effects#perform} is used; there is no circuit breaker. The
+     * definition also needs a {@link #deadline}, whose input requests an effect again after a crash or an exception.
+     */
     public DeciderDefinition<S, I, F> effects(Effects<I, F> effects) {
         return with(it -> it.effects = effects);
     }

@@ -68,6 +68,11 @@ public interface Execution<T> {
         return true;
     }
 
+    /** Returns whether the instance still matches replies by key, which its definition no longer asks for. */
+    default boolean matchesByKey() {
+        return false;
+    }
+
     /** Notes that the event with this sequence is the command of a step, or of its compensation; see {@code StepState.request}. */
     default void commanded(long sequence, String step, int request) {}
 }

@@ -102,6 +102,7 @@ final class Occurrences<T> {
                                 .map(it -> new StepFlow.Reminder<T>(it.after(), it.type(), view.andThen(it.event())))
                                 .toList(),
                         null,
+                        null,
                         null));
     }
 

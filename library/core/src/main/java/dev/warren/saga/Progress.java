@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The way forward: which steps begin next, and when the saga ends. */
@@ -26,6 +27,13 @@ record Progress<T>(SagaModel<T> model, Instance<T> saga, Compensations<T> compen
 
     Updates<T> updates() {
         return new Updates<>(model, saga);
+    }
+
+    /** Returns whether a step can be decided only by the reply to its command, and so never before it is requested. */
+    boolean needsCommand(Step<T> step) {
+        return step.action() instanceof Step.Publish
+                && model.replyMatching() != ReplyMatching.FINAL_EVENTS_BY_KEY
+                && !saga.execution.matchesByKey();
     }
 
     /** Begins steps or compensations until the saga has to wait, or ends. */
@@ -166,7 +174,7 @@ record Progress<T>(SagaModel<T> model, Instance<T> saga, Compensations<T> compen
     /** The instance may have kept it before its definition began to match replies by command. */
     private void dropEarlyReplyIfUnwanted(Step<T> step) {
         StepState state = saga.get(step);
-        if (model.needsCommand(step) && (state.reply() != null || state.problem() != null)) {
+        if (needsCommand(step) && (state.reply() != null || state.problem() != null)) {
             saga.execution.ignored("the kept reply of step %s does not name its command".formatted(step.name()));
             saga.set(step, state.withoutReply());
         }
@@ -190,14 +198,17 @@ record Progress<T>(SagaModel<T> model, Instance<T> saga, Compensations<T> compen
         return each;
     }
 
-    /** Returns whether the step is an alternative to one that has completed. */
     private boolean isReplaced(Step<T> step) {
+        return step.flow().is(Trait.IS_ALTERNATIVE) && isReplaced(step, saga.steps(), saga::get);
+    }
+
+    /** Returns whether the step is an alternative to one that has completed. */
+    static boolean isReplaced(Step<?> step, List<? extends Step<?>> all, Function<String, StepState> states) {
         if (!step.flow().is(Trait.IS_ALTERNATIVE)) {
             return false;
         }
-        List<Step<T>> all = saga.steps();
-        Step<T> previous = all.get(all.stream().map(Step::name).toList().indexOf(step.name()) - 1);
-        return saga.get(previous).status() == COMPLETED || isReplaced(previous);
+        Step<?> previous = all.get(all.stream().map(Step::name).toList().indexOf(step.name()) - 1);
+        return states.apply(previous.name()).status() == COMPLETED || isReplaced(previous, all, states);
     }
 
     void send(Step<T> step) {

@@ -14,14 +14,14 @@ import org.apiguardian.api.API;
 public enum ReplyMatching {
 
     /**
-     * Only a reply that names the step's command decides the step, and only one that names a compensation confirms it.
-     * Any other reply is ignored and shows in the instance's history, even if it arrives before the step.
+     * The default. Only a reply that names the step's command decides the step, and only one that names a compensation
+     * confirms it. A reply that names no command becomes a dead letter while the step waits, and is ignored before.
      */
     BY_COMMAND,
 
     /**
-     * Like the default, but the final event of a saga also decides the step if another saga with the same key has started
-     * that saga.
+     * Any event with the instance's key decides the step, including the final event of another saga, unless the handler
+     * of another instance's command has published it. If the event arrives before the step, the command is not sent.
      */
     FINAL_EVENTS_BY_KEY
 }

@@ -87,17 +87,6 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
         return decide(state, input, now, new Execution<>() {});
     }
 
-    /** @param defersCalls whether each call is left waiting for a free place instead of being requested */
-    public Decision<SagaState<T>, SagaCall> decide(
-            @Nullable SagaState<T> state, SagaInput input, Instant now, boolean defersCalls) {
-        return decide(state, input, now, new Execution<>() {
-            @Override
-            public boolean mayCall(String effect) {
-                return !defersCalls;
-            }
-        });
-    }
-
     public Decision<SagaState<T>, SagaCall> decide(
             @Nullable SagaState<T> state, SagaInput input, Instant now, Execution<T> execution) {
         var saga = new Instance<>(occurrences, input.key(), state, now, execution);
@@ -309,7 +298,9 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
     private void answer(Transition<T> transition, Step<T> step, Object event) throws RejectedException {
         Function<Object, String> failure = step.failures().get(event.getClass());
         boolean decides = failure != null || event.getClass().equals(step.completedBy());
-        if (decides && model.needsCommand(step) && !transition.saga().wasRequested(step)) {
+        if (decides
+                && transition.progress().needsCommand(step)
+                && !transition.saga().wasRequested(step)) {
             transition.saga().execution.ignored("step %s has not sent its command".formatted(step.name()));
         } else if (failure != null) {
             var reason = new StringBuilder();

@@ -37,7 +37,6 @@ import org.jspecify.annotations.Nullable;
  *
  * {@snippet :
  * SagaDefinition<Trip> TRIP = SagaDefinition.of("trip", Trip.class, Trip::id)
- *         .matchReplies(ReplyMatching.BY_COMMAND)
  *         .step("room", s -> s.publish(ReserveRoom.class, t -> new ReserveRoom(t.id()))
  *                 .completesOn(RoomReserved.class).failsOn(RoomRefused.class).timeout(ofMinutes(5))
  *                 .compensate(ReleaseRoom.class, t -> new ReleaseRoom(t.id())))
@@ -45,8 +44,8 @@ import org.jspecify.annotations.Nullable;
  *         .onSuccess(TripBooked.class, t -> new TripBooked(t.id()));
  * }
  *
- * <p>If a step fails or times out, the steps that may have taken effect are compensated in reverse order. A reply that
- * arrives before its step is kept, and a success that arrives after the compensation is compensated again.
+ * <p>If a step fails or times out, the steps that may have taken effect are compensated in reverse order. Only the reply
+ * to its command decides a step, and a success that arrives after the compensation is compensated again.
  *
  * @param <T> the saga's data, usually a record; it should be immutable, and is stored as JSON of up to 1 MiB
  * @since 0.1.0
@@ -63,6 +62,7 @@ public final class SagaDefinition<T> {
     private final Map<Class<?>, Function<Object, ?>> correlations = new HashMap<>();
     private final Map<String, String> renamedSteps = new HashMap<>();
     private final Set<String> removedSteps = new HashSet<>();
+    private final Map<String, Boolean> runsIfPassed = new HashMap<>();
     private final NavigableMap<Integer, Consumer<ObjectNode>> dataMigrations = new TreeMap<>();
     private final Map<Class<?>, BiFunction<T, Object, T>> updates = new LinkedHashMap<>();
     private final Map<Class<?>, Set<String>> updateSteps = new HashMap<>();
@@ -173,7 +173,7 @@ public final class SagaDefinition<T> {
     }
 
     private SagaDefinition<T> sleep(String name, Set<Trait> traits, BiFunction<T, Instant, Instant> wakes) {
-        return then(List.of(Step.control(name, null, new StepFlow<>(traits, null, wakes, List.of(), null, null))));
+        return then(List.of(Step.control(name, null, new StepFlow<>(traits, null, wakes, List.of(), null, null, null))));
     }
 
     /**
@@ -253,7 +253,8 @@ public final class SagaDefinition<T> {
 
     /**
      * Starts an instance when an event arrives, unless an instance with the same key has already started. The same event
-     * may then also {@linkplain #updatesOn update} the instance, or complete a step that only waits.
+     * may then also {@linkplain #updatesOn update} the instance, or complete a step that only waits. Otherwise a second
+     * event of this class becomes a dead letter if it would start the instance with other data or headers.
      */
     public <E> SagaDefinition<T> startsOn(Class<E> event, Function<? super E, ? extends T> data) {
         return with(it -> it.starts.put(event, value -> data.apply(event.cast(value))));
@@ -270,11 +271,8 @@ public final class SagaDefinition<T> {
     }
 
     /**
-     * Sets which replies decide a step that publishes a command. It also applies to active instances. Prefer
-     * {@link ReplyMatching#BY_COMMAND}.
-     *
-     * <p>By default, the step is also decided by a reply with the instance's key that names no command or another of its
-     * commands, and by the final event of a saga that an instance with another key has started.
+     * Sets which replies decide a step that publishes a command, also for the active instances. Without this call, a new
+     * instance matches {@link ReplyMatching#BY_COMMAND}, and an active one keeps its rule.
      */
     public SagaDefinition<T> matchReplies(ReplyMatching matching) {
         Objects.requireNonNull(matching, "matching");
@@ -323,6 +321,21 @@ public final class SagaDefinition<T> {
     /** Lets stored instances forget a step: those that wait in it continue, and it is no longer compensated. */
     public SagaDefinition<T> removedStep(String formerName) {
         return with(it -> it.removedSteps.add(formerName));
+    }
+
+    /** Lets the active instances that are past the place of an added step, sleep or loop continue without it. */
+    public SagaDefinition<T> skipIfPassed(String step) {
+        return ifPassed(step, false);
+    }
+
+    /** Lets the active instances that are past the place of an added step, sleep or loop run it after their current step. */
+    public SagaDefinition<T> runIfPassed(String step) {
+        return ifPassed(step, true);
+    }
+
+    private SagaDefinition<T> ifPassed(String step, boolean runs) {
+        require(!runsIfPassed.containsKey(step), "already has skipIfPassed(…) or runIfPassed(…) for step " + step);
+        return with(it -> it.runsIfPassed.put(step, runs));
     }
 
     /**
@@ -377,6 +390,10 @@ public final class SagaDefinition<T> {
                 steps.contains(current) && !steps.contains(former),
                 "cannot rename step %s to %s, because its steps are %s".formatted(former, current, steps)));
         removedSteps.forEach(former -> require(!steps.contains(former), "still has the removed step " + former));
+        runsIfPassed
+                .keySet()
+                .forEach(step -> require(
+                        steps.contains(step), "has no step %s to skip or run. Its steps are %s".formatted(step, steps)));
         correlations
                 .keySet()
                 .forEach(event -> require(
@@ -401,6 +418,7 @@ public final class SagaDefinition<T> {
                 person,
                 Map.copyOf(renamedSteps),
                 Set.copyOf(removedSteps),
+                Map.copyOf(runsIfPassed),
                 Collections.unmodifiableNavigableMap(dataMigrations),
                 Collections.unmodifiableMap(updates),
                 Map.copyOf(updateSteps),
@@ -415,6 +433,7 @@ public final class SagaDefinition<T> {
         copy.correlations.putAll(correlations);
         copy.renamedSteps.putAll(renamedSteps);
         copy.removedSteps.addAll(removedSteps);
+        copy.runsIfPassed.putAll(runsIfPassed);
         copy.dataMigrations.putAll(dataMigrations);
         copy.updates.putAll(updates);
         copy.updateSteps.putAll(updateSteps);

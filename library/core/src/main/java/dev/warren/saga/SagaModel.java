@@ -24,10 +24,11 @@ import org.jspecify.annotations.Nullable;
  * @param correlations functions that return the saga's key from an event, for events whose subject is not the key
  * @param person returns the subject whose erasure deletes an instance
  * @param renamedSteps the current name of a step, by its former name
+ * @param runsIfPassed for the steps that state it, whether an instance that is past their place runs them
  * @param dataMigrations by the version that they produce
  * @param updates the events that change the data, each with its function
  * @param updateSteps the names of the steps to which an update is limited, for each update that is
- * @param replyMatching null for the default
+ * @param replyMatching null unless the definition states it
  */
 @API(status = INTERNAL)
 public record SagaModel<T>(
@@ -44,115 +45,11 @@ public record SagaModel<T>(
         Function<? super T, ?> person,
         Map<String, String> renamedSteps,
         Set<String> removedSteps,
+        Map<String, Boolean> runsIfPassed,
         NavigableMap<Integer, Consumer<ObjectNode>> dataMigrations,
         Map<Class<?>, BiFunction<T, Object, T>> updates,
         Map<Class<?>, Set<String>> updateSteps,
         @Nullable ReplyMatching replyMatching) {
-
-    public SagaModel(
-            String name,
-            Class<T> type,
-            Function<? super T, ?> key,
-            List<List<Step<T>>> stages,
-            Map<Class<?>, Function<Object, T>> starts,
-            Set<Class<?>> cancellations,
-            Map<Class<?>, Function<Object, ?>> correlations,
-            @Nullable Ending<T> onSuccess,
-            @Nullable Ending<T> onFailure,
-            Duration retention,
-            Function<? super T, ?> person,
-            Map<String, String> renamedSteps,
-            Set<String> removedSteps,
-            NavigableMap<Integer, Consumer<ObjectNode>> dataMigrations,
-            Map<Class<?>, BiFunction<T, Object, T>> updates,
-            Map<Class<?>, Set<String>> updateSteps) {
-        this(
-                name,
-                type,
-                key,
-                stages,
-                starts,
-                cancellations,
-                correlations,
-                onSuccess,
-                onFailure,
-                retention,
-                person,
-                renamedSteps,
-                removedSteps,
-                dataMigrations,
-                updates,
-                updateSteps,
-                null);
-    }
-
-    public SagaModel(
-            String name,
-            Class<T> type,
-            Function<? super T, ?> key,
-            List<List<Step<T>>> stages,
-            Map<Class<?>, Function<Object, T>> starts,
-            Set<Class<?>> cancellations,
-            Map<Class<?>, Function<Object, ?>> correlations,
-            @Nullable Ending<T> onSuccess,
-            @Nullable Ending<T> onFailure,
-            Duration retention,
-            Function<? super T, ?> person,
-            Map<String, String> renamedSteps,
-            Set<String> removedSteps,
-            NavigableMap<Integer, Consumer<ObjectNode>> dataMigrations,
-            Map<Class<?>, BiFunction<T, Object, T>> updates) {
-        this(
-                name,
-                type,
-                key,
-                stages,
-                starts,
-                cancellations,
-                correlations,
-                onSuccess,
-                onFailure,
-                retention,
-                person,
-                renamedSteps,
-                removedSteps,
-                dataMigrations,
-                updates,
-                Map.of());
-    }
-
-    public SagaModel(
-            String name,
-            Class<T> type,
-            Function<? super T, ?> key,
-            List<List<Step<T>>> stages,
-            Map<Class<?>, Function<Object, T>> starts,
-            Set<Class<?>> cancellations,
-            Map<Class<?>, Function<Object, ?>> correlations,
-            @Nullable Ending<T> onSuccess,
-            @Nullable Ending<T> onFailure,
-            Duration retention,
-            Function<? super T, ?> person,
-            Map<String, String> renamedSteps,
-            Set<String> removedSteps,
-            NavigableMap<Integer, Consumer<ObjectNode>> dataMigrations) {
-        this(
-                name,
-                type,
-                key,
-                stages,
-                starts,
-                cancellations,
-                correlations,
-                onSuccess,
-                onFailure,
-                retention,
-                person,
-                renamedSteps,
-                removedSteps,
-                dataMigrations,
-                Map.of());
-    }
 
     private static final int LONGEST_KEY = 255;
 
@@ -198,11 +95,6 @@ public record SagaModel<T>(
                 .map(Step.Action::label)
                 .distinct()
                 .toList();
-    }
-
-    /** Returns whether a step can be decided only by the reply to its command, and so never before it is requested. */
-    boolean needsCommand(Step<T> step) {
-        return replyMatching == ReplyMatching.BY_COMMAND && step.action() instanceof Step.Publish;
     }
 
     public String mermaid() {

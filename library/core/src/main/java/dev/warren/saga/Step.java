@@ -35,29 +35,6 @@ public record Step<T>(
         boolean needsNoCompensation,
         StepFlow<T> flow) {
 
-    public Step(
-            String name,
-            @Nullable Predicate<? super T> condition,
-            @Nullable Action<T> action,
-            @Nullable Success<T> success,
-            Map<Class<?>, Function<Object, String>> failures,
-            @Nullable Duration timeout,
-            Retries retries,
-            @Nullable Compensation<T> compensation,
-            boolean needsNoCompensation) {
-        this(
-                name,
-                condition,
-                action,
-                success,
-                failures,
-                timeout,
-                retries,
-                compensation,
-                needsNoCompensation,
-                StepFlow.plain());
-    }
-
     /** Returns a sleep or the head of a loop. */
     static <T> Step<T> control(String name, @Nullable Predicate<? super T> condition, StepFlow<T> flow) {
         return new Step<>(

@@ -274,6 +274,7 @@ public final class StepBuilder<T> {
                         null,
                         List.copyOf(reminders),
                         null,
+                        null,
                         null));
     }
 

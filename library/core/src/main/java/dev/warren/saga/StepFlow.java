@@ -31,16 +31,6 @@ public record StepFlow<T>(
         @Nullable String loop,
         @Nullable Predicate<? super T> entry) {
 
-    public StepFlow(
-            Set<Trait> traits,
-            @Nullable UnaryOperator<T> onTimeout,
-            @Nullable BiFunction<T, Instant, Instant> wakes,
-            List<Reminder<T>> reminders,
-            @Nullable Items<T> items,
-            @Nullable String loop) {
-        this(traits, onTimeout, wakes, reminders, items, loop, null);
-    }
-
     public enum Trait {
         PIVOT,
         AFTER_PIVOT,
@@ -64,7 +54,7 @@ public record StepFlow<T>(
             Function<T, List<String>> keys, BiFunction<T, String, Object> view, Function<Object, T> data) {}
 
     public static <T> StepFlow<T> plain() {
-        return new StepFlow<>(Set.of(), null, null, List.of(), null, null);
+        return new StepFlow<>(Set.of(), null, null, List.of(), null, null, null);
     }
 
     public boolean is(Trait trait) {

@@ -26,7 +26,6 @@ class MatchByCommandTest {
     public static final Effect<Trip> REFUND = Effect.named("refund");
 
     public static final SagaDefinition<Trip> TRIP = SagaDefinition.of("trip", Trip.class, Trip::id)
-            .matchReplies(ReplyMatching.BY_COMMAND)
             .step("room", s -> s.publish(ReserveRoom.class, t -> new ReserveRoom(t.id()))
                     .completesOn(RoomReserved.class, (t, reserved) -> new Trip(t.id(), t.cents(), reserved.room()))
                     .failsOn(RoomRefused.class).timeout(ofMinutes(5))
@@ -54,8 +53,8 @@ class MatchByCommandTest {
     }
 
     @Test
-    void a_refusal_that_was_kept_before_the_option_does_not_replace_the_command() {
-        var run = new SagaRun<>(Trips.TRIP);
+    void a_refusal_that_was_kept_by_key_does_not_replace_the_command() {
+        var run = new SagaRun<>(Trips.TRIP.matchReplies(ReplyMatching.FINAL_EVENTS_BY_KEY));
         run.start(new Trips.Trip(ID, 100, null));
         run.receive(new FlightRefused(ID));
 

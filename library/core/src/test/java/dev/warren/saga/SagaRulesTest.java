@@ -25,6 +25,7 @@ class SagaRulesTest {
     record Approved(String approval, UUID trip) {}
 
     private final SagaRun<Trip> run = new SagaRun<>(TRIP.cancelsOn(Abort.class));
+    private final SagaRun<Trip> byKey = new SagaRun<>(TRIP.matchReplies(ReplyMatching.FINAL_EVENTS_BY_KEY));
 
     private static SagaDefinition<Trip> saga() {
         return SagaDefinition.of("trip", Trip.class, Trip::id);
@@ -109,28 +110,28 @@ class SagaRulesTest {
     }
 
     @Test
-    void replies_that_come_before_their_step_or_before_the_start_are_kept() {
-        run.receive(new FlightBooked(ID));
-        assertThat(run.state.status()).isEqualTo(SagaStatus.NOT_STARTED);
+    void by_key_replies_that_come_before_their_step_or_before_the_start_are_kept() {
+        byKey.receive(new FlightBooked(ID));
+        assertThat(byKey.state.status()).isEqualTo(SagaStatus.NOT_STARTED);
 
-        assertThat(run.start(A_TRIP)).isEqualTo("ReserveRoom");
-        assertThat(run.receive(RESERVED)).isEqualTo("charge");
+        assertThat(byKey.start(A_TRIP)).isEqualTo("ReserveRoom");
+        assertThat(byKey.receive(RESERVED)).isEqualTo("charge");
     }
 
     @Test
-    void an_early_success_is_compensated_if_the_saga_never_reaches_its_step() {
-        run.start(A_TRIP);
-        run.receive(new FlightBooked(ID));
+    void by_key_an_early_success_is_compensated_if_the_saga_never_reaches_its_step() {
+        byKey.start(A_TRIP);
+        byKey.receive(new FlightBooked(ID));
 
-        assertThat(run.receive(new RoomRefused(ID))).isEqualTo("CancelFlight TripCancelled");
+        assertThat(byKey.receive(new RoomRefused(ID))).isEqualTo("CancelFlight TripCancelled");
     }
 
     @Test
-    void an_early_refusal_fails_its_step_without_sending_it() {
-        run.start(A_TRIP);
-        run.receive(new FlightRefused(ID));
+    void by_key_an_early_refusal_fails_its_step_without_sending_it() {
+        byKey.start(A_TRIP);
+        byKey.receive(new FlightRefused(ID));
 
-        assertThat(run.receive(RESERVED)).isEqualTo("ReleaseRoom TripCancelled");
+        assertThat(byKey.receive(RESERVED)).isEqualTo("ReleaseRoom TripCancelled");
     }
 
     @Test

@@ -5,7 +5,7 @@ import static java.time.Duration.ofMinutes;
 import dev.warren.Event;
 import java.util.UUID;
 
-/** The saga of the manual, with the default matching of replies. */
+/** The saga of the manual. */
 public final class Trips {
 
     private Trips() {}

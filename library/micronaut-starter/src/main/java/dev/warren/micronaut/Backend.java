@@ -26,7 +26,7 @@ interface Backend {
 
     <T> boolean startSaga(SagaDefinition<T> saga, T data);
 
-    boolean cancelSaga(SagaDefinition<?> saga, Object key, String reason);
+    boolean cancelSaga(SagaDefinition<?> saga, Object key, String reason, boolean preventsStart);
 
     Warren warren();
 

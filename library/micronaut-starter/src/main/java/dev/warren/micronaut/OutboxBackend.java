@@ -73,8 +73,12 @@ final class OutboxBackend implements Backend {
     }
 
     @Override
-    public boolean cancelSaga(SagaDefinition<?> saga, Object key, String reason) {
-        return joinAndReport("cancel saga " + saga.name(), it -> running(saga).cancelSaga(it, saga, key, reason));
+    public boolean cancelSaga(SagaDefinition<?> saga, Object key, String reason, boolean preventsStart) {
+        return joinAndReport(
+                "cancel saga " + saga.name(),
+                it -> preventsStart
+                        ? running(saga).cancelOrPreventSaga(it, saga, key, reason)
+                        : running(saga).cancelSaga(it, saga, key, reason));
     }
 
     /** Runs work that publishes events in the caller's transaction, and reports the commit to Warren. */

@@ -96,9 +96,11 @@ class WarrenTesterTest {
         assertThat(template.startSaga(TRIP, trip)).isFalse();
         assertThat(template.cancelSaga(TRIP, id, "ill")).isTrue();
         assertThat(template.cancelSaga(TRIP, id, "again")).isFalse();
+        assertThatThrownBy(() -> template.cancelSaga(TRIP, "unknown", "ill")).hasMessageContaining("no instance");
+        assertThat(template.cancelOrPreventSaga(TRIP, "later", "early")).isTrue();
 
         assertThat(warren.started(TRIP)).containsExactly(trip);
-        assertThat(warren.cancelled(TRIP)).isEqualTo(Map.of(id.toString(), "ill"));
+        assertThat(warren.cancelled(TRIP)).isEqualTo(Map.of(id.toString(), "ill", "later", "early"));
     }
 
     @Test

@@ -140,9 +140,9 @@ public final class SagaVerifier<T> {
     }
 
     /**
-     * Lets a step's reply arrive before its event is published. A step that only waits always gets early replies. A saga
-     * that {@linkplain SagaDefinition#matchReplies matches replies by command} ignores such a reply, so the step can stay
-     * in effect after a failure.
+     * Lets a step's reply arrive before its event is published. A step that only waits always gets early replies. Use it
+     * for a saga that {@linkplain SagaDefinition#matchReplies matches replies by key}. Any other ignores such a reply, so
+     * the step can stay in effect after a failure.
      */
     public SagaVerifier<T> repliesEarly(String step) {
         if (step(step).completedBy() == null) {

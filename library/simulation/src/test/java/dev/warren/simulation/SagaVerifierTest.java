@@ -63,6 +63,7 @@ class SagaVerifierTest {
     void the_rules_hold_with_cancellations_operators_and_early_replies() {
         var saga = saga().parallel(p -> p.step("car", Bookings::car).step("pay", Bookings::pay))
                 .step("room", Bookings::room)
+                .matchReplies(ReplyMatching.FINAL_EVENTS_BY_KEY)
                 .cancelsOn(Abort.class);
 
         var result = SagaVerifier.of(saga, SAMPLE)
@@ -76,15 +77,14 @@ class SagaVerifierTest {
     }
 
     @Test
-    void an_early_reply_counts_unless_the_saga_matches_by_command() {
+    void an_early_reply_counts_only_if_the_saga_matches_by_key() {
         var saga = saga().step("pay", Bookings::pay).step("room", Bookings::room);
-        var byCommand = saga.matchReplies(ReplyMatching.BY_COMMAND);
 
         SagaVerifier.of(saga.matchReplies(ReplyMatching.FINAL_EVENTS_BY_KEY), SAMPLE)
                 .repliesEarly("room")
                 .verify();
-        SagaVerifier.of(byCommand, SAMPLE).cancellation().operatorActions(1).verify();
-        assertThatThrownBy(SagaVerifier.of(byCommand, SAMPLE).repliesEarly("room")::verify)
+        SagaVerifier.of(saga, SAMPLE).cancellation().operatorActions(1).verify();
+        assertThatThrownBy(SagaVerifier.of(saga, SAMPLE).repliesEarly("room")::verify)
                 .hasMessageContainingAll("room", "in effect");
     }
 

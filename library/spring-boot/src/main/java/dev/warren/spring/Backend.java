@@ -28,7 +28,7 @@ sealed interface Backend permits OutboxBackend, RecordingBackend {
 
     <T> boolean startSaga(SagaDefinition<T> saga, T data);
 
-    boolean cancelSaga(SagaDefinition<?> saga, Object key, String reason);
+    boolean cancelSaga(SagaDefinition<?> saga, Object key, String reason, boolean preventsStart);
 
     Warren warren();
 

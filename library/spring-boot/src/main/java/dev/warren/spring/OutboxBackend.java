@@ -123,10 +123,12 @@ final class OutboxBackend implements Backend {
     }
 
     @Override
-    public boolean cancelSaga(SagaDefinition<?> saga, Object key, String reason) {
+    public boolean cancelSaga(SagaDefinition<?> saga, Object key, String reason, boolean preventsStart) {
         return transactions().inCurrent("cancel saga " + saga.name(), transaction -> {
             reportCommit(transaction);
-            return running(saga).cancelSaga(transaction, saga, key, reason);
+            return preventsStart
+                    ? running(saga).cancelOrPreventSaga(transaction, saga, key, reason)
+                    : running(saga).cancelSaga(transaction, saga, key, reason);
         });
     }
 

@@ -134,10 +134,10 @@ final class RecordingBackend implements Backend {
     }
 
     @Override
-    public boolean cancelSaga(SagaDefinition<?> saga, Object key, String reason) {
+    public boolean cancelSaga(SagaDefinition<?> saga, Object key, String reason, boolean preventsStart) {
         requireReady("cancel saga " + saga.name());
         requireDeclared(saga);
-        return sagas.cancel(saga, key, reason);
+        return sagas.cancel(saga, key, reason, preventsStart);
     }
 
     private void requireDeclared(SagaDefinition<?> saga) {

@@ -129,9 +129,15 @@ public class WarrenTemplate implements SmartLifecycle {
      *
      * @param reason passed to {@link SagaDefinition#onFailure}; 1 to 1,000 characters
      * @return false if the instance has already completed, failed or been cancelled
+     * @throws java.util.NoSuchElementException if no instance with this key has started, or its retention has expired
      */
     public boolean cancelSaga(SagaDefinition<?> saga, Object key, String reason) {
-        return started().cancelSaga(saga, key, reason);
+        return started().cancelSaga(saga, key, reason, false);
+    }
+
+    /** Like {@link #cancelSaga}, but also for an instance that starts later; see {@link Warren#cancelOrPreventSaga}. */
+    public boolean cancelOrPreventSaga(SagaDefinition<?> saga, Object key, String reason) {
+        return started().cancelSaga(saga, key, reason, true);
     }
 
     /** Returns access to the messages that could not be handled, to inspect, edit, redrive or discard them. */

@@ -21,6 +21,7 @@ import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.Forecast;
 import dev.warren.messaging.effects.Dependency;
+import dev.warren.messaging.effects.EffectDeadlines;
 import dev.warren.messaging.events.Heard;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.health.ProgressMonitor;
@@ -54,7 +55,14 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
             Contract<E> contract,
             Decider<K, S, I, F> decider,
             States<K, S, I> states,
-            Optional<Effects<I, F>> effects) {}
+            Optional<Effects<I, F>> effects) {
+
+        public Service {
+            if (effects.isPresent()) {
+                EffectDeadlines.require(states);
+            }
+        }
+    }
 
     private final MessagePath path;
     private final Consumers consumers;

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The message from which a saga gets an input, directly or through a handler.
  *
  * @param inboxId differs for each recipient of the message
+ * @param attempt from 1
  * @param mayBeRepeated whether the message may have started an instance that a restore has undone
  * @param answers the value of {@link #ANSWERS}
  * @param commandKey like the components after it, a header of {@link CommandKeys}
@@ -22,6 +23,7 @@ public record SagaOrigin(
         UUID messageId,
         UUID inboxId,
         @Nullable Instant publishedAt,
+        long attempt,
         boolean mayBeRepeated,
         boolean isOrdered,
         @Nullable String answers,
@@ -43,6 +45,7 @@ public record SagaOrigin(
                 event.event().id(),
                 event.inboxId(),
                 event.event().at(),
+                FailedMessages.attempts(headers) + 1,
                 headers.containsKey(RECOVERED) || headers.containsKey(FailedMessages.REDRIVEN),
                 Predecessors.areNamed(event.delivery().properties()),
                 Headers.text(headers.get(ANSWERS)),

@@ -89,10 +89,6 @@ public final class DeciderProgram<S, I, F> implements Program<S, I, F> {
 
     @Override
     public Optional<I> perform(String key, F effect, Map<String, String> formerNames, Instant now) {
-        if (model.effects() == null) {
-            throw new IllegalStateException("Saga %s requested the effect %s. Add effects(…) to its definition"
-                    .formatted(name(), describeEffect(effect)));
-        }
-        return Optional.of(model.effects().perform(effect));
+        return Optional.of(Objects.requireNonNull(model.effects()).perform(effect));
     }
 }

@@ -3,6 +3,7 @@ package dev.warren.saga.store;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.encoding.EventClass;
 import dev.warren.saga.DeciderDefinition;
+import dev.warren.saga.ReplyMatching;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.Step;
 import java.lang.reflect.Field;
@@ -16,6 +17,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Identifies a definition by all that can be seen of it: everything but the code of its functions. */
 final class Fingerprint {
@@ -24,7 +26,16 @@ final class Fingerprint {
 
     private Fingerprint() {}
 
+    /** The default counts as stated, so that releases up to format 13 do not apply their own default to new instances. */
     static KnownDefinitions.Own of(SagaModel<?> saga) {
+        boolean awaitsReplies = saga.steps().stream()
+                .anyMatch(it -> it.actions().anyMatch(Step.Publish.class::isInstance)
+                        && it.replies().findAny().isPresent());
+        return of(saga, saga.replyMatching() == null && awaitsReplies ? ReplyMatching.BY_COMMAND : saga.replyMatching());
+    }
+
+    /** @param matching replaces that of the definition */
+    static KnownDefinitions.Own of(SagaModel<?> saga, @Nullable ReplyMatching matching) {
         var former = new TreeSet<>(saga.removedSteps());
         former.addAll(saga.renamedSteps().keySet());
         return new KnownDefinitions.Own(
@@ -41,7 +52,7 @@ final class Fingerprint {
                         names(saga.consumed()),
                         names(saga.published()),
                         former,
-                        saga.retention() + newerFeatures(saga)),
+                        saga.retention() + newerFeatures(saga, matching)),
                 saga.steps().stream().map(Step::name).toList(),
                 former);
     }
@@ -57,14 +68,15 @@ final class Fingerprint {
     }
 
     /** Empty for a definition that an earlier version of Warren accepts, so that both give it the same fingerprint. */
-    private static String newerFeatures(SagaModel<?> saga) {
+    private static String newerFeatures(SagaModel<?> saga, @Nullable ReplyMatching matching) {
         var features = new TreeSet<String>();
         saga.updateSteps().forEach((event, steps) -> features.add(event.getSimpleName() + new TreeSet<>(steps)));
         saga.updates().keySet().stream()
                 .filter(saga.starts()::containsKey)
                 .forEach(it -> features.add("starts and updates " + it.getSimpleName()));
         saga.steps().stream().filter(it -> it.flow().entry() != null).forEach(it -> features.add("when " + it.name()));
-        Optional.ofNullable(saga.replyMatching()).ifPresent(it -> features.add("replies " + it));
+        saga.runsIfPassed().forEach((step, runs) -> features.add((runs ? "run " : "skip ") + step));
+        Optional.ofNullable(matching).ifPresent(it -> features.add("replies " + it));
         return String.join("", features);
     }
 

@@ -24,7 +24,7 @@ final class History {
 
     static final String KEPT = "kept: ";
 
-    /** The prefix of an action that is also logged. */
+    /** The prefix of an action that is also logged: a reply to a command that a restore has undone is not used. */
     static final String WARNING = "warning: ";
 
     private History() {}

@@ -25,11 +25,6 @@ public interface Program<S, I, F> {
 
     Decider<?, S, I, F> decider();
 
-    /** Decides in a transaction whose commit Warren does not see, so the decision should have no effects. */
-    default Decision<S, F> decideWithoutEffects(@Nullable S state, I input, Instant now) {
-        return decider().decide(state, input, now);
-    }
-
     SagaStatus status(S state);
 
     /** Returns null unless the instance is active. */

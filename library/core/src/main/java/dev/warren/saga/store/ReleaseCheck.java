@@ -17,8 +17,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.apiguardian.api.API;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Checks that this release can continue every active instance in the database.
@@ -27,8 +25,6 @@ import org.slf4j.LoggerFactory;
  */
 @API(status = INTERNAL)
 public record ReleaseCheck(Programs programs, Set<String> abandoned) {
-
-    private static final Logger log = LoggerFactory.getLogger(ReleaseCheck.class);
 
     private static final int ROWS_AT_ONCE = 500;
     private static final int MOST_PROBLEMS = 20;
@@ -79,11 +75,9 @@ public record ReleaseCheck(Programs programs, Set<String> abandoned) {
         return checkAndMove(transaction, ACTIVE, now).problems();
     }
 
-    /** Like {@link #beforeStart}, but reads only the oldest and the newest instances of each step unless these have a problem. */
+    /** Like {@link #beforeStart}, but reads only the oldest and the newest instances of each step unless these may have a problem. */
     public Result sample(Connection transaction, Instant now) throws SQLException {
-        Result result = checkAndMove(transaction, SAMPLE, now);
-        // The refusal states how many instances are affected.
-        return result.isComplete() || result.problems().isEmpty() ? result : checkAndMove(transaction, ACTIVE, now);
+        return checkAndMove(transaction, SAMPLE, now);
     }
 
     private Result checkAndMove(Connection transaction, String select, Instant now) throws SQLException {
@@ -129,7 +123,7 @@ public record ReleaseCheck(Programs programs, Set<String> abandoned) {
             formerSteps.putAll(KnownDefinitions.allSteps(transaction));
             definitions.read(transaction);
         }
-        var warnings = new ReleaseWarnings(programs, formerLinks);
+        var links = new LinkCheck(formerLinks);
         var counts = new HashMap<Map.Entry<String, String>, Long>();
         var read = new HashMap<Group, Integer>();
         try (var statement = transaction.prepareStatement(select)) {
@@ -144,22 +138,21 @@ public record ReleaseCheck(Programs programs, Set<String> abandoned) {
                                     transaction,
                                     SagaRows.RELEASED,
                                     row,
-                                    it -> problem(it, definitions, formerSteps, steps, warnings, isStarting))
+                                    it -> problem(it, definitions, formerSteps, steps, links, isStarting))
                             .flatMap(it -> it)
                             .ifPresent(it -> counts.merge(Map.entry(saga, it), 1L, Long::sum));
                 }
             }
         }
         var problems = new ArrayList<>(describe(counts, "active instance"));
-        if (isStarting) {
-            warnings.found().forEach(it -> log.warn("Correct this release, unless the change is intended. {}", it));
-        } else {
-            warnings.checkNotStarted(transaction);
-            problems.addAll(warnings.found());
+        if (!isStarting) {
+            problems.addAll(LinkCheck.problemsBeforeStart(transaction, programs));
         }
-        return new Result(
-                List.copyOf(problems),
-                select.equals(ACTIVE) || read.values().stream().allMatch(it -> it < 2 * SAMPLED));
+        boolean isComplete = select.equals(ACTIVE) || read.values().stream().allMatch(it -> it < 2 * SAMPLED);
+        // A refusal states how many instances are affected, and only this check protects those that need a link.
+        return isComplete || (problems.isEmpty() && !links.lacksAny())
+                ? new Result(List.copyOf(problems), isComplete)
+                : check(transaction, ACTIVE, steps, isStarting);
     }
 
     /** @param counts the numbers of instances, by saga and problem */
@@ -183,7 +176,7 @@ public record ReleaseCheck(Programs programs, Set<String> abandoned) {
             KnownDefinitions definitions,
             Map<String, List<String>> formerSteps,
             Map<Group, Set<String>> steps,
-            ReleaseWarnings warnings,
+            LinkCheck links,
             boolean isStarting)
             throws SQLException {
         String saga = row.text("saga");
@@ -193,7 +186,8 @@ public record ReleaseCheck(Programs programs, Set<String> abandoned) {
         }
         var program = programs.get(saga);
         var columns = SagaRows.columns(row);
-        String fingerprint = SagaRows.stamp(columns.progress()).definition();
+        InstanceStamp stamp = SagaRows.stamp(columns.progress());
+        String fingerprint = stamp.definition();
         var writer = definitions.other(fingerprint);
         if (writer != null && writer.isNewer()) {
             if (isStarting && writer.isRunning()) {
@@ -213,7 +207,8 @@ public record ReleaseCheck(Programs programs, Set<String> abandoned) {
                     .add(Objects.requireNonNullElse(program.step(state), ""));
             program.requireNoLoss(columns);
             if (stepsProgram != null && state instanceof SagaState<?> it) {
-                warnings.checkActive(SagaRows.key(row), columns.progress(), it);
+                stepsProgram.keptEvents.requireNoLoss(columns.progress());
+                return links.problem(stepsProgram, row.text("key"), stamp, it);
             }
             return Optional.empty();
         } catch (UnreadableStateException e) {

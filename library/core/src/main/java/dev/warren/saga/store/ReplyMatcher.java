@@ -1,14 +1,10 @@
 package dev.warren.saga.store;
 
-import static dev.warren.saga.ReplyMatching.BY_COMMAND;
-import static dev.warren.saga.ReplyMatching.FINAL_EVENTS_BY_KEY;
-
 import dev.warren.messaging.consume.SagaOrigin;
 import dev.warren.messaging.events.CommandKeys;
 import dev.warren.saga.SagaInput;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.Step;
-import dev.warren.saga.StepState;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
@@ -25,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 record ReplyMatcher(
         Programs programs,
         StepsProgram<?> program,
+        ReplyRule rule,
         SentCommands sent,
         SagaInput.Received reply,
         @Nullable UUID cause,
@@ -39,27 +36,18 @@ record ReplyMatcher(
 
     record Reject(String reason) implements Match {}
 
-    /** @param warning describes a match that the definition may not intend */
-    record Result(Match match, @Nullable String warning) {}
-
     private static final String OTHER_COMMAND = "it answers the command of another saga, instance or iteration";
 
-    Result match() {
+    Match match() {
         Step<?> step = program.steps().stepOf(reply.event());
         if (step == null || sent.areUnknown() || (!isShared() && !program.answersCommand(reply.event()))) {
-            return new Result(new Apply(reply), null);
+            return new Apply(reply);
         }
         if (isShared()) {
             UUID command = answersOtherCommand() || isAnswered() ? answered() : cause;
-            return new Result(command == null ? new Apply(reply) : matchShared(command), null);
+            return command == null ? new Apply(reply) : matchShared(command);
         }
-        var matching = program.model().replyMatching();
-        if (matching == BY_COMMAND) {
-            return byCommand(step);
-        }
-        Match match = byDefault(step, matching == FINAL_EVENTS_BY_KEY);
-        boolean isSurprise = matching == null && answersOtherCommand() && couldDecide(step);
-        return new Result(match, isSurprise ? surprise(step, match) : null);
+        return rule == ReplyRule.BY_COMMAND ? byCommand(step) : byKey(step);
     }
 
     /** Returns the unsent command that the event answers, or null if there is none or the match keeps the event. */
@@ -76,8 +64,7 @@ record ReplyMatcher(
                 Arrays.asList(isOwnCause ? cause : null, isOtherKey(origin.answeredKey()) ? null : answered())) {
             Step<?> step = unsent.stepOf(command, type());
             if (step != null) {
-                boolean keepsEarlyReplies = program.model().replyMatching() != BY_COMMAND
-                        && !step.flow().recurs();
+                boolean keepsEarlyReplies = rule != ReplyRule.BY_COMMAND && !step.flow().recurs();
                 return match instanceof Apply && keepsEarlyReplies && !isConfirmation(step) ? null : command;
             }
         }
@@ -92,45 +79,36 @@ record ReplyMatcher(
         return sender != null && sender.saga().equals(program.name());
     }
 
-    private Result byCommand(Step<?> step) {
-        for (UUID command : Stream.concat(Stream.ofNullable(cause), Stream.ofNullable(answered()))
-                .toList()) {
+    private Match byCommand(Step<?> step) {
+        List<UUID> named = Stream.concat(Stream.ofNullable(cause), Stream.ofNullable(answered()))
+                .toList();
+        for (UUID command : named) {
             int round = sent.roundOf(step.name(), command);
             if (isConfirmation(step) ? round > 0 : round == 0) {
-                return new Result(matchCommand(step, command), null);
+                return matchCommand(step, command);
             }
         }
-        Match otherwise = byDefault(step, false);
-        if (!(otherwise instanceof Apply)) {
-            return new Result(otherwise, null);
+        if (!named.isEmpty() && named.stream().noneMatch(sent::include)) {
+            return replyToOther();
         }
-        return answersOtherCommand()
-                ? new Result(new Ignore(OTHER_COMMAND), null)
-                : new Result(
-                        new Ignore("it does not name the command of step " + step.name()),
-                        couldDecide(step) ? ReplyWarnings.unnamedCommand(step, type()) : null);
+        if (!sent.awaitReply(program.steps(), type())) {
+            return new Ignore("it does not name the command of step " + step.name());
+        }
+        return new Reject(("Step %s of saga %s awaits the reply to its command, but this %s does not name that command."
+                        + " Publish it from the command's handler, or with reply(…) and the command's id; other clients set"
+                        + " correlation_id to that id. If any event with the key is to decide the step, add"
+                        + " .matchReplies(ReplyMatching.FINAL_EVENTS_BY_KEY) and redrive it. If it is unrelated, discard it")
+                .formatted(step.name(), program.name(), type().getSimpleName()));
     }
 
     /** The final event for an instance with another or an unknown key counts as naming no command. */
-    private Match byDefault(Step<?> step, boolean matchesFinalEventsByKey) {
-        boolean isForSameKey = !matchesFinalEventsByKey
+    private Match byKey(Step<?> step) {
+        boolean isForOtherSaga = rule == ReplyRule.BY_KEY
                 && answersOtherCommand()
                 && origin != null
                 && CommandKeys.hash(reply.key()).equals(origin.answeredKey());
-        UUID command = isAnswered() || isForSameKey ? answered() : cause;
+        UUID command = isAnswered() || isForOtherSaga ? answered() : cause;
         return command == null ? new Apply(reply) : matchCommand(step, command);
-    }
-
-    private @Nullable String surprise(Step<?> step, Match match) {
-        if (match instanceof Apply) {
-            return ReplyWarnings.decidedByOther(step, type());
-        }
-        // A child's own final event has its parent's key, under which the child has no instance.
-        boolean mayBeOwn = sent.state() == null
-                && ReplyWarnings.finalEvents(program.model()).anyMatch(type()::equals);
-        return !mayBeOwn && byDefault(step, true) instanceof Apply
-                ? ReplyWarnings.ignoredFinalEvent(step, type())
-                : null;
     }
 
     private Match matchCommand(Step<?> step, UUID command) {
@@ -191,14 +169,6 @@ record ReplyMatcher(
                 .flatMap(it -> it.keyOfReply(reply.event()).stream())
                 .map(CommandKeys::hash)
                 .anyMatch(it -> isOtherKey(it) && (it.equals(message.causeKey()) || it.equals(message.answeredKey())));
-    }
-
-    /** Returns whether the step waits for the event, or would keep it. */
-    private boolean couldDecide(Step<?> step) {
-        SagaState<?> state = sent.state();
-        boolean hasNotBegun =
-                state == null || (!state.ended() && state.step(step.name()).status() == StepState.Status.PENDING);
-        return (hasNotBegun && !isConfirmation(step)) || sent.awaitReply(program.steps(), type());
     }
 
     /** For the final event of a saga, returns the command that started its instance, or null. */

@@ -54,7 +54,7 @@ final class SagaChange {
         return decision instanceof Decision.Ignored
                         || (decision instanceof Decision.Decided<StoredSaga, SagaEngine.SagaEffect> it
                                 && !(it.state().state() instanceof SagaState)
-                                && Objects.equals(
+                                && DataFormat.isSame(
                                         it.state().details().data(),
                                         before.details().data()))
                 ? Decision.reject("Saga %s did not clear or move its expired deadline".formatted(program.name()))
@@ -73,7 +73,7 @@ final class SagaChange {
                         before,
                         effect -> withEffects && calls.of(effect).admits());
         boolean isDequeued = input instanceof StepsInput.FreePlace || input instanceof StepsInput.RetryDue;
-        return switch (decide(run, input, withEffects)) {
+        return switch (decide(run, input)) {
             case Decision.Ignored<Object, Object> it
             when steps != null && run != null && input instanceof StepsInput.Delivered -> {
                 if (run.notes.isEmpty()) {
@@ -87,6 +87,12 @@ final class SagaChange {
                         ? Decision.become(next(before.state(), null, null, true))
                         : Decision.ignore();
             case Decision.Contradiction<Object, Object> it -> Decision.reject(it.reason());
+            case Decision.Decided<Object, Object> it
+            when !it.effects().isEmpty()
+                    && program instanceof DeciderProgram<?, ?, ?> own
+                    && own.model().effects() == null ->
+                Decision.reject("Saga %s requested the effect %s. Add effects(…) to its definition"
+                        .formatted(program.name(), program.describeEffect(it.effects().getFirst())));
             case Decision.Decided<Object, Object> it -> {
                 var entry = new SagaInstance.HistoryEntry(
                         now,
@@ -112,14 +118,11 @@ final class SagaChange {
     }
 
     @SuppressWarnings("unchecked") // the program's own states and effects
-    private Decision<Object, Object> decide(@Nullable StepsDecision<?> run, Object input, boolean withEffects) {
+    private Decision<Object, Object> decide(@Nullable StepsDecision<?> run, Object input) {
         if (run != null) {
             return (Decision<Object, Object>) (Decision<?, ?>) run.run(input, now);
         }
-        Object state = before == null ? null : before.state();
-        return withEffects
-                ? program.decider().decide(state, input, now)
-                : program.decideWithoutEffects(state, input, now);
+        return program.decider().decide(before == null ? null : before.state(), input, now);
     }
 
     /** @param entry null if only the columns are brought up to date */
@@ -166,12 +169,19 @@ final class SagaChange {
                     columns.data(),
                     earlier.data() == null ? 0 : earlier.data().length());
         }
+        var stepsProgram = programs.steps(key.saga());
         var stamp = new InstanceStamp(
                 run == null ? earlier.stamp().id() : run.id,
                 run == null ? earlier.stamp().callId() : run.callId,
                 run == null ? earlier.stamp().startedBy() : run.startedBy,
                 run == null ? earlier.stamp().starterKey() : run.starterKey,
                 run == null ? earlier.stamp().starterReplies() : run.starterReplies,
+                stepsProgram == null ? null : ReplyRule.of(stepsProgram, before),
+                run == null ? earlier.stamp().start() : run.startDigest,
+                stepsProgram != null
+                        && state instanceof SagaState<?> it
+                        && it.status().isActive()
+                        && stepsProgram.links.problemOfData(key.key(), it).isPresent(),
                 definitions.fingerprint(key.saga()),
                 run == null ? earlier.stamp().headers() : run.headers);
         var early = run == null ? EarlyReply.readAll(earlier.progress()) : run.early;

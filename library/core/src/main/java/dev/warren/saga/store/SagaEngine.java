@@ -49,10 +49,6 @@ public record SagaEngine(Programs programs, Clock clock, SagaServices services)
         }
     }
 
-    public SagaEngine(Programs programs, Clock clock) {
-        this(programs, clock, SagaServices.byDefault(programs.definitions()));
-    }
-
     @Override
     public boolean isIntercepted(String handler, Object event) {
         return services.interceptors().addsHeaders()
@@ -81,42 +77,39 @@ public record SagaEngine(Programs programs, Clock clock, SagaServices services)
     private Command convert(SagaEvent routed, long sequence, Map<String, String> headers) {
         String saga = Programs.sagaOf(routed.handler());
         Object input = programs.get(saga).decider().toInput(routed.event(), sequence, headers);
-        if (routed.intercepted() != null) {
-            return start(saga, (SagaInput) input, routed.intercepted(), routed.origin());
+        if (routed.intercepted() != null
+                || ((input instanceof SagaInput.Start || input instanceof SagaInput.StartedBy)
+                        && programs.steps(saga) != null)) {
+            return start(saga, (SagaInput) input, routed.origin(), routed);
         }
         Command command = command(saga, input);
-        if ((input instanceof SagaInput.Start || input instanceof SagaInput.StartedBy)
-                && programs.steps(saga) != null) {
-            return new Command.SagaCommand(
-                    command.key(), new StepsInput.Start((SagaInput) input, Map.of(), routed.origin()));
-        }
         UUID cause = CommandIds.parse(routed.causationId());
         return cause != null && input instanceof SagaInput.Received reply && programs.steps(saga) != null
                 ? new Command.SagaCommand(command.key(), new StepsInput.Reply(reply, cause))
                 : command;
     }
 
-    /** Returns the command for an event that a saga's handler has received. */
-    public Command command(String handler, Object event, long sequence) {
-        return toInput(new SagaEvent(handler, event, null, null, null), sequence);
-    }
-
     /**
-     * Returns the command that starts an instance with the headers of the publish interceptors.
+     * Returns the command with which the calling thread starts an instance.
      *
-     * @param message that starts it, or null if the calling thread does
+     * @param origin the message that is being handled, or null
      */
-    public Command start(String saga, SagaInput start, @Nullable MessageMetadata message) {
-        return start(saga, start, message, null);
+    @ApiStatus.Internal
+    public Command start(String saga, SagaInput start, @Nullable SagaOrigin origin) {
+        return start(saga, start, origin, null);
     }
 
-    /** @param origin the message that is being handled, or null */
-    @ApiStatus.Internal
-    public Command start(String saga, SagaInput start, @Nullable MessageMetadata message, @Nullable SagaOrigin origin) {
-        SagaKey key = command(saga, start).key();
+    /** @param event null if the calling thread starts the instance */
+    private Command start(String saga, SagaInput start, @Nullable SagaOrigin origin, @Nullable SagaEvent event) {
         Object data = start instanceof SagaInput.StartedBy it ? it.data() : ((SagaInput.Start) start).data();
+        MessageMetadata message = event == null ? null : event.intercepted();
+        Map<String, String> headers = event != null && message == null
+                ? Map.of()
+                : services.interceptors().headers(saga, data, message);
         return new Command.SagaCommand(
-                key, new StepsInput.Start(start, services.interceptors().headers(saga, data, message), origin));
+                command(saga, start).key(),
+                new StepsInput.Start(
+                        start, headers, origin, event == null ? null : event.event().getClass()));
     }
 
     /** Addresses an input of a saga's decider to its instance. */

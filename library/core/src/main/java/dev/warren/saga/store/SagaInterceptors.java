@@ -2,9 +2,9 @@ package dev.warren.saga.store;
 
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.MessageMetadata;
+import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.PublishInterceptor;
 import dev.warren.messaging.events.ApplicationHeaders;
-import dev.warren.messaging.log.ProblemLog;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,6 @@ public final class SagaInterceptors {
     /** Characters. Even at three bytes each, they fit into the headers of every message. */
     private static final int LONGEST_HEADERS = 32_000;
 
-    private final ProblemLog problems = new ProblemLog(log);
     private final List<PublishInterceptor> publishing;
     private final List<ConsumeInterceptor> consuming;
 
@@ -40,8 +39,8 @@ public final class SagaInterceptors {
     }
 
     /**
-     * Returns the headers of a new instance. A failure does not prevent the start, because an interceptor may have been
-     * written for events only.
+     * Returns the headers of a new instance. A failure prevents the start, because the instance would run without its
+     * tenant.
      *
      * @param start the message that starts the instance, or null if the calling thread does
      */
@@ -50,17 +49,15 @@ public final class SagaInterceptors {
             return Map.of();
         }
         try {
-            var headers = start == null ? headers(data) : around(start, () -> headers(data));
-            problems.ended(saga, "The instances of saga %s start with their headers again".formatted(saga));
-            return headers;
-        } catch (Exception | LinkageError | AssertionError e) {
-            problems.occurred(
-                    saga,
-                    ("An instance of saga %s starts without headers, because an interceptor failed for its data: %s."
-                                    + " If the saga needs the headers, make the interceptor accept the saga's data")
-                            .formatted(saga, e),
+            return start == null ? headers(data) : around(start, () -> headers(data));
+        } catch (NonRetryableException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new IllegalStateException(
+                    ("Saga %s cannot start, because an interceptor failed: %s. A publish interceptor also receives the"
+                                    + " saga's data, so it must accept a %s")
+                            .formatted(saga, e, data.getClass().getName()),
                     e);
-            return Map.of();
         }
     }
 

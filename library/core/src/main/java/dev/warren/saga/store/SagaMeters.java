@@ -28,6 +28,8 @@ final class SagaMeters {
 
     private static final Logger log = LoggerFactory.getLogger(SagaMeters.class);
     private static final Duration PARKED_INTERVAL = Duration.ofSeconds(5);
+    private static final String NO_RESTORE =
+            ". No restore is known, because the service reports no gap. If there was none, the reply is probably for a deleted instance";
 
     private static final String PARKED = """
             select name, (select count(*) from (
@@ -38,7 +40,6 @@ final class SagaMeters {
     private final MeterRegistry registry;
     private final Map<String, Long> parked = new ConcurrentHashMap<>();
     private final GaugeCount gauge = new GaugeCount();
-    private final ProblemLog replyWarnings = new ProblemLog(log);
     private final ProblemLog undoneWarnings = new ProblemLog(log);
     volatile BooleanSupplier hasGap = () -> false;
 
@@ -87,15 +88,12 @@ final class SagaMeters {
                 } else if (action.startsWith(History.KEPT)) {
                     kept(saga.key().saga()).increment();
                 } else if (action.startsWith(History.WARNING)) {
-                    String warning =
-                            "Saga %s: %s".formatted(saga.key().saga(), action.substring(History.WARNING.length()));
-                    if (warning.contains(ReplyWarnings.UNDONE)) {
-                        String named = warning + ". Key: " + saga.key().key();
-                        undoneWarnings.occurred(
-                                named, hasGap.getAsBoolean() ? named : named + ReplyWarnings.NO_RESTORE);
-                    } else {
-                        replyWarnings.occurred(warning, warning);
-                    }
+                    String warning = "Saga %s: %s. Key: %s"
+                            .formatted(
+                                    saga.key().saga(),
+                                    action.substring(History.WARNING.length()),
+                                    saga.key().key());
+                    undoneWarnings.occurred(warning, hasGap.getAsBoolean() ? warning : warning + NO_RESTORE);
                 }
             }
         }

@@ -36,13 +36,15 @@ final class SagaRows {
     private static final String ID = "\",\"id\":\"";
     private static final String HEADERS = "\",\"headers\":";
 
-    /** These four precede the stamp, because earlier releases read the stamp's fields by their position. */
+    /** These precede the stamp, because earlier releases read the stamp's fields by their position. */
     private static final String CALL_ID = ",\"callId\":\"";
 
     private static final String STARTED_BY = ",\"startedBy\":\"";
     private static final String STARTER_KEY = ",\"starterKey\":\"";
     private static final String STARTER_REPLIES = ",\"starterReplies\":\"";
-    private static final int UUID_LENGTH = 36;
+    private static final String REPLY_RULE = ",\"replyRule\":\"";
+    private static final String START = ",\"startDigest\":\"";
+    private static final String DETACHED = ",\"detached\":\"";
 
     private SagaRows() {}
 
@@ -116,29 +118,16 @@ final class SagaRows {
 
     /** It is part of {@code progress}, so that a release which does not know it removes it when it changes the instance. */
     static InstanceStamp stamp(String progress) {
-        int start = progress.lastIndexOf(STAMP);
-        if (start < 0) {
+        int stamp = progress.lastIndexOf(STAMP);
+        if (stamp < 0) {
             return InstanceStamp.NONE;
         }
-        UUID callId = idBefore(progress, CALL_ID, start);
-        UUID startedBy =
-                idBefore(progress, STARTED_BY, start - field(CALL_ID, callId).length());
-        int startedByAt = start
-                - field(CALL_ID, callId).length()
-                - field(STARTED_BY, startedBy).length();
-        UUID starterKey = idBefore(progress, STARTER_KEY, startedByAt);
-        String starterReplies = starterKey == null
-                ? null
-                : textBefore(
-                        progress,
-                        STARTER_REPLIES,
-                        startedByAt - field(STARTER_KEY, starterKey).length());
         // Parsing it as JSON would be a large part of the cost of a row.
-        int end = progress.indexOf('"', start + STAMP.length());
-        String definition = progress.substring(start + STAMP.length(), end).replace(KnownDefinitions.NEWEST_FORMAT, "");
+        int end = progress.indexOf('"', stamp + STAMP.length());
+        String definition = progress.substring(stamp + STAMP.length(), end).replace(KnownDefinitions.NEWEST_FORMAT, "");
         UUID id = null;
         if (progress.startsWith(ID, end)) {
-            start = end + ID.length();
+            int start = end + ID.length();
             end = progress.indexOf('"', start);
             id = UUID.fromString(progress.substring(start, end));
         }
@@ -148,19 +137,30 @@ final class SagaRows {
                     .properties()
                     .forEach(it -> headers.put(it.getKey(), it.getValue().asText()));
         }
-        return new InstanceStamp(id, callId, startedBy, starterKey, starterReplies, definition, headers);
+        String rule = text(progress, REPLY_RULE, stamp);
+        return new InstanceStamp(
+                id,
+                id(progress, CALL_ID, stamp),
+                id(progress, STARTED_BY, stamp),
+                id(progress, STARTER_KEY, stamp),
+                text(progress, STARTER_REPLIES, stamp),
+                rule == null ? null : ReplyRule.valueOf(rule),
+                text(progress, START, stamp),
+                text(progress, DETACHED, stamp) != null,
+                definition,
+                headers);
     }
 
-    private static @Nullable UUID idBefore(String progress, String field, int end) {
-        int start = end - 1 - UUID_LENGTH;
-        return progress.startsWith(field, start - field.length())
-                ? UUID.fromString(progress.substring(start, end - 1))
-                : null;
+    private static @Nullable UUID id(String progress, String field, int stamp) {
+        String text = text(progress, field, stamp);
+        return text == null ? null : UUID.fromString(text);
     }
 
-    private static @Nullable String textBefore(String progress, String field, int end) {
-        int start = progress.lastIndexOf('"', end - 2) + 1;
-        return progress.startsWith(field, start - field.length()) ? progress.substring(start, end - 1) : null;
+    /** Searches only before the stamp, whose headers can have any name. */
+    private static @Nullable String text(String progress, String field, int stamp) {
+        int found = progress.indexOf(field, 0, stamp);
+        int start = found + field.length();
+        return found < 0 ? null : progress.substring(start, progress.indexOf('"', start));
     }
 
     /** @param value has no character that JSON escapes */
@@ -175,6 +175,8 @@ final class SagaRows {
     /** @param progress a JSON object with at least one field */
     static String stamped(String progress, InstanceStamp stamp) {
         return progress.substring(0, progress.length() - 1)
+                + field(REPLY_RULE, stamp.replyRule()) + field(START, stamp.start())
+                + field(DETACHED, stamp.isDetached() ? true : null)
                 + field(STARTER_REPLIES, stamp.starterReplies())
                 + field(STARTER_KEY, stamp.starterKey()) + field(STARTED_BY, stamp.startedBy())
                 + field(CALL_ID, stamp.callId()) + STAMP

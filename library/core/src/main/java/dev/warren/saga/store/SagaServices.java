@@ -15,11 +15,6 @@ public record SagaServices(
         return new SagaServices(new Calls(concurrency), definitions, new StrandedInstances(definitions), interceptors);
     }
 
-    /** For callers that have no settings and no interceptors. */
-    public static SagaServices byDefault(List<KnownDefinitions.Own> sagas) {
-        return of(64, sagas, new SagaInterceptors(List.of(), List.of()));
-    }
-
     public List<Unfinished> unfinished() {
         return Stream.concat(calls.overdue().stream(), stranded.unfinished().stream())
                 .toList();

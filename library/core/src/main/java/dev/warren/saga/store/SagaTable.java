@@ -90,28 +90,11 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command>, Ro
     final SagaMeters meters;
     private final DueSagas due;
     private final FailedEvent.Store deadLetters;
-    private final @Nullable RunningCalls runningCalls;
-
-    public SagaTable(Programs programs, MeterRegistry meters) {
-        this(new SagaEngine(programs, Clock.systemUTC()), meters);
-    }
-
-    public SagaTable(SagaEngine engine, MeterRegistry meters) {
-        this(
-                engine,
-                meters,
-                (transaction, failed) -> {
-                    throw new IllegalStateException(failed.reason());
-                },
-                null);
-    }
+    private final RunningCalls runningCalls;
 
     @ApiStatus.Internal
     public SagaTable(
-            SagaEngine engine,
-            MeterRegistry meters,
-            FailedEvent.Store deadLetters,
-            @Nullable RunningCalls runningCalls) {
+            SagaEngine engine, MeterRegistry meters, FailedEvent.Store deadLetters, RunningCalls runningCalls) {
         this.runningCalls = runningCalls;
         this.deadLetters = deadLetters;
         this.knownDefinitions = engine.services().definitions();
@@ -180,9 +163,7 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command>, Ro
         write(transaction, INSERT, byNovelty.getOrDefault(true, List.of()));
         write(transaction, UPDATE, byNovelty.getOrDefault(false, List.of()));
         QueuedCalls.save(transaction, programs, changes);
-        if (runningCalls != null) {
-            runningCalls.save(transaction, changes);
-        }
+        runningCalls.save(transaction, changes);
         new UnansweredCommands(programs).save(transaction, changes);
         for (var change : changes) {
             for (FailedEvent failed : change.after().details().failed()) {
@@ -245,7 +226,7 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command>, Ro
                             ? null
                             : it.since().plus(program(it).retention())),
             texts(sagas, it -> it.key().subjectColumn(program(it).person(it.state()))),
-            texts(changes, SagaTable::changedData),
+            storable(transaction, changes, SagaTable::changedData),
             storable(transaction, sagas, it -> it.details().progress()),
             texts(changes, Change::step),
             storable(transaction, sagas, it -> History.write(it.newHistory())),
@@ -277,12 +258,15 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command>, Ro
         return new Sql.Values("text", texts);
     }
 
-    /** For Warren's own JSON, which quotes the messages of exceptions. A saga must be able to record any failure. */
-    private static Sql.Values storable(Connection transaction, List<StoredSaga> rows, Function<StoredSaga, String> json)
+    /** A saga must be able to record any result and any failure, whatever the database's encoding. */
+    private static <T> Sql.Values storable(Connection transaction, List<T> rows, Function<T, @Nullable String> json)
             throws SQLException {
         var texts = new String[rows.size()];
         for (int i = 0; i < texts.length; i++) {
-            texts[i] = StorableText.of(transaction, json.apply(rows.get(i)));
+            String next = json.apply(rows.get(i));
+            if (next != null) {
+                texts[i] = StorableText.of(transaction, next);
+            }
         }
         return new Sql.Values("text", texts);
     }

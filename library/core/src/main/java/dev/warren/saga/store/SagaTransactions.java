@@ -27,13 +27,8 @@ public record SagaTransactions(SagaEngine engine, SagaTable table, Outgoing outg
     /** Takes what a change leaves to the engine. */
     public interface Outgoing {
 
-        /** Stores an event in the outbox, and relays it after the commit. */
-        void publish(Connection transaction, SagaKey from, PublishedEvent event) throws SQLException;
-
-        /** Like {@link #publish(Connection, SagaKey, PublishedEvent)}, with the instance's message id and headers. */
-        default void publish(Connection transaction, StoredSaga from, PublishedEvent event) throws SQLException {
-            publish(transaction, from.key(), event);
-        }
+        /** Stores an event in the outbox with the instance's message id and headers, and relays it after the commit. */
+        void publish(Connection transaction, StoredSaga from, PublishedEvent event) throws SQLException;
 
         /** Makes an idle engine look for deadlines, because the change may have scheduled a call. */
         void expectDeadline();
@@ -46,12 +41,18 @@ public record SagaTransactions(SagaEngine engine, SagaTable table, Outgoing outg
         if (store(transaction, null, start).orElse(false)) {
             return true;
         }
-        if (Sql.select(transaction, HAS_STARTED, row -> true, key.saga(), key.key())
-                .isEmpty()) {
+        if (!hasStarted(transaction, start)) {
             return apply(transaction, start);
         }
         table.meters.ignored(key.saga()).increment();
         return false;
+    }
+
+    public boolean hasStarted(Connection transaction, Command command) throws SQLException {
+        requireTransaction(transaction, command);
+        SagaKey key = command.key();
+        return !Sql.select(transaction, HAS_STARTED, row -> true, key.saga(), key.key())
+                .isEmpty();
     }
 
     /**

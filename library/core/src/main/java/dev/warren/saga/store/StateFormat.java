@@ -2,6 +2,7 @@ package dev.warren.saga.store;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.warren.saga.PassedSteps;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.SagaStatus;
@@ -30,6 +31,7 @@ final class StateFormat<T> {
     private final SagaModel<T> model;
     private final DataFormat<T> data;
     private final KeptEvents kept;
+    private final PassedSteps<T> passed;
     private final Map<String, Step<T>> steps = new HashMap<>();
 
     StateFormat(SagaModel<T> model, DataFormat<T> data, KeptEvents kept) {
@@ -37,6 +39,7 @@ final class StateFormat<T> {
         this.model = model;
         this.data = data;
         changes = new DefinitionChanges<>(model);
+        passed = new PassedSteps<>(model);
         model.steps().forEach(step -> steps.put(step.name(), step));
     }
 
@@ -198,10 +201,11 @@ final class StateFormat<T> {
                 progress.path("reason").textValue(),
                 progress.path("ended").asBoolean(),
                 progress.path("sequence").asLong());
-        if (status.isActive()) {
-            changes.requireFit(saga, progress.path("committed").asBoolean());
+        if (!status.isActive()) {
+            return saga;
         }
-        return saga;
+        changes.requireFit(saga, progress.path("committed").asBoolean());
+        return passed.resolve(saga, UnreadableStateException::new);
     }
 
     /** Any other step that was sent and has ended has succeeded or was given up. */
@@ -223,7 +227,7 @@ final class StateFormat<T> {
         }
         String writer = progress.path("instance").path("definition").asText();
         if (ReminderFormat.fit(step, pending)
-                || writer.equals(Fingerprint.of(model).fingerprint())) {
+                || writer.equals(Fingerprint.of(model, model.replyMatching()).fingerprint())) {
             return pending;
         }
         throw new UnreadableStateException(

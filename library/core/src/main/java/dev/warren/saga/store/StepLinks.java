@@ -101,19 +101,25 @@ record StepLinks<T>(SagaModel<T> model, EventTypes types) {
                         || it.equals(types.name(types.current(link.name()))));
     }
 
-    /** Returns what goes wrong for an active instance, to complete the sentence "The instance …". */
-    Optional<String> problem(String key, SagaState<?> state, boolean isCommitted, List<Link> missing) {
+    /** Returns why an active instance needs a link that is missing, to complete the sentence "The instance …". */
+    static Optional<String> problemOfSteps(SagaState<?> state, boolean isCommitted, List<Link> missing) {
         for (Link link : missing) {
             for (var step : state.steps().entrySet()) {
                 String problem = StepNames.base(step.getKey()).equals(link.step())
                         ? problem(link.role(), step.getValue(), isCommitted)
                         : null;
                 if (problem != null) {
-                    return Optional.of(
-                            problem.formatted(link.step(), link.name()) + " until such instances have ended");
+                    return Optional.of((problem + " until such instances have ended, or give the step a new name and add"
+                                    + " removedStep(\"%1$s\")")
+                            .formatted(link.step(), link.name()));
                 }
             }
         }
+        return Optional.empty();
+    }
+
+    /** Returns why the data of an active instance does not give its key or its items, to complete the same sentence. */
+    Optional<String> problemOfData(String key, SagaState<?> state) {
         T data = model.type().cast(Objects.requireNonNull(state.data()));
         try {
             return key.equals(String.valueOf(model.key().apply(data)))
@@ -142,7 +148,7 @@ record StepLinks<T>(SagaModel<T> model, EventTypes types) {
             case CONFIRMATION -> isUndoing && step.round() > 0 ? reply : null;
             case COMPENSATION ->
                 mayBeUndone
-                        ? "has begun step %s, which would no longer be compensated with %s. Keep a compensation"
+                        ? "has begun step %1$s, which would no longer be compensated with %2$s. Keep a compensation"
                         : null;
         };
     }

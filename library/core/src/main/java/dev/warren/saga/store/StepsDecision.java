@@ -63,6 +63,10 @@ final class StepsDecision<T> implements Execution<T> {
     @Nullable
     String starterReplies;
 
+    @Nullable
+    String startDigest;
+
+    private final ReplyRule rule;
     private @Nullable SagaOrigin origin;
     private StepsInput.@Nullable Delivered message;
     Map<String, String> headers;
@@ -95,6 +99,8 @@ final class StepsDecision<T> implements Execution<T> {
         startedBy = row.stamp().startedBy();
         starterKey = row.stamp().starterKey();
         starterReplies = row.stamp().starterReplies();
+        startDigest = row.stamp().start();
+        rule = ReplyRule.of(program, stored);
         headers = row.stamp().headers();
         early = EarlyReply.readAll(row.progress());
     }
@@ -174,7 +180,10 @@ final class StepsDecision<T> implements Execution<T> {
     }
 
     private void warn(String event, String reason) {
-        notes.add(History.WARNING + ReplyWarnings.unusedAfterRestore(event, reason));
+        notes.add(History.WARNING
+                + ("%s seems to answer a command that a restore has undone, but %s. Compare the instance with its"
+                                + " participant's data, and correct the difference by hand")
+                        .formatted(event, reason));
     }
 
     private Decision<SagaState<T>, SagaCall> decide(Object next, Instant now) {
@@ -191,11 +200,7 @@ final class StepsDecision<T> implements Execution<T> {
                                     "it was published after the end of a sleep, which is applied first"));
         }
         return switch (special) {
-            case StepsInput.Start it -> {
-                origin = it.origin();
-                headers = hasStarted() ? headers : it.headers();
-                yield decide(it.start(), now);
-            }
+            case StepsInput.Start it -> start(it, now);
             case StepsInput.Delivered it -> {
                 message = it;
                 SagaInput.Received received = it.received();
@@ -223,6 +228,28 @@ final class StepsDecision<T> implements Execution<T> {
             case StepsInput.FreePlace it -> decider.decide(state, new SagaInput.Resume(key), now, this);
             case StepsInput.Rescheduled it -> decider.reschedule(state, it.call(), it.timeout(), now, this);
         };
+    }
+
+    private Decision<SagaState<T>, SagaCall> start(StepsInput.Start start, Instant now) {
+        origin = start.origin();
+        Class<?> event = start.event();
+        StartDigest digest =
+                start.start() instanceof SagaInput.Start it && !program.model().starts().isEmpty()
+                        ? StartDigest.of(
+                                event == null ? "" : EventTypes.withoutVersion(program.eventName(event)),
+                                program.data().toJson(it.data()),
+                                start.headers())
+                        : null;
+        if (!hasStarted()) {
+            headers = start.headers();
+            startDigest = digest == null ? null : digest.text();
+        } else if (event != null && digest != null && digest.contradicts(startDigest)) {
+            return Decision.reject(("Saga %s already has an instance with the key of this %s, which has started with other data or"
+                            + " headers. Make the key unique, for example with the tenant or the number of the run, and"
+                            + " redrive the event. If it only repeats the start, discard it")
+                    .formatted(program.name(), event.getSimpleName()));
+        }
+        return decide(start.start(), now);
     }
 
     /**
@@ -258,17 +285,17 @@ final class StepsDecision<T> implements Execution<T> {
     }
 
     private Decision<SagaState<T>, SagaCall> reply(SagaInput.Received reply, @Nullable UUID cause, Instant now) {
-        var matcher =
-                new ReplyMatcher(programs, program, sent(), reply, cause, message == null ? null : message.origin());
-        var result = matcher.match();
-        UUID unsent = matcher.unsentCommand(result.match());
+        var matcher = new ReplyMatcher(
+                programs, program, rule, sent(), reply, cause, message == null ? null : message.origin());
+        var match = matcher.match();
+        UUID unsent = matcher.unsentCommand(match);
         if (unsent != null && state != null && keep(unsent, reply.event())) {
             return Decision.become(state);
         }
-        if (id == null && result.match() instanceof ReplyMatcher.Ignore && matcher.namesOwnSagaAndKey()) {
+        if (id == null && match instanceof ReplyMatcher.Ignore && matcher.namesOwnSagaAndKey()) {
             warn(program.eventName(reply.event().getClass()), "its instance has not started");
         }
-        var decision = switch (result.match()) {
+        return switch (match) {
             case ReplyMatcher.Apply it -> decide(it.input(), now);
             case ReplyMatcher.Reject it -> Decision.<SagaState<T>, SagaCall>reject(it.reason());
             case ReplyMatcher.Ignore it -> {
@@ -276,8 +303,6 @@ final class StepsDecision<T> implements Execution<T> {
                 yield Decision.<SagaState<T>, SagaCall>ignore();
             }
         };
-        Optional.ofNullable(result.warning()).ifPresent(it -> notes.add(History.WARNING + it));
-        return decision;
     }
 
     private SentCommands sent() {
@@ -285,10 +310,10 @@ final class StepsDecision<T> implements Execution<T> {
     }
 
     private Decision<SagaState<T>, SagaCall> changingCall(StepsInput.ChangingCall call, Instant now) {
-        if (state == null || call.after().equals(json)) {
+        if (state == null || DataFormat.isSame(call.after(), json)) {
             return decide(call.outcome(), now);
         }
-        if (!call.before().equals(json)) {
+        if (!DataFormat.isSame(call.before(), json)) {
             return decide(call.call().abandoned(CHANGED_TWICE), now);
         }
         json = call.after();
@@ -395,6 +420,11 @@ final class StepsDecision<T> implements Execution<T> {
     @Override
     public boolean guessesStep() {
         return id == null && hasStarted();
+    }
+
+    @Override
+    public boolean matchesByKey() {
+        return rule != ReplyRule.BY_COMMAND;
     }
 
     @Override

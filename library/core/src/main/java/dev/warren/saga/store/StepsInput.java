@@ -11,17 +11,16 @@ import org.jspecify.annotations.Nullable;
 /** The inputs of a saga with steps that only a running service has, beside each {@link SagaInput}. */
 sealed interface StepsInput {
 
-    /** @param origin null if no message starts the instance */
+    /**
+     * @param origin null if no message starts the instance
+     * @param event the class of {@code startsOn}; null for a call of {@code startSaga}
+     */
     record Start(
             SagaInput start,
             Map<String, String> headers,
-            @Nullable SagaOrigin origin) implements StepsInput {
-
-        /** A member of an interface is public, so the released jar contains this constructor. */
-        public Start(SagaInput start, Map<String, String> headers) {
-            this(start, headers, null);
-        }
-    }
+            @Nullable SagaOrigin origin,
+            @Nullable Class<?> event)
+            implements StepsInput {}
 
     /** @param cause the id of the saga command whose handler published the event */
     record Reply(SagaInput.Received received, UUID cause) implements StepsInput {}

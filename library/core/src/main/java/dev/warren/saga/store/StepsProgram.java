@@ -3,11 +3,11 @@ package dev.warren.saga.store;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.Decider;
-import dev.warren.messaging.Decision;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.database.Failures;
 import dev.warren.saga.EffectHandler;
+import dev.warren.saga.ReplyMatching;
 import dev.warren.saga.SagaCall;
 import dev.warren.saga.SagaDecider;
 import dev.warren.saga.SagaInput;
@@ -48,6 +48,7 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
     final boolean hasCalls;
     final KeptEvents keptEvents;
     final StepLinks<T> links;
+    final Map<String, ReplyMatching> matchingByFingerprint = new HashMap<>();
     private final SagaModel<T> model;
     private final SagaDecider<T> decider;
     private final DataFormat<T> data;
@@ -84,6 +85,9 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
                     step.name(), SagaReplies.ofAction(model, step, events).header());
             repliesOfCompensations.put(
                     step.name(), SagaReplies.ofCompensation(model, step, events).header());
+        }
+        for (ReplyMatching matching : ReplyMatching.values()) {
+            matchingByFingerprint.put(Fingerprint.of(model, matching).fingerprint(), matching);
         }
         format = new StateFormat<>(model, data, keptEvents);
     }
@@ -178,12 +182,6 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
     @Override
     public Decider<String, SagaState<T>, SagaInput, SagaCall> decider() {
         return decider;
-    }
-
-    @Override
-    public Decision<SagaState<T>, SagaCall> decideWithoutEffects(
-            @Nullable SagaState<T> state, SagaInput input, Instant now) {
-        return decider.decide(state, input, now, true);
     }
 
     @Override

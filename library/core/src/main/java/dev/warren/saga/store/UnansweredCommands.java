@@ -1,5 +1,6 @@
 package dev.warren.saga.store;
 
+import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.States;
 import dev.warren.messaging.database.Sql;
 import dev.warren.saga.SagaInput;
@@ -32,9 +33,12 @@ record UnansweredCommands(Programs programs) {
     private static final String SELECT =
             "select id, saga, key_hash from /*warren.*/warren_saga_commands where id = any(?)";
 
+    /** About 13 seconds after the first, so that the dead letter appears before most steps time out. */
+    private static final int LAST_ATTEMPT = 5;
+
     private record Sent(UUID id, String saga, int keyHash) {}
 
-    private record Reply(UUID command, SagaKey key, Class<?> type) {}
+    private record Reply(UUID command, SagaKey key, Class<?> type, long attempt) {}
 
     void save(Connection transaction, Collection<States.Change<StoredSaga>> changes) throws SQLException {
         var rows = new ArrayList<Map.Entry<UUID, StoredSaga>>();
@@ -65,8 +69,8 @@ record UnansweredCommands(Programs programs) {
     /**
      * Forgets the commands that these inputs answer.
      *
-     * @throws IllegalStateException if a reply would miss its instance. It is retried, because a participant may publish
-     *     several events of that class, of which a later one is the answer
+     * @throws IllegalStateException if a reply would miss its instance. It is retried briefly, because a participant may
+     *     publish several events of that class, of which a later one is the answer
      */
     void check(Connection transaction, Collection<Command> inputs, Map<SagaKey, StoredSaga> loaded)
             throws SQLException {
@@ -96,11 +100,13 @@ record UnansweredCommands(Programs programs) {
 
     private static void requireSameKey(Reply reply, Sent command) {
         if (reply.key().saga().equals(command.saga()) && reply.key().key().hashCode() != command.keyHash()) {
-            throw new IllegalStateException(
-                    ("The reply %1$s answers a command of saga %2$s, but does not have the key of the instance that"
-                                    + " sent it. Add correlate(%1$s.class, …) with a function that returns the saga's key."
-                                    + " If it is for another instance, answer that one's command with reply(…)")
-                            .formatted(reply.type().getSimpleName(), command.saga()));
+            String problem = ("The reply %1$s answers a command of saga %2$s, but does not have the key of the instance that"
+                            + " sent it. Add correlate(%1$s.class, …) with a function that returns the saga's key."
+                            + " If it is for another instance, answer that one's command with reply(…)")
+                    .formatted(reply.type().getSimpleName(), command.saga());
+            throw reply.attempt() < LAST_ATTEMPT
+                    ? new IllegalStateException(problem)
+                    : new NonRetryableException(problem);
         }
     }
 
@@ -112,7 +118,11 @@ record UnansweredCommands(Programs programs) {
         var program = Objects.requireNonNull(programs.steps(command.key().saga()));
         return received != null && program.answersCommand(received.event())
                 ? Stream.concat(Stream.ofNullable(message.cause()), Stream.ofNullable(message.startedBy()))
-                        .map(id -> new Reply(id, command.key(), received.event().getClass()))
+                        .map(id -> new Reply(
+                                id,
+                                command.key(),
+                                received.event().getClass(),
+                                message.origin().attempt()))
                 : Stream.empty();
     }
 }

@@ -13,6 +13,7 @@ import dev.warren.local.RabbitNode;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
 import dev.warren.messaging.database.Sql;
+import dev.warren.saga.ReplyMatching;
 import dev.warren.saga.Trips.*;
 import dev.warren.saga.benchmark.Partners.TripRequested;
 import dev.warren.saga.benchmark.TripDecider.Input;
@@ -75,7 +76,9 @@ class SagaBenchmarkIT {
 
     private Warren startDefinition() throws InterruptedException {
         return service("definition", definitionDatabase)
-                .saga(TRIP.startsOn(TripRequested.class, it -> new Trip(it.trip(), it.cents(), null)))
+                // The partners answer the decider too, so they name no command.
+                .saga(TRIP.matchReplies(ReplyMatching.FINAL_EVENTS_BY_KEY)
+                        .startsOn(TripRequested.class, it -> new Trip(it.trip(), it.cents(), null)))
                 .effect(CHARGE, (trip, key) -> {})
                 .effect(REFUND, (trip, key) -> {})
                 .start();

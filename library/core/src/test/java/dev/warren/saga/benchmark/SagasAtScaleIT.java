@@ -13,6 +13,7 @@ import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
 import dev.warren.messaging.database.Sql;
+import dev.warren.saga.ReplyMatching;
 import dev.warren.saga.Trips.*;
 import dev.warren.saga.WaitingSagas;
 import java.sql.SQLException;
@@ -53,7 +54,7 @@ class SagasAtScaleIT {
         return Warren.service("agency")
                 .database(database)
                 .broker(vhost.amqpUri().toString())
-                .saga(TRIP)
+                .saga(TRIP.matchReplies(ReplyMatching.FINAL_EVENTS_BY_KEY))
                 .publishes(RoomReserved.class, FlightBooked.class)
                 .effect(CHARGE, (trip, key) -> {
                     if (trip.id().equals(new UUID(0, 2))) {

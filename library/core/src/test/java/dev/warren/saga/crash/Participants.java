@@ -10,6 +10,7 @@ import dev.warren.saga.Trips.*;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,7 +22,8 @@ final class Participants {
 
     private static final String BOOKINGS = """
             create table %s (
-                trip uuid primary key, requests int not null, releases int not null, held boolean not null)""";
+                trip uuid primary key, requests int not null, releases int not null, held boolean not null,
+                command text)""";
 
     private static final String PAYMENTS = """
             create table payments (
@@ -77,6 +79,8 @@ final class Participants {
 
         void request(Warren.Transaction tx) throws SQLException {
             boolean wasReleased = count(tx, 1, 0).releases() > 0;
+            String remember = "update %s set command = ? where trip = ?".formatted(table);
+            Sql.update(tx.connection(), remember, tx.message().id().toString(), trip);
             switch (Behaviour.of(trip, table)) {
                 case ACCEPTS -> accept(tx);
                 case REFUSES -> tx.publish(refused);
@@ -91,7 +95,11 @@ final class Participants {
 
         void release(Warren.Transaction tx) throws SQLException {
             if (count(tx, 0, 1).equals(new Counts(1, 1)) && Behaviour.of(trip, table) == Behaviour.LATE) {
-                accept(tx);
+                hold(tx, true);
+                String command = "select command from %s where trip = ?".formatted(table);
+                String id = Sql.select(tx.connection(), command, row -> row.text("command"), trip)
+                        .getFirst();
+                tx.publish(accepted, Map.of("correlation_id", id));
             }
         }
 

@@ -19,7 +19,7 @@ record Evidence(
         List<Sent> sent,
         List<Ending> endings) {
 
-    /** The kind of a {@link Sent} that stands for a call of {@code cancelSaga}. */
+    /** The kind of a {@link Sent} that stands for a call of {@code cancelOrPreventSaga}. */
     static final String CANCEL_CALL = "cancelSaga";
 
     /** The kind of a {@link Sent} that follows the calls of {@code startSaga}. */

@@ -67,7 +67,7 @@ final class SagaProcess implements AutoCloseable {
 
     void cancel(Purchase purchase) {
         for (Plan plan : purchase.family().plans) {
-            transact(it -> warren.cancelSaga(
+            transact(it -> warren.cancelOrPreventSaga(
                     it,
                     release.define(plan, purchase.family()),
                     purchase.terms().key(),

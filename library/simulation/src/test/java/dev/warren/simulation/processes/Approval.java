@@ -3,6 +3,7 @@ package dev.warren.simulation.processes;
 import static java.time.Duration.ofDays;
 
 import dev.warren.Event;
+import dev.warren.saga.ReplyMatching;
 import dev.warren.saga.SagaDefinition;
 
 /** An expense is paid if its manager approves it, and goes to an audit if there is no answer. */
@@ -31,6 +32,7 @@ public final class Approval {
     // spotless:off
     // manual:begin
     public static final SagaDefinition<Expense> APPROVAL = SagaDefinition.of("approval", Expense.class, Expense::id)
+            .matchReplies(ReplyMatching.FINAL_EVENTS_BY_KEY)
             .step("manager", s -> s.publish(AskManager.class, e -> new AskManager(e.id()))
                     .completesOn(Approved.class, (e, approved) -> new Expense(e.id(), true)).failsOn(Rejected.class)
                     .remind(ofDays(1), RemindManager.class, e -> new RemindManager(e.id()))

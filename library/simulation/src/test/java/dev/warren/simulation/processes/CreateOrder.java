@@ -3,7 +3,6 @@ package dev.warren.simulation.processes;
 import static java.time.Duration.ofMinutes;
 
 import dev.warren.Event;
-import dev.warren.saga.ReplyMatching;
 import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.StepBuilder;
 import java.util.function.Function;
@@ -43,7 +42,6 @@ public final class CreateOrder {
     // spotless:off
     // manual:begin
     public static final SagaDefinition<Order> CREATE_ORDER = SagaDefinition.of("create-order", Order.class, Order::id)
-            .matchReplies(ReplyMatching.BY_COMMAND)
             .step("order", s -> s.compensate(RejectOrder.class, o -> new RejectOrder(o.id())))
             .step("consumer", s -> ask(s, VerifyConsumer.class, o -> new VerifyConsumer(o.id())).noCompensation())
             .step("ticket", s -> ask(s, CreateTicket.class, o -> new CreateTicket(o.id()))

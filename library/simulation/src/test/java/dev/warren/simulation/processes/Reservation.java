@@ -3,7 +3,6 @@ package dev.warren.simulation.processes;
 import static java.time.Duration.ofMinutes;
 
 import dev.warren.Event;
-import dev.warren.saga.ReplyMatching;
 import dev.warren.saga.SagaDefinition;
 import java.util.List;
 
@@ -29,7 +28,6 @@ public final class Reservation {
     // spotless:off
     // manual:begin
     public static final SagaDefinition<Order> RESERVE = SagaDefinition.of("reserve", Order.class, Order::id)
-            .matchReplies(ReplyMatching.BY_COMMAND)
             .forEach("line", Order::lines, Line::sku, s -> s
                     .publish(Reserve.class, it -> new Reserve(it.data().id(), it.item().sku(), it.item().count()))
                     .completesOn(Reserved.class).failsOn(SoldOut.class).timeout(ofMinutes(5))

@@ -3,7 +3,6 @@ package dev.warren.simulation.processes;
 import static java.time.Duration.ofMinutes;
 
 import dev.warren.Event;
-import dev.warren.saga.ReplyMatching;
 import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.StepBuilder;
 
@@ -30,7 +29,6 @@ public final class SecondCarrier {
     // spotless:off
     // manual:begin
     public static final SagaDefinition<Parcel> SHIP = SagaDefinition.of("ship", Parcel.class, Parcel::id)
-            .matchReplies(ReplyMatching.BY_COMMAND)
             .step("rail", s -> book(s, "rail"))
             .orElse("air", s -> book(s, "air"))
             .onSuccess(Shipped.class, p -> new Shipped(p.id(), p.carrier()));

@@ -49,10 +49,13 @@ class TripsTest {
                 assertThat(template.cancelSaga(TRIP, trip.id(), "again")).isFalse();
                 assertThatThrownBy(() -> template.cancelSaga(TRIP, trip.id(), " "))
                         .hasMessageContaining("The reason must be");
+                assertThatThrownBy(() -> template.cancelSaga(TRIP, "unknown", "ill"))
+                        .hasMessageContaining("no instance");
+                assertThat(template.cancelOrPreventSaga(TRIP, "later", "early")).isTrue();
             });
 
             assertThat(warren.started(TRIP)).containsExactly(trip);
-            assertThat(warren.cancelled(TRIP)).isEqualTo(Map.of(trip.id().toString(), "ill"));
+            assertThat(warren.cancelled(TRIP)).isEqualTo(Map.of(trip.id().toString(), "ill", "later", "early"));
             assertThat(warren.published()).isEmpty();
             assertThatThrownBy(() -> template.startSaga(TRIP, trip)).hasMessageContaining("@Transactional");
             warren.clear();

@@ -1,0 +1,76 @@
+package dev.warren.saga;
+
+import dev.warren.saga.StepFlow.Trait;
+import dev.warren.saga.StepState.Status;
+import java.util.HashMap;
+import java.util.List;
+import java.util.function.Function;
+import org.jetbrains.annotations.ApiStatus;
+
+/** Finds the steps that a release has put before the position of an instance, which would run out of order. Thread-safe. */
+@ApiStatus.Internal
+public final class PassedSteps<T> {
+
+    private final SagaModel<T> model;
+    private final Occurrences<T> occurrences;
+
+    public PassedSteps(SagaModel<T> model) {
+        this.model = model;
+        occurrences = new Occurrences<>(model);
+    }
+
+    /**
+     * Returns an active instance with those steps skipped that it does not run. They are skipped at once, because a
+     * later change of the data must not make their conditions true.
+     *
+     * @param refusal creates the exception for a step about which the definition says nothing
+     */
+    public SagaState<T> resolve(SagaState<T> saga, Function<String, RuntimeException> refusal) {
+        T data = saga.data();
+        if (data == null || saga.reason() != null || saga.ended()) {
+            return saga;
+        }
+        var skipped = new HashMap<String, StepState>();
+        boolean isPassed = false;
+        for (List<Step<T>> stage : model.stages().reversed()) {
+            boolean hasBegun = false;
+            for (Step<T> defined : stage) {
+                Boolean runs = model.runsIfPassed().get(defined.name());
+                for (Step<T> step : occurrences.of(defined, saga.steps())) {
+                    StepState state = saga.step(step.name());
+                    if (state.status() != Status.PENDING) {
+                        hasBegun = true;
+                    } else if (isPassed && runs == null && wouldRun(step, saga, data)) {
+                        throw refusal.apply(("is past the place of step %1$s, which it has not run. Add .skipIfPassed(\"%1$s\")"
+                                        + " to the definition, or .runIfPassed(\"%1$s\") to run it after the current step")
+                                .formatted(defined.name()));
+                    } else if (isPassed && !Boolean.TRUE.equals(runs)) {
+                        skipped.put(step.name(), state.in(Status.SKIPPED));
+                    }
+                }
+            }
+            isPassed |= hasBegun;
+        }
+        if (skipped.isEmpty()) {
+            return saga;
+        }
+        saga.steps().forEach(skipped::putIfAbsent);
+        return new SagaState<>(saga.status(), data, skipped, null, false, saga.sequence());
+    }
+
+    private boolean wouldRun(Step<T> step, SagaState<T> saga, T data) {
+        var items = step.flow().items();
+        try {
+            if (items != null) {
+                return items.keys().apply(data).stream().anyMatch(it -> wouldRun(occurrences.bind(step, it), saga, data));
+            }
+            if (step.flow().is(Trait.LOOP)) {
+                return Progress.iterates(step, saga.step(step.name()), data);
+            }
+            return !Progress.isReplaced(step, occurrences.all(saga.steps()), saga::step)
+                    && (step.condition() == null || step.condition().test(data));
+        } catch (RuntimeException lacksANewField) {
+            return true;
+        }
+    }
+}
