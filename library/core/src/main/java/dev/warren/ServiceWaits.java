@@ -35,6 +35,7 @@ record ServiceWaits(
         long began = System.nanoTime();
         beforeIdle.run();
         awaitBroker(timeout);
+        consumers.requireNoHold();
         work.awaitNone(began, timeout);
     }
 }

@@ -349,7 +349,8 @@ public final class Warren implements AutoCloseable {
 
     /**
      * Blocks until the service's queue is bound and this instance consumes from it. Events that are published before
-     * the queue is bound for the first time do not reach the service.
+     * the queue is bound for the first time do not reach the service. It also returns if a {@linkplain #recovery gap}
+     * holds the queue, so that an operator can reach the console.
      *
      * <p>Warren continues to connect after a timeout, until it is closed. If {@code main} calls this and dies of it,
      * Warren no longer keeps the JVM running while it has no connection.
@@ -370,7 +371,7 @@ public final class Warren implements AutoCloseable {
      * or services.
      *
      * @throws IllegalStateException if the timeout expires; the message lists what is still pending, and the last
-     *     failure of a handler
+     *     failure of a handler. Also at once, if a {@linkplain #recovery gap} holds the queues
      */
     public void awaitIdle(Duration timeout) throws InterruptedException {
         waits.awaitIdle(timeout);

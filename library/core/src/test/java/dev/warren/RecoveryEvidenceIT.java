@@ -2,6 +2,7 @@ package dev.warren;
 
 import static dev.warren.Warehouse.awaitGap;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -83,7 +84,7 @@ class RecoveryEvidenceIT {
         broker.channel().queuePurge("stock.events");
         broker.channel().queuePurge("registry.stock.marker");
 
-        Warren purged = warehouse.start(warehouse.stock().set("messaging.recovery.repeat-undone", true));
+        Warren purged = warehouse.start(warehouse.stock());
         Gap gap = awaitGap(purged, Cause.MARKER_LOST);
         warehouse.awaitExchanges(4);
         assertThat(warehouse.done()).isEmpty();
@@ -120,7 +121,7 @@ class RecoveryEvidenceIT {
     }
 
     @Test
-    void a_new_database_is_reported_with_its_remedy_unless_it_is_from_the_test_kit() throws Exception {
+    void a_new_database_is_held_with_its_remedy_unless_it_is_from_the_test_kit() throws Exception {
         runOnce(warehouse.stock());
         var ofTestKit = warehouse.newDatabase();
         try (Warren warren = warehouse.start(warehouse.stock().database(ofTestKit))) {
@@ -130,13 +131,19 @@ class RecoveryEvidenceIT {
         }
         var ordinary = warehouse.add((HikariDataSource) TestDatabase.fresh().pool());
         ordinary.setConnectionInitSql("set warren.disposable = off");
+        Sql.transact(ordinary, it -> Sql.update(it, "create table done (name text)"));
 
         Warren warren = warehouse.start(warehouse.stock().database(ordinary).set("messaging.schema", "stock"));
         awaitGap(warren, Cause.RESTORED);
+        warehouse.publish(new Arrived("waiting"));
+        assertThatIllegalStateException()
+                .isThrownBy(() -> warren.awaitIdle(Await.LIMIT))
+                .withMessageContainingAll("WORK IS HELD", "own virtual host", "warren.disposable=on");
         String remedy = warren.health().get("gap").toString().replaceFirst(".*run: ", "");
         Sql.transact(ordinary, it -> Sql.update(it, remedy));
 
         await().until(() -> !warren.health().containsKey("gap"));
+        await().until(() -> Sql.select(ordinary, "table done", row -> true).size() == 1);
     }
 
     @Test

@@ -129,7 +129,6 @@ class RecoveryIT {
         var trip = new Trips.Trip(UUID.randomUUID(), 100, null);
         Supplier<WarrenBuilder> stock = () -> warehouse
                 .service()
-                .set("messaging.recovery.repeat-undone", true)
                 .on(Moved.class, (it, transaction) -> Workshop.store(transaction, "shelf " + it.shelf()))
                 .saga(Trips.TRIP.matchReplies(ReplyMatching.FINAL_EVENTS_BY_KEY))
                 .effect(Trips.CHARGE, (it, key) -> {})
@@ -253,7 +252,7 @@ class RecoveryIT {
     }
 
     @Test
-    void both_sides_report_a_copy_of_the_database_and_production_gets_back_what_it_took() throws Exception {
+    void production_gets_back_what_a_disposable_copy_of_its_database_has_taken() throws Exception {
         Warren production = warehouse.start(warehouse.stock());
         warehouse.awaitExchanges(1);
         var staging = warehouse.newDatabase();

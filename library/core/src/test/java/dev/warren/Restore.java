@@ -45,7 +45,7 @@ class Restore {
 
     static void recover(Warren warren, Instant snapshot, Instant from, boolean finish) throws Exception {
         Recovery recovery = warren.recovery();
-        warren.awaitIdle(Duration.ofHours(1));
+        warren.awaitBroker(Duration.ofMinutes(5));
         var periods = List.of(Map.entry(OTHER_TYPES, Instant.now()), Map.entry(RESTORED_TYPES, snapshot));
         for (var it : periods) {
             if (!it.getKey().isEmpty()) {

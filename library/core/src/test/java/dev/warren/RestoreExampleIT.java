@@ -21,7 +21,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Follows "Restore one service" in docs/library/recovery.md, with its SQL and its program. */
+/** Follows "Restore one service" in docs/library/recovery.md, with its program. */
 @Tag("slow")
 @ResourceLock("Billing.service")
 class RestoreExampleIT {
@@ -99,6 +99,7 @@ class RestoreExampleIT {
             throws Exception {
         warehouse.start(stock).close();
         Warren billing = warehouse.start(billing());
+        warehouse.awaitExchanges(1);
         for (String key : List.of("compensated", "waiting")) {
             billing.transact(it -> billing.startSaga(it, SAGA, new Order(key)));
         }
@@ -118,7 +119,7 @@ class RestoreExampleIT {
             billing.awaitIdle(Await.LIMIT);
             billing.close();
         }
-        restore(backup);
+        warehouse.restoreOld(backup);
 
         List<SagaReport> sagas = billing().inspectSagas(snapshot);
         assertThat(sagas)
@@ -144,6 +145,7 @@ class RestoreExampleIT {
     void a_saga_that_an_event_started_after_the_snapshot_and_that_had_failed_does_not_start_again() throws Exception {
         warehouse.start(stock).close();
         Warren billing = warehouse.start(billing());
+        warehouse.awaitExchanges(1);
         Warren shop = warehouse.start(other("shop").publishes(Requested.class));
         Instant snapshot = Instant.now();
         TableBackup backup = TableBackup.of(warehouse.database);
@@ -152,7 +154,7 @@ class RestoreExampleIT {
         billing.transact(it -> billing.cancelSaga(it, SAGA, "late", "by the customer"));
         billing.awaitIdle(Await.LIMIT);
         billing.close();
-        restore(backup);
+        warehouse.restoreOld(backup);
 
         assertThat(billing().inspectSagas(snapshot)).singleElement().asString().startsWith("CANCEL order late");
         cancel(snapshot, "late");
@@ -191,6 +193,7 @@ class RestoreExampleIT {
     @Test
     void events_from_the_journal_are_handled_before_those_that_waited_in_the_queue() throws Exception {
         Warren billing = warehouse.start(billing());
+        warehouse.awaitExchanges(1);
         Warren shop = warehouse.start(other("shop").publishes(Ordered.class));
         Instant snapshot = Instant.now();
         TableBackup backup = TableBackup.of(warehouse.database);
@@ -199,7 +202,7 @@ class RestoreExampleIT {
         billing.awaitIdle(Await.LIMIT);
         billing.close();
         publish(shop, new Ordered("second"));
-        restore(backup);
+        warehouse.restoreOld(backup);
 
         run("inspect", snapshot);
         for (QueueReport queue : billing().inspectQueues()) {
@@ -222,14 +225,8 @@ class RestoreExampleIT {
         shop.awaitIdle(Await.LIMIT);
     }
 
-    private void restore(TableBackup backup) throws Exception {
-        backup.restore(warehouse.database);
-        warehouse.execute(RestoreSql.file("set-aside.sql") + RestoreSql.openGap());
-    }
-
     private void finish(Instant snapshot) throws Exception {
         run("recover", snapshot);
-        warehouse.execute(RestoreSql.file("return.sql") + RestoreSql.file("check.sql"));
         run("finish", snapshot);
         assertThat(warehouse.texts("select action from warren_console_audit")).contains("DISMISSED");
     }

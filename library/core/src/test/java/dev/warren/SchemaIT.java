@@ -104,7 +104,7 @@ class SchemaIT {
     }
 
     @Test
-    void the_statements_of_the_manual_move_the_tables_with_their_rows() throws Exception {
+    void a_new_schema_is_refused_until_the_statements_of_the_manual_have_moved_the_tables() throws Exception {
         var service = workshop.service().on(Note.class, (note, it) -> Workshop.store(it, note.name()));
         try (Warren before = service.start()) {
             before.awaitBroker(Await.LIMIT);
@@ -114,8 +114,13 @@ class SchemaIT {
                 .matcher(Files.readString(Path.of("../../docs/library/database-and-broker.md")));
         assertThat(move.find()).isTrue();
 
+        service.set("messaging.schema", "warren");
+        assertThat(service.check()).anyMatch(it -> it.startsWith("TABLES_IN_ANOTHER_SCHEMA"));
+        assertThatThrownBy(service::start)
+                .hasMessageContainingAll("TABLES_IN_ANOTHER_SCHEMA", "messaging.schema=public", "the schema warren");
+
         workshop.execute(move.group(1));
-        workshop.start(service.set("messaging.schema", "warren"));
+        workshop.start(service);
 
         workshop.execute("update warren.outbox set claimed_at = now() - interval '1 day'");
         await().untilAsserted(() -> assertThat(workshop.done()).containsExactly("stored"));

@@ -68,7 +68,11 @@ class TenantsIT {
 
     @Test
     void a_transaction_that_sees_another_schemas_outbox_is_refused() throws Exception {
-        north.start(north.service().set("messaging.schema", "tenant")).close();
+        north.start(Warren.service("other")
+                        .database(north.database)
+                        .broker(north.vhost.amqpUri().toString())
+                        .set("messaging.schema", "tenant"))
+                .close();
         Warren warren = north.start(north.service());
 
         assertEveryWriteIsRefused(warren, north.database, "set local search_path = tenant", "messaging.schema");

@@ -37,13 +37,31 @@ final class Warehouse implements AutoCloseable {
     private Warren dock;
 
     Warehouse() throws Exception {
-        database = newDatabase();
+        database = newLiveDatabase();
         dockDatabase = newDatabase();
         moveToNewBroker();
     }
 
     HikariDataSource newDatabase() throws Exception {
-        var pool = add(Migrated.pool());
+        return prepare(Migrated.pool());
+    }
+
+    /** The test kit's databases are disposable, and never hold their work. */
+    HikariDataSource newLiveDatabase() throws Exception {
+        HikariDataSource pool = Migrated.pool();
+        pool.setConnectionInitSql("set warren.disposable = off");
+        return prepare(pool);
+    }
+
+    /** Restores a backup as if it were years old. A marker's id begins with its time. */
+    void restoreOld(TableBackup backup) throws Exception {
+        backup.restore(database);
+        execute("update warren_markers set written = array[overlay(written[1]::text placing '018' from 1)::uuid],"
+                + " confirmed = null");
+    }
+
+    private HikariDataSource prepare(HikariDataSource pool) throws Exception {
+        add(pool);
         pool.setMinimumIdle(0);
         Sql.transact(pool, it -> Sql.update(it, "create table done (position serial, name text)"));
         return pool;

@@ -95,10 +95,11 @@ class DeadLettersHttpIT {
 
     @Test
     void a_gap_cannot_be_recovered_because_that_could_charge_for_lost_orders() {
-        JsonNode refusal = service.post(CONSOLE + "gap/" + UUID.randomUUID() + "/recover", "{}")
-                .json(409);
+        for (String lost : List.of("gap/" + UUID.randomUUID(), "period")) {
+            JsonNode refusal = service.post(CONSOLE + lost + "/recover", "{}").json(409);
 
-        assertThat(refusal.get("code").asText()).isEqualTo("RECOVERY_REFUSED");
+            assertThat(refusal.get("code").asText()).isEqualTo("RECOVERY_REFUSED");
+        }
     }
 
     @Test

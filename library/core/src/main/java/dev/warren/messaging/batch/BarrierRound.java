@@ -94,6 +94,11 @@ final class BarrierRound {
     void awaitRecovery(List<QueueProgress> all) {
         queues = all;
         awaitsAllUntil = machine.now().plus(LONGEST_AFTER_RECOVERY);
+        restart();
+    }
+
+    /** Starts over, because a recovery may still add messages to the queues. */
+    void restart() {
         awaited = machine.now();
         result = null;
         awaitsCopies = false;

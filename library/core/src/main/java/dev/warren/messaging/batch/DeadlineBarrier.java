@@ -184,6 +184,10 @@ public final class DeadlineBarrier {
                     return;
                 }
             }
+            if (recovery.holdsDelayedEvents() && !round.queues.isEmpty()) {
+                round.restart();
+                return;
+            }
             attempt(() -> round.advance().ifPresent(time -> {
                 rounds.remove(handler);
                 handledUntil.accept(handler, time);

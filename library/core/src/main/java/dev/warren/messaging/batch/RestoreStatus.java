@@ -1,8 +1,10 @@
 package dev.warren.messaging.batch;
 
+import java.time.Duration;
 import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
-/** What the deadlines of sagas must know about a restore, which may have undone their replies. Never blocks. */
+/** What the consumers, the outbox and the deadlines must know about a restore or a second database. */
 @ApiStatus.Internal
 public interface RestoreStatus {
 
@@ -15,4 +17,28 @@ public interface RestoreStatus {
     default boolean isChecked() {
         return true;
     }
+
+    /** Returns whether the queues may be consumed. It blocks if the broker's marker has to be read first. */
+    default boolean mayConsume() {
+        return true;
+    }
+
+    /** Returns whether delayed events and deadlines must wait. */
+    default boolean holdsDelayedEvents() {
+        return false;
+    }
+
+    /** Returns why the queues are held, or null. */
+    default @Nullable String holdReason() {
+        return null;
+    }
+
+    /** Blocks until it is known whether the queues are held. */
+    default void awaitDecision(Duration timeout) throws InterruptedException {}
+
+    /** @throws IllegalStateException if the queues are held until an operator decides */
+    default void requireNoHold() {}
+
+    /** The database that returns may be another one. */
+    default void databaseIsUnavailable() {}
 }

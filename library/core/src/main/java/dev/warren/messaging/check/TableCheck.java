@@ -1,11 +1,13 @@
 package dev.warren.messaging.check;
 
+import dev.warren.messaging.database.NameClashException;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Schema;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.TableOwner;
 import dev.warren.messaging.migrations.Migrations;
 import dev.warren.messaging.migrations.MigrationsRefused;
+import dev.warren.messaging.migrations.SchemaCheck;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TableCheck {
     /** The newest migration. */
-    static final int VERSION = 19;
+    static final int VERSION = 22;
 
     private static final String HISTORY = "messaging_schema_history";
     private static final String PRIVILEGE = "DATABASE_PRIVILEGE";
@@ -90,6 +92,16 @@ final class TableCheck {
                     "the schema %s already has the tables %s, which Warren needs to create. Set messaging.schema"
                             .formatted(schema, tables.stream().map(Table::name).toList()));
             return;
+        }
+        try {
+            RolledBack.run(deployment.database(), it -> {
+                SchemaCheck.requireNoOtherTables(
+                        it, Schema.of(deployment.database()), deployment.service().name());
+                return true;
+            });
+        } catch (NameClashException e) {
+            String[] parts = String.valueOf(e.getMessage()).split(": ", 2);
+            findings.add(parts[0], parts[1]);
         }
         tables.forEach(it -> privileges(place, it));
         if (hasHistory && !findings.has(PRIVILEGE)) {

@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +34,7 @@ public final class RetryQueueMigration implements AutoCloseable {
     private final ProblemLog problems = new ProblemLog(LoggerFactory.getLogger(RetryQueueMigration.class));
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final Thread thread = Waits.thread("retry-queues", this::run);
+    private BooleanSupplier mayConsume = () -> false;
 
     RetryQueueMigration(ServiceContext context, MessageCopies copies, Link link) {
         this.context = context;
@@ -41,14 +43,17 @@ public final class RetryQueueMigration implements AutoCloseable {
     }
 
     /** Starts in the background. The tables must exist. */
-    public void start() {
+    public void start(BooleanSupplier isAllowed) {
+        mayConsume = isAllowed;
         thread.start();
     }
 
     private void run() throws InterruptedException {
         var delays = new ArrayList<>(Participant.RETRY_QUEUE_DELAYS);
         do {
-            link.current().ifPresent(connection -> delays.removeIf(delay -> !drain(connection, delay)));
+            link.current()
+                    .filter(connection -> mayConsume.getAsBoolean())
+                    .ifPresent(connection -> delays.removeIf(delay -> !drain(connection, delay)));
         } while (!delays.isEmpty() && !Waits.happens(closed, INTERVAL));
     }
 

@@ -83,19 +83,20 @@ public final class DeadLetters implements AutoCloseable {
      */
     @API(status = API.Status.INTERNAL)
     public void start(Link consuming) {
-        start(consuming, () -> false);
+        start(consuming, () -> false, () -> false);
     }
 
     /**
-     * Like the other {@code start} method, but polls the database less often while {@code isIdle} returns true.
+     * Like the other {@code start} method, but polls the database less often while {@code isIdle} returns true,
+     * and takes no message while {@code isHeld} does.
      *
      * @hidden
      */
     @API(status = API.Status.INTERNAL)
-    public void start(Link consuming, BooleanSupplier isIdle) {
+    public void start(Link consuming, BooleanSupplier isIdle, BooleanSupplier isHeld) {
         var started = new Drain(consuming, store.participant.deadQueue(), store, isIdle);
         drain = started;
-        started.start();
+        started.start(isHeld);
     }
 
     /**

@@ -53,8 +53,9 @@ final class Drain implements AutoCloseable {
         this.thread = Waits.thread("dead-letters", this::run);
     }
 
-    void start() {
-        listener.start(new ConsumerGate(() -> isOutage, letters::settle, channel -> waiting.size()));
+    void start(BooleanSupplier isHeld) {
+        listener.start(
+                new ConsumerGate(() -> isOutage || isHeld.getAsBoolean(), letters::settle, channel -> waiting.size()));
         thread.start();
     }
 

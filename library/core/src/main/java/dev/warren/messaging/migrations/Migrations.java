@@ -53,6 +53,7 @@ public final class Migrations {
     private final List<Series> series;
     private final Duration progressTold;
     private volatile String underway = "";
+    private @Nullable String service;
 
     /** @param database the connections of the application's role */
     public Migrations(DataSource database, MigrationsConfiguration settings) {
@@ -70,13 +71,19 @@ public final class Migrations {
         this.progressTold = progressTold;
     }
 
+    /** Makes {@link #run} refuse new tables if this service has its tables in another schema. */
+    public Migrations of(String name) {
+        service = name;
+        return this;
+    }
+
     /**
      * Blocks until the tables are up to date and the application's role is found to fit them. Several processes at once take turns. What was
      * ended half-way is taken up again by the next call, of whatever process.
      *
      * @throws MigrationsRefused {@code NOT_THE_OWNER}, {@code TABLES_WITHHELD}, {@code MORE_THAN_DML}: roles have to be changed first
      * @throws UnsupportedDatabaseException {@code NOT_POSTGRESQL}
-     * @throws NameClashException {@code TABLE_NAME_IN_USE}
+     * @throws NameClashException {@code TABLE_NAME_IN_USE}, {@code TABLES_IN_ANOTHER_SCHEMA}
      * @throws MigrationsDelayed {@code TABLE_IN_USE}: to be called again
      * @throws RuntimeException Flyway's own and the pool's, when the database cannot be reached or a migration fails
      */
@@ -115,7 +122,9 @@ public final class Migrations {
                 throw new UnsupportedDatabaseException(product);
             }
             SchemaCheck.requireFreeNames(connection, Schema.of(database));
-            SchemaCheck.warnOfOtherTables(connection, Schema.of(database));
+            if (service != null) {
+                SchemaCheck.requireNoOtherTables(connection, Schema.of(database), service);
+            }
         }
     }
 

@@ -6,16 +6,17 @@ import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.Map;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Checks the place where Warren is about to create its tables. */
-final class SchemaCheck {
-    private static final Logger log = LoggerFactory.getLogger(Migrations.class);
-
+@ApiStatus.Internal
+public final class SchemaCheck {
+    /** Returns nothing if the configured schema has Warren's tables. */
     private static final String ELSEWHERE = """
-            select nspname from pg_class join pg_namespace on pg_namespace.oid = relnamespace
-            where relname = 'messaging_schema_history' and to_regclass(/*warren.*/'messaging_schema_history') is null
+            select nspname, quote_ident(nspname) as quoted from pg_class join pg_namespace s on s.oid = relnamespace
+            where relname = 'warren_services' and to_regclass(/*warren.*/'messaging_schema_history') is null
+                and has_schema_privilege(s.oid, 'usage') and has_table_privilege(pg_class.oid, 'select')
             order by nspname""";
 
     /** A table in a later schema of the search path is no clash: an application may put Warren's schema first on purpose. */
@@ -37,18 +38,19 @@ final class SchemaCheck {
         }
     }
 
-    /**
-     * Notices a changed {@code messaging.schema}, after which unsent events and waiting sagas would stay behind. Only
-     * warns, because the other tables may belong to another service.
-     */
-    static void warnOfOtherTables(Connection connection, Schema schema) throws SQLException {
-        List<String> others = Sql.select(connection, schema.resolve(ELSEWHERE), row -> row.text("nspname"));
-        if (!others.isEmpty()) {
-            log.warn(
-                    "Warren creates new, empty tables in {}, but the database already has Warren's tables in {}. If those"
-                            + " belong to this service, stop it and move them, or correct messaging.schema",
-                    schema.name() == null ? "the default schema" : "the schema " + schema.name(),
-                    others);
+    /** @throws NameClashException if new tables would leave the service's events, sagas and inbox behind */
+    public static void requireNoOtherTables(Connection connection, Schema schema, String service) throws SQLException {
+        Sql.Reader<Map.Entry<String, String>> names = row -> Map.entry(row.text("nspname"), row.text("quoted"));
+        for (var other : Sql.select(connection, schema.resolve(ELSEWHERE), names)) {
+            String registration = "from %s.warren_services where name = ".formatted(other.getValue());
+            if (!Sql.select(connection, "select " + registration + "?", row -> true, service)
+                    .isEmpty()) {
+                String wanted = schema.name() == null ? "the default schema" : "the schema " + schema.name();
+                throw new NameClashException("TABLES_IN_ANOTHER_SCHEMA", """
+                        %1$s has its tables in the schema %2$s, so new ones in %3$s would lack its unsent events, \
+                        sagas and inbox. Set messaging.schema=%2$s, or move the tables as the manual shows. To give \
+                        them up, run: delete %4$s'%1$s'""".formatted(service, other.getKey(), wanted, registration));
+            }
         }
     }
 }

@@ -163,7 +163,7 @@ public class Outbox {
      */
     public List<Message> claim(Connection transaction, Instant now, Duration age, int limit, long large)
             throws SQLException {
-        String claim = OutboxTable.CLAIM + TransactionLease.of(transaction).column();
+        String claim = sendable(OutboxTable.CLAIM) + TransactionLease.of(transaction).column();
         Sql.Reader<Map.Entry<Instant, Message>> reader = row -> Map.entry(row.time("said_at"), claimed(row, now));
         var rows = Sql.selectBytes(transaction, claim, 0, reader, lowestClaim(), now.minus(age), limit, large, now);
         return rows.stream()
@@ -218,7 +218,7 @@ public class Outbox {
     public Backlog backlog(Connection connection, int limit) throws SQLException {
         return Sql.select(
                         connection,
-                        OutboxTable.BACKLOG,
+                        sendable(OutboxTable.BACKLOG),
                         row -> {
                             measured(row.time("first_claim"));
                             return new Backlog((int) row.number("messages"), row.time("oldest"));
@@ -250,6 +250,11 @@ public class Outbox {
     @ApiStatus.Internal
     protected long countDue(Connection transaction, Instant due) throws SQLException {
         return 0;
+    }
+
+    /** Returns the statement for only those rows that may be sent now. */
+    String sendable(String sql) {
+        return sql;
     }
 
     /** Returns the age at which claims expire. With a smaller one, a count also reads rows that are due soon. */

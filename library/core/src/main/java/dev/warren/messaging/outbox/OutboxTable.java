@@ -37,6 +37,9 @@ public final class OutboxTable {
     /** A refused message is claimed up to a minute ahead, so a later claim means that the clock was set back. */
     static final String CLAIMED_IN_FUTURE = "claimed_at > ?::timestamptz + interval '70 seconds' and " + UNSENT;
 
+    /** A delayed or recurring event that was not sent yet. Retries go through the service's own exchange. */
+    private static final String DELAYED = SCHEDULED + " and exchange not like '%.own'";
+
     static final String DUE = "said_at <= ?";
 
     public static final String WAITING = "said_at > ?";
@@ -115,11 +118,14 @@ public final class OutboxTable {
             update /*warren.*/outbox set said_at = least(said_at, ?), claimed_at = ? where id = any (array(
                 select id from /*warren.*/outbox where %s for update skip locked))""".formatted(CLAIMED_IN_FUTURE);
 
-    /** The first row, which may be due only within the claim age, and then the due rows. */
+    /**
+     * The first row, which may be due only within the claim age, and then the due rows. {@link #withoutDelayed} does not
+     * apply to the first row, so that the sweep keeps polling while events are held.
+     */
     static final String BACKLOG =
             """
             select count(*) filter (where is_counted) as messages, min(said_at) as oldest, min(claimed_at) as first_claim
-            from ((select said_at, claimed_at, false as is_counted from /*warren.*/outbox
+            from ((select said_at, claimed_at, false as is_counted from /*warren.*/outbox as earliest
                    where claimed_at between ? and statement_timestamp() order by claimed_at limit 1)
                   union all
                   (select said_at, claimed_at, true from %s limit ?)) as backlog""".formatted(due("statement_timestamp()", "statement_timestamp() - ? * interval '1 ms'", "?"));
@@ -147,8 +153,11 @@ public final class OutboxTable {
     public static final String ANY_COPY_SOON = "select from " + TABLE
             + " where claimed_at < now() + interval '2 minutes' and " + COPY + " order by claimed_at limit 1";
 
-    public static final String COUNT_DUE_AND_COPIES =
-            "select count(*) as messages from " + TABLE + " where " + DUE + " or " + COPY;
+    /** Leaves out the delayed events that a gap holds. */
+    public static final String COUNT_DUE_AND_COPIES = """
+            select count(*) as messages from /*warren.*/outbox where (%s or %s) and not (%s and exists (
+                select from /*warren.*/warren_markers where held_gap = gap_id and ignored_until > checked_at is not true))
+            """.formatted(DUE, COPY, DELAYED);
 
     /** The claims of the retries that are due within a minute are a range of the index. */
     static final String RETRIES_BY_DELAY = """
@@ -202,12 +211,17 @@ public final class OutboxTable {
      */
     private static String due(String now, String expired, String lowestClaim) {
         return """
-                ((select said_at, claimed_at, exchange, routing_key from /*warren.*/outbox
-                  where claimed_at between %3$s and %2$s and said_at <= %1$s order by claimed_at)
+                ((select said_at, claimed_at, exchange, routing_key
+                  from /*warren.*/outbox where claimed_at between %3$s and %2$s and said_at <= %1$s order by claimed_at)
                  union all
                  (select said_at, claimed_at, exchange, routing_key from /*warren.*/outbox
                   where claimed_at > %2$s and claimed_at < %1$s::timestamptz + interval '2 minutes' and said_at <= %1$s
                     and %4$s order by claimed_at, said_at)) as due""".formatted(now, expired, lowestClaim, UNSENT);
+    }
+
+    /** Hides the delayed events from a statement's scans of a range of claims. */
+    static String withoutDelayed(String sql) {
+        return sql.replace("outbox where claimed_at", "outbox where not (" + DELAYED + ") and claimed_at");
     }
 
     /** Returns the parameters with which a statement selects the messages that are due at a time. */

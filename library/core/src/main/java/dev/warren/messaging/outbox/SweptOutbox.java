@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -34,12 +35,14 @@ public final class SweptOutbox extends Outbox {
 
     private final InstantSource clock;
     private final Duration claimAge;
+    private final BooleanSupplier holdsDelayed;
     private volatile Instant nextFullScan = Instant.MIN;
     private volatile @Nullable Instant lowest;
 
-    public SweptOutbox(InstantSource clock, Duration claimAge) {
+    public SweptOutbox(InstantSource clock, Duration claimAge, BooleanSupplier holdsDelayed) {
         this.clock = clock;
         this.claimAge = claimAge;
+        this.holdsDelayed = holdsDelayed;
     }
 
     @Override
@@ -73,7 +76,7 @@ public final class SweptOutbox extends Outbox {
     @Override
     protected boolean hasUnsent(Connection transaction, Instant due, Instant claimed) throws SQLException {
         List<Instant> first =
-                Sql.select(transaction, OutboxTable.FIRST_DUE, row -> row.time("claimed_at"), claimed, due);
+                Sql.select(transaction, sendable(OutboxTable.FIRST_DUE), row -> row.time("claimed_at"), claimed, due);
         first.forEach(this::measured);
         return !first.isEmpty();
     }
@@ -86,6 +89,11 @@ public final class SweptOutbox extends Outbox {
                         row -> row.number("messages"),
                         OutboxTable.dueAt(due, due, claimAge).toArray())
                 .getFirst();
+    }
+
+    @Override
+    String sendable(String sql) {
+        return holdsDelayed.getAsBoolean() ? OutboxTable.withoutDelayed(sql) : sql;
     }
 
     @Override

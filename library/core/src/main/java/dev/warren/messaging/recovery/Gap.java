@@ -48,10 +48,10 @@ public record Gap(
         /** The broker is new, or has lost its messages. */
         NEW_BROKER("the broker is not the one that the service used, or it has lost its messages"),
         /** The database lacks work that the broker has seen. */
-        RESTORED("the database lacks work that the broker has seen, as after a restore, a fail-over or the use of a"
-                + " copy"),
-        /** Instances with another database have consumed the service's queues. */
-        SHARED_QUEUE("instances with another database consume the service's queues, or have done so; stop those"),
+        RESTORED("the database lacks work that the broker has seen, as after a restore or a failover, or with a new"
+                + " database or a copy"),
+        /** Another database uses the service's queues. */
+        SHARED_QUEUE("another database uses the service's queues, or has done so; give each its own virtual host"),
         /** Events look missing after a restart of the database. Another instance may only be handling them slowly. */
         DATABASE_RESTARTED(
                 "events look missing since the database was restarted or moved, although they may only be in progress"),

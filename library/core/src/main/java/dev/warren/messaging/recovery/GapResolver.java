@@ -4,9 +4,12 @@ import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.messaging.broker.BrokerTrouble;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetters;
+import dev.warren.messaging.outbox.OutboxTable;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -31,6 +34,7 @@ final class GapResolver {
     private final Duration interval;
     private final Absence absence = new Absence();
     private @Nullable JournalPart part;
+    private @Nullable Instant deliveredAt;
     private int comparisons;
     private long nextAt = System.nanoTime();
     private volatile @Nullable Tally tally;
@@ -72,7 +76,7 @@ final class GapResolver {
         try {
             if (gap.approvedBy() == null) {
                 compare(row, gap);
-            } else {
+            } else if (markers.isOwner()) {
                 deliver(row, gap, gap.approvedBy());
             }
             failure = null;
@@ -138,20 +142,43 @@ final class GapResolver {
 
     private void deliver(MarkerRow row, OpenGap gap, String actor)
             throws IOException, SQLException, InterruptedException {
-        if (!actor.equals(GapRules.AUTOMATIC)) {
+        if (!actor.equals(GapRules.AUTOMATIC) && deliveredAt == null) {
             // The operator has seen the journal up to now, and a copy of the service may have taken later events.
             part = null;
         }
         Comparison comparison = comparison(row);
         var delivery = new GapDelivery(context, gap, stopping);
-        if (!comparison.isPartial() && comparison.run(gap.offset(), delivery)) {
-            apply(new GapRules.Delivered(actor, comparison.tally().coverage(context.service())));
-            comparisons = 0;
-            log.info(
-                    "The recovery of {} has ended: {}",
-                    context.service().name(),
-                    comparison.tally().result());
+        if (comparison.isPartial() || !comparison.run(gap.offset(), delivery)) {
+            return;
         }
+        Tally result = comparison.tally();
+        if (deliveredAt == null) {
+            log.info("The recovery of {} has delivered: {}", context.service().name(), result.result());
+            comparisons = 0;
+        }
+        if (gap.hold() != OpenGap.Hold.NONE) {
+            // A delayed event, such as a payment's deadline, must not overtake the recovered events in another queue.
+            apply(new GapRules.Queued());
+            deliveredAt = deliveredAt == null ? context.clock().instant() : deliveredAt;
+            if (hasUnsentCopies(deliveredAt)) {
+                return;
+            }
+            result = comparison(row).count();
+            if (!result.firstIds().isEmpty()) {
+                return;
+            }
+        }
+        apply(new GapRules.Delivered(actor, result.coverage(context.service())));
+        deliveredAt = null;
+    }
+
+    /** A comparison does not count a recovered event as missing while it is in the outbox. */
+    private boolean hasUnsentCopies(Instant until) throws SQLException {
+        var values = new ArrayList<>(OutboxTable.dueAt(until, context.clock().instant(), Duration.ZERO));
+        var queues = Sql.array("text", context.running(context.instances().peers()), Subscriber::queue);
+        values.addAll(List.of(false, context.service().ownExchange(), queues));
+        return !Sql.select(context.database(), OutboxTable.ANY_DUE, row -> true, values.toArray())
+                .isEmpty();
     }
 
     private void apply(GapRules.Input input) throws SQLException {

@@ -4,8 +4,11 @@ import static dev.warren.messaging.recovery.OpenGap.NEEDS_APPROVAL;
 import static dev.warren.messaging.recovery.OpenGap.NOT_STARTED;
 
 import dev.warren.messaging.recovery.Gap.Cause;
+import dev.warren.messaging.recovery.OpenGap.Hold;
 import dev.warren.messaging.recovery.OpenGap.State;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +27,12 @@ final class GapRules {
     record Compared(boolean isLacking, Coverage coverage, RecoverySettings settings) implements Input {}
 
     record Approved(String actor) implements Input {}
+
+    /** Recovered events are on their way to the queues, which can now be consumed. */
+    record Queued() implements Input {}
+
+    /** The other database's marker is no longer on this database's broker. */
+    record Separated() implements Input {}
 
     record Delivered(String actor, Coverage coverage) implements Input {}
 
@@ -48,9 +57,11 @@ final class GapRules {
         return switch (input) {
             case Found it -> widen(gap, it.gap());
             case Approved it -> gap.with(it.actor(), isDelivering ? gap.offset() : NOT_STARTED);
+            case Queued it -> gap.hold() == Hold.ALL ? gap.with(Hold.DELAYED_EVENTS) : gap;
+            case Separated it -> gap.awaitsOperator() ? null : gap;
             case Delivered it when !it.actor().equals(gap.approvedBy()) -> gap;
             case Delivered it when !it.actor().equals(AUTOMATIC) && it.coverage() == Coverage.NO_KNOWN_LIMIT -> null;
-            case Delivered it -> gap.with(null, Math.max(0, gap.offset()));
+            case Delivered it -> gap.with(null, Math.max(0, gap.offset())).with(Hold.NONE);
             case Compared it when isDelivering -> gap;
             case Compared it when !it.isLacking() && isDisproved(gap, it.coverage()) -> null;
             case Compared it when !it.isLacking() && isOfBroker(gap) -> gap.with(null, 0);
@@ -65,7 +76,7 @@ final class GapRules {
 
     private static boolean isDisproved(OpenGap gap, Coverage coverage) {
         return switch (coverage) {
-            case NOT_NEEDED -> true;
+            case NOT_NEEDED -> gap.hold() == Hold.NONE;
             case NO_KNOWN_LIMIT -> gap.cause().isSuspicion();
             case LACKS_EVENTS -> gap.cause() == Cause.DATABASE_RESTARTED && gap.state() != State.DELIVERED;
             case LACKS_PERIOD -> !gap.isReported();
@@ -80,9 +91,8 @@ final class GapRules {
     private static boolean isAutomatic(OpenGap gap, RecoverySettings settings) {
         return gap.state() == State.NOTICED
                 && !gap.cause().isSuspicion()
-                && (gap.isUndone()
-                        ? gap.cause() == Cause.RESTORED && settings.repeatUndone()
-                        : settings.deliverMissed());
+                && !gap.isUndone()
+                && settings.deliverMissed();
     }
 
     /** An earlier approval does not cover the new part, and a delivered part is not delivered again. */
@@ -101,6 +111,7 @@ final class GapRules {
                 found.broker() == null ? gap.broker() : found.broker(),
                 found.queues().isEmpty() || pending.queues().isEmpty() ? Set.of() : queues,
                 null,
-                needsApproval ? NEEDS_APPROVAL : NOT_STARTED);
+                needsApproval ? NEEDS_APPROVAL : NOT_STARTED,
+                Collections.max(List.of(gap.hold(), found.hold())));
     }
 }

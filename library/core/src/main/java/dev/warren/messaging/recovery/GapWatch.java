@@ -37,6 +37,9 @@ public final class GapWatch implements RestoreStatus {
     /** How long deadlines wait for the first exchange of the markers, which would show a restore. */
     private static final Duration FIRST_CHECK = Duration.ofSeconds(30);
 
+    /** Held queues wait for a decision that another instance or a tool may store. */
+    private static final Duration WHILE_HELD = Duration.ofSeconds(2);
+
     /** Other parts report a short outage. */
     private static final Duration REPORTED_AFTER = Duration.ofSeconds(50);
 
@@ -48,6 +51,7 @@ public final class GapWatch implements RestoreStatus {
 
     private final RecoveryContext context;
     private final Readiness readiness;
+    private final WorkHold hold;
     final CompletableFuture<Boolean> stopping = new CompletableFuture<>();
     private final Semaphore changes = new Semaphore(0);
     private final Thread thread = Waits.thread("recovery", this::run);
@@ -63,6 +67,7 @@ public final class GapWatch implements RestoreStatus {
     public GapWatch(RecoveryContext context, Readiness readiness, MeterRegistry meters) {
         this.context = context;
         this.readiness = readiness;
+        hold = new WorkHold(context, this::changed);
         Gauge.builder("warren.recovery.gap", this, it -> it.cause() == null ? 0 : 1)
                 .description("1 while events may be missing because the database and the broker have disagreed")
                 .register(meters);
@@ -134,13 +139,17 @@ public final class GapWatch implements RestoreStatus {
             observe(markers.register());
             isRegistered = true;
         }
-        if (!readiness.await(context.settings().interval()) || stopping.isDone()) {
+        hold.readIfNeeded();
+        Duration interval = context.settings().interval();
+        if (!readiness.await(interval) || stopping.isDone()) {
             return false;
         }
-        if (System.nanoTime() - exchangeAt >= 0) {
-            observe(markers.run());
+        if (System.nanoTime() - exchangeAt >= 0 || (hasChanged && hold.holdsQueues())) {
+            observe(markers.run(hold.holdsQueues()));
+            hold.exchanged(markers.isOwner());
             firstCheckUntil = System.nanoTime();
-            exchangeAt = System.nanoTime() + context.settings().interval().toNanos();
+            Duration pause = hold.holdsQueues() ? Collections.min(List.of(interval, WHILE_HELD)) : interval;
+            exchangeAt = System.nanoTime() + pause.toNanos();
         }
         GapResolver due = resolver;
         if (hasChanged || (due != null && !due.untilNext().isPositive())) {
@@ -167,6 +176,7 @@ public final class GapWatch implements RestoreStatus {
         } else if (before == null || resolver == null || !open.id().equals(before.id())) {
             resolver = new GapResolver(context, Objects.requireNonNull(exchange), open.id(), stopping);
         }
+        hold.observe(row);
         gap = open;
         if (open == null) {
             return;
@@ -174,7 +184,11 @@ public final class GapWatch implements RestoreStatus {
         if (before == null ? open.approvedBy() != null : before.state() != open.state()) {
             changed();
         }
-        if (open.isReported() && (before == null || !before.isReported() || before.cause() != open.cause())) {
+        if (open.isReported()
+                && (before == null
+                        || !before.isReported()
+                        || before.cause() != open.cause()
+                        || before.hold().compareTo(open.hold()) < 0)) {
             log.warn(
                     "{} may lack events of queue {}, because {}. Health shows the comparison with the journal under \"{}\". {}",
                     context.service().name(),
@@ -190,12 +204,19 @@ public final class GapWatch implements RestoreStatus {
     }
 
     private String nextStep() {
-        return Schema.of(context.database())
-                .resolve(
-                        "Recover missing events in the console or with Warren.recovery(), and then dismiss the gap there."
-                                + " After a restore, follow the manual's procedure, which leaves out undone events."
-                                + " To give up all earlier events, as with a new database in development, run:"
-                                + " update /*warren.*/warren_markers set ignored_until = now()");
+        OpenGap open = gap;
+        String held = switch (open == null ? OpenGap.Hold.NONE : open.hold()) {
+            case NONE -> "";
+            case DELAYED_EVENTS -> "Delayed events and deadlines are held until the recovery ends. ";
+            case ALL -> """
+                    WORK IS HELD: the service takes no message from its queues and sends no delayed event. A second \
+                    database, such as that of staging, needs its own virtual host. For one that is new at each run, \
+                    add options=-c%20warren.disposable=on to its JDBC URL.\s""";
+        };
+        return held + Schema.of(context.database()).resolve("""
+                Recover or dismiss the gap in the console or with Warren.recovery(). After a restore, follow the \
+                manual's procedure, which leaves out undone events. To give up all earlier events, as with a new \
+                database in development, run: update /*warren.*/warren_markers set ignored_until = now()""");
     }
 
     @Nullable
@@ -206,11 +227,7 @@ public final class GapWatch implements RestoreStatus {
 
     /** Returns when the service first used this broker, or empty before the first exchange of the markers. */
     public Optional<Instant> brokerSince() {
-        // Earlier releases gave a broker a random id.
-        return Optional.ofNullable(marker())
-                .map(Marker::broker)
-                .map(id ->
-                        id.version() == 7 ? Instant.ofEpochMilli(id.getMostSignificantBits() >>> 16) : Instant.EPOCH);
+        return Optional.ofNullable(marker()).map(Marker::broker).map(Marker::timeOf);
     }
 
     /** Returns whether this instance's broker has the journal in which the gap's events are. */
@@ -222,6 +239,56 @@ public final class GapWatch implements RestoreStatus {
     @Override
     public boolean isChecked() {
         return problem != null || System.nanoTime() - firstCheckUntil >= 0;
+    }
+
+    @Override
+    public boolean mayConsume() {
+        try {
+            hold.readIfNeeded();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+        return !hold.holdsQueues();
+    }
+
+    /** Unlike {@link #mayConsume}, this never blocks. */
+    public boolean holdsQueues() {
+        return hold.holdsQueues();
+    }
+
+    @Override
+    public boolean holdsDelayedEvents() {
+        return hold.holdsDelayedEvents();
+    }
+
+    @Override
+    public @Nullable String holdReason() {
+        return hold.reason();
+    }
+
+    @Override
+    public void awaitDecision(Duration timeout) throws InterruptedException {
+        hold.awaitDecision(timeout);
+    }
+
+    @Override
+    public void databaseIsUnavailable() {
+        hold.requestRead();
+    }
+
+    @Override
+    public void requireNoHold() {
+        // The stored gap, because this instance may not have seen the caller's decision yet.
+        try {
+            OpenGap open = holdReason() == null ? null : context.row().map(MarkerRow::gap).orElse(null);
+            if (open != null && open.awaitsOperator()) {
+                throw new IllegalStateException("%s cannot become idle, because %s. %s"
+                        .formatted(context.service().name(), open.cause().description(), nextStep()));
+            }
+        } catch (SQLException e) {
+            throw new IllegalStateException("The gap cannot be read: " + Failures.reason(e), e);
+        }
     }
 
     public boolean hasGap() {

@@ -23,6 +23,11 @@ public record Marker(UUID id, UUID broker, Instant journalSince, List<Consumed> 
 
     public record Consumed(String queue, String type, Instant since) {}
 
+    /** Returns when the id of a marker or a broker was created, or the epoch for the random ids of earlier releases. */
+    static Instant timeOf(UUID id) {
+        return id.version() == 7 ? Instant.ofEpochMilli(id.getMostSignificantBits() >>> 16) : Instant.EPOCH;
+    }
+
     byte[] body() {
         return consumed.stream()
                 .map(it -> it.since() + "\t" + it.type() + "\t" + it.queue())

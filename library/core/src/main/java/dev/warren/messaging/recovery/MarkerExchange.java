@@ -9,12 +9,14 @@ import dev.warren.messaging.topology.Definitions;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -22,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the marker on the broker with the one in the database, records a difference as a gap, and writes a new marker
- * to both. The database comes first, so after a crash it knows every marker that the broker can have. Thread-safe.
+ * to both, unless the {@link Takeover} must wait. The database comes first, so after a crash it knows every marker that
+ * the broker can have. Thread-safe.
  */
 final class MarkerExchange {
 
@@ -42,8 +45,10 @@ final class MarkerExchange {
     private boolean isNewBroker;
     private @Nullable UUID ownMarker;
     private volatile @Nullable Marker latest;
+    private volatile boolean isOwner;
 
-    private record Result(Marker marker, MarkerRow row) {}
+    /** @param marker the one to send, or null if the broker keeps its own */
+    private record Result(@Nullable Marker marker, MarkerRow row) {}
 
     MarkerExchange(RecoveryContext context) {
         this.context = context;
@@ -63,12 +68,13 @@ final class MarkerExchange {
 
     /** Makes each earlier backup recognizable, even if the next start finds the same server. */
     synchronized void runBeforeStop() throws IOException, SQLException, InterruptedException {
-        if (ownMarker != null) {
-            run();
+        if (isOwner) {
+            run(/* isHeld= */ false);
         }
     }
 
-    synchronized MarkerRow run() throws IOException, SQLException, InterruptedException {
+    /** @param isHeld whether this instance takes nothing from the queues at the moment */
+    synchronized MarkerRow run(boolean isHeld) throws IOException, SQLException, InterruptedException {
         // An alarm blocks a connection that publishes, so the one that acknowledges must not be used.
         Link link = context.links().publishing();
         var broker = link.current()
@@ -85,23 +91,30 @@ final class MarkerExchange {
             Set<String> watched = witnessed.find(queuesToCheck());
             Marker found = queue.marker().orElse(null);
             Set<String> journal = witnessed.find(JOURNAL);
-            Result result = record(found, watched, !journal.isEmpty());
-            queue.replace(result.marker());
+            Result result = record(found, watched, !journal.isEmpty(), isHeld);
+            Marker marker = result.marker();
+            if (marker == null) {
+                isOwner = false;
+                latest = found;
+                isDeclared = true;
+                return result.row();
+            }
+            queue.replace(marker);
+            isOwner = true;
 
             if (createWitnesses(witnessed, context.queues(), watched) || found == null) {
                 // From now on, their absence means that the broker has lost them.
                 Sql.transact(context.database(), transaction -> {
                     context.table().lock(transaction);
                     Subscriptions.register(transaction, service, context.subscribers(), startedAt, watched);
-                    context.table()
-                            .set(transaction, "confirmed = ?", result.marker().id());
+                    context.table().set(transaction, "confirmed = ?", marker.id());
                     return watched;
                 });
             }
             if (context.topology().declare() && context.topology().journal() && context.hasJournal()) {
                 createWitnesses(witnessed, JOURNAL, journal);
             }
-            latest = result.marker();
+            latest = marker;
             isDeclared = true;
             return result.row();
         }
@@ -122,6 +135,27 @@ final class MarkerExchange {
         }
     }
 
+    /** A service that consumes nothing can neither lose events nor take those of another database. */
+    private boolean isForeign(Marker found, MarkerRow row) {
+        return !row.knows(found.id())
+                && !row.isDisposable()
+                && !(found.consumed().isEmpty() && context.service().consumes().isEmpty());
+    }
+
+    /** A restored database is still one if the marker is purged. */
+    private MarkerRow endHoldIfSeparated(Connection transaction, MarkerRow row, @Nullable Marker found)
+            throws SQLException {
+        if (row.foreignMarker() == null
+                || row.gap() == null
+                || (found == null
+                        ? !row.written().isEmpty() && row.gap().cause() != Gap.Cause.SHARED_QUEUE
+                        : isForeign(found, row))) {
+            return row;
+        }
+        context.table().apply(transaction, row.gap(), new GapRules.Separated());
+        return context.table().lock(transaction);
+    }
+
     /** A retry returns to the broker, where it can still be lost. */
     private boolean hasRetries(Connection transaction) throws SQLException {
         return !Sql.select(
@@ -132,14 +166,16 @@ final class MarkerExchange {
                 .isEmpty();
     }
 
-    private Result record(@Nullable Marker found, Set<String> watched, boolean isSameJournal) throws SQLException {
+    private Result record(@Nullable Marker found, Set<String> watched, boolean isSameJournal, boolean isHeld)
+            throws IOException, SQLException {
+        boolean isConsumed = found != null && !isOwner && context.isConsumed(found);
         boolean isDrained = isDrained();
         UUID next =
                 Generators.timeBasedEpochGenerator().construct(context.clock().millis());
         UUID onBroker = found == null ? null : found.id();
         MarkerTable table = context.table();
         Result result = Sql.transact(context.database(), transaction -> {
-            MarkerRow row = table.lock(transaction);
+            MarkerRow row = endHoldIfSeparated(transaction, table.lock(transaction), found);
             if (ownMarker == null) {
                 Subscriptions.noteReturns(transaction, service, context.subscribers(), startedAt);
                 row = table.lock(transaction);
@@ -155,7 +191,14 @@ final class MarkerExchange {
                     && found.broker().equals(row.gap().broker());
             var seen = new MarkerRow.Observation(
                     onBroker, joins ? onBroker : ownMarker, isNewBroker, !lost.isEmpty(), !watched.isEmpty());
-            var finding = row.diagnose(seen, context.service()).orElse(null);
+            var diagnosis = row.diagnose(seen, context.service()).orElse(null);
+            Duration interval = context.settings().interval();
+            // A copy knows the marker until the original writes its next one. After a restart, a running instance does.
+            boolean mayBeCopy = isHeld && isConsumed && row.hasMoved() && !row.isDisposable();
+            var takeover = found != null && isForeign(found, row)
+                    ? Takeover.of(row, found, diagnosis, isOwner, isConsumed, interval)
+                    : new Takeover(mayBeCopy ? null : diagnosis, /* holds= */ false, /* isAllowed= */ !mayBeCopy);
+            var finding = takeover.finding();
             Instant now = context.now(transaction);
             Instant journalSince = found != null && isSameJournal
                     ? Collections.min(List.of(found.journalSince(), now))
@@ -168,6 +211,7 @@ final class MarkerExchange {
                 // New tables do not know how far the service had come.
                 completeUntil = Instant.EPOCH;
             } else if (finding == null
+                    && takeover.isAllowed()
                     && row.gap() == null
                     && isDrained
                     && !hasRetries(transaction)
@@ -175,7 +219,11 @@ final class MarkerExchange {
                     && !context.hasStopped(context.instances().peers())) {
                 completeUntil = now.minus(MarkerTable.MARGIN);
             }
-            table.advance(transaction, row, next, onBroker, completeUntil);
+            if (takeover.isAllowed()) {
+                table.advance(transaction, row, marker, onBroker, completeUntil);
+            } else {
+                table.noteForeign(transaction, row, Objects.requireNonNull(found), completeUntil);
+            }
             if (finding != null) {
                 boolean isOnNewBroker = (found == null && row.confirmed() != null)
                         || finding.cause() == Gap.Cause.NEW_BROKER
@@ -186,7 +234,7 @@ final class MarkerExchange {
                 var gap = new OpenGap(
                         UUID.randomUUID(),
                         finding.cause(),
-                        // This instance has consumed since its start, and that work follows the restore.
+                        // This instance may have worked since its start, and that work follows the restore.
                         finding.isUndone() && ownMarker == null && row.gap() == null ? startedAt : now,
                         finding.isUndone(),
                         isOnNewBroker ? broker : null,
@@ -194,12 +242,15 @@ final class MarkerExchange {
                         null,
                         isReturning || finding.cause() == Gap.Cause.MARKER_LOST
                                 ? OpenGap.NEEDS_APPROVAL
-                                : OpenGap.NOT_STARTED);
+                                : OpenGap.NOT_STARTED,
+                        takeover.holds() ? OpenGap.Hold.ALL : OpenGap.Hold.NONE);
                 context.open(transaction, row, gap);
             }
-            return new Result(marker, table.find(transaction).orElseThrow());
+            return new Result(
+                    takeover.isAllowed() ? marker : null,
+                    table.find(transaction).orElseThrow());
         });
-        ownMarker = next;
+        ownMarker = result.marker() == null ? ownMarker : next;
         earlierQueues = Set.of();
         isNewBroker = false;
         return result;
@@ -225,7 +276,12 @@ final class MarkerExchange {
                 .toList();
     }
 
-    /** Returns the last marker that this instance has sent, or null. */
+    /** Returns whether the last exchange has replaced the broker's marker. */
+    boolean isOwner() {
+        return isOwner;
+    }
+
+    /** Returns the marker that the last exchange has left on the broker, or null. */
     @Nullable
     Marker latest() {
         return latest;

@@ -4,6 +4,7 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.MessageProperties;
+import dev.warren.messaging.broker.BrokerTrouble;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.broker.Sight;
@@ -20,6 +21,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Exclusive access to the queue that holds a service's {@link Marker}. The queue has a single active consumer, so the
@@ -32,6 +34,7 @@ public final class MarkerQueue implements AutoCloseable {
     private static final String MARKER = "warren.marker";
     private static final String PROBE = "warren.probe";
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration PEEK = Duration.ofSeconds(2);
     private static final Duration NEXT_PROBE = Duration.ofMillis(250);
     private static final Map<String, Object> ARGUMENTS = Map.of(
             "x-queue-type",
@@ -78,6 +81,34 @@ public final class MarkerQueue implements AutoCloseable {
             channel.queueDeclare(name, true, false, false, ARGUMENTS);
             channel.queueBind(name, name, "");
             return isNew;
+        } finally {
+            Link.abort(channel);
+        }
+    }
+
+    /** Returns the first marker without publishing a message, or null if the queue is missing or unused. */
+    static @Nullable Marker peek(Connection broker, String service) throws IOException, InterruptedException {
+        String name = name(service);
+        Channel channel = Link.channel(broker);
+        try {
+            var state = channel.queueDeclarePassive(name);
+            if (state.getMessageCount() + state.getConsumerCount() == 0) {
+                return null;
+            }
+            var arrived = new LinkedBlockingQueue<Delivery>();
+            var unused = new Subscription(channel, name, 1_000, Map.of(), arrived::add);
+            while (arrived.poll(PEEK.toMillis(), TimeUnit.MILLISECONDS) instanceof Delivery next) {
+                if (MARKER.equals(next.properties().getType())) {
+                    return Marker.of(next);
+                }
+            }
+            throw new IOException("queue %s has no marker, or another consumer holds it".formatted(name));
+        } catch (IOException e) {
+            // A queue whose node is down is not found either, but with another text.
+            if (BrokerTrouble.inWords(e).contains("no queue")) {
+                return null;
+            }
+            throw e;
         } finally {
             Link.abort(channel);
         }

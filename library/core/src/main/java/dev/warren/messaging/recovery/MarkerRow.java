@@ -3,7 +3,9 @@ package dev.warren.messaging.recovery;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.recovery.Gap.Cause;
+import dev.warren.messaging.recovery.OpenGap.Hold;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A row of {@code warren_markers}, whose migration describes the columns.
  *
+ * @param brokers those that have had this database's markers, the latest first; earlier releases add none
+ * @param foreignMarker one that an instance has found and has not replaced
  * @param hasMoved whether the database server or the tables' storage has changed since the last check
  * @param isDismissed whether an operator has set {@code ignored_until} since the last check
  * @param isDisposable whether the session has the parameter {@code warren.disposable}
@@ -21,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 record MarkerRow(
         List<UUID> written,
         @Nullable UUID confirmed,
+        List<UUID> brokers,
+        @Nullable UUID foreignMarker,
         boolean hasMoved,
         boolean isDismissed,
         boolean isDisposable,
@@ -52,6 +58,8 @@ record MarkerRow(
         return new MarkerRow(
                 List.of((UUID[]) row.columns().getArray("written").getArray()),
                 row.id("confirmed"),
+                List.of((UUID[]) row.columns().getArray("brokers").getArray()),
+                row.id("foreign_marker"),
                 row.flag("has_moved"),
                 row.flag("is_dismissed"),
                 row.flag("is_disposable"),
@@ -68,7 +76,33 @@ record MarkerRow(
                                 Set.of((String[])
                                         row.columns().getArray("gap_queues").getArray()),
                                 row.text("gap_approved_by"),
-                                row.number("gap_offset")));
+                                row.number("gap_offset"),
+                                Hold.valueOf(row.text("hold"))));
+    }
+
+    Hold hold() {
+        return gap == null ? Hold.NONE : gap.hold();
+    }
+
+    boolean knows(UUID marker) {
+        return marker.equals(confirmed) || written.contains(marker);
+    }
+
+    boolean isOnBrokerOf(Marker marker) {
+        return brokers.isEmpty() || brokers.getFirst().equals(marker.broker());
+    }
+
+    boolean hasUsedBrokerOf(Marker marker) {
+        return brokers.isEmpty() || brokers.contains(marker.broker());
+    }
+
+    /** The database's last marker can be up to one interval older than its last commit. */
+    boolean isLessThanMinuteBehind(Marker marker, Duration interval) {
+        return !written.isEmpty()
+                && isOnBrokerOf(marker)
+                && Marker.timeOf(written.getFirst())
+                        .plus(interval.plusMinutes(1))
+                        .isAfter(Marker.timeOf(marker.id()));
     }
 
     /** During a rolling move, an instance that stays on its broker still finds its own marker or a later one. */
@@ -96,7 +130,7 @@ record MarkerRow(
         if (seen.marker() != null && isOutdated(seen.marker(), seen.ownMarker())) {
             return Optional.of(new Finding(Cause.NEW_BROKER, true));
         }
-        if (seen.marker() != null && !seen.marker().equals(confirmed) && !written.contains(seen.marker())) {
+        if (seen.marker() != null && !knows(seen.marker())) {
             // A database that still has this instance's last marker has not gone back, so another one is in use.
             boolean isShared = !hasMoved && seen.ownMarker() != null && written.contains(seen.ownMarker());
             return Optional.of(new Finding(isShared ? Cause.SHARED_QUEUE : Cause.RESTORED, true));

@@ -2,6 +2,7 @@ package dev.warren.messaging.recovery;
 
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.recovery.Gap.Cause;
+import dev.warren.messaging.recovery.OpenGap.Hold;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -23,12 +24,18 @@ record MarkerTable(String service) {
 
     static final String IS_DISPOSABLE = "current_setting('warren.disposable', true) = 'on'";
 
+    /** Tools and the deployment check also read the tables of earlier releases, which lack the last columns. */
     private static final String COLUMNS = """
             written, confirmed, server <> %s as has_moved, ignored_until > checked_at as is_dismissed, complete_until,
             ignored_until, gap_id, gap_cause, gap_noticed_at, gap_undone, gap_broker, gap_queues, gap_approved_by,
-            gap_offset, %s as is_disposable""".formatted(SERVER, IS_DISPOSABLE);
+            gap_offset, %s as is_disposable,
+            array(select jsonb_array_elements_text(to_jsonb(it) -> 'brokers')::uuid) as brokers,
+            (to_jsonb(it) ->> 'foreign_marker')::uuid as foreign_marker,
+            case when (to_jsonb(it) ->> 'held_gap')::uuid = gap_id is not true then 'NONE'
+                 when to_jsonb(it) ->> 'holds_queues' = 'true' then 'ALL' else 'DELAYED_EVENTS' end as hold""".formatted(SERVER, IS_DISPOSABLE);
 
-    private static final String SELECT = "select " + COLUMNS + " from /*warren.*/warren_markers where service = ?";
+    private static final String SELECT =
+            "select " + COLUMNS + " from /*warren.*/warren_markers as it where service = ?";
     private static final String UPDATE = "update /*warren.*/warren_markers set ";
 
     /** Neither the instance that has the row nor one that waits for it may hold a connection for long. */
@@ -50,8 +57,13 @@ record MarkerTable(String service) {
 
     private static final String ADVANCE = UPDATE + """
             written = (?::uuid || written)[1:32], confirmed = ?::uuid, server = %s, gap_id = ?::uuid,
-            checked_at = greatest(now(), ignored_until), complete_until = ?
+            checked_at = greatest(now(), ignored_until), complete_until = ?, foreign_marker = null,
+            brokers = (?::uuid || array_remove(brokers, ?::uuid))[1:32]
             where service = ?""".formatted(SERVER);
+
+    private static final String WAIT = UPDATE + """
+            foreign_marker = ?, gap_id = ?::uuid, checked_at = greatest(checked_at, ignored_until), complete_until = ?
+            where service = ?""";
 
     private static final String WRITE = UPDATE + """
             gap_id = ?, gap_cause = ?::text, gap_noticed_at = ?, gap_undone = ?, gap_broker = ?::uuid,
@@ -74,10 +86,17 @@ record MarkerTable(String service) {
     }
 
     /** Also removes a gap that {@code ignored_until} has dismissed. */
-    void advance(Connection transaction, MarkerRow row, UUID next, @Nullable UUID onBroker, Instant completeUntil)
+    void advance(Connection transaction, MarkerRow row, Marker next, @Nullable UUID onBroker, Instant completeUntil)
             throws SQLException {
         UUID gap = row.gap() == null ? null : row.gap().id();
-        Sql.update(transaction, ADVANCE, next, onBroker, gap, completeUntil, service);
+        UUID broker = next.broker();
+        Sql.update(transaction, ADVANCE, next.id(), onBroker, gap, completeUntil, broker, broker, service);
+    }
+
+    /** Like {@link #advance}, for an instance that leaves the broker's marker as it is. */
+    void noteForeign(Connection transaction, MarkerRow row, Marker found, Instant completeUntil) throws SQLException {
+        UUID gap = row.gap() == null ? null : row.gap().id();
+        Sql.update(transaction, WAIT, found.id(), gap, completeUntil, service);
     }
 
     void set(Connection transaction, String assignments, @Nullable Object value) throws SQLException {
@@ -115,6 +134,11 @@ record MarkerTable(String service) {
                     gap.approvedBy(),
                     gap.offset(),
                     service);
+            if (gap.hold() != Hold.NONE) {
+                set(transaction, "held_gap = gap_id, holds_queues = ?", gap.hold() == Hold.ALL);
+            } else if (before != null && before.hold() != Hold.NONE) {
+                set(transaction, "held_gap = ?::uuid", null);
+            }
         }
         return gap;
     }

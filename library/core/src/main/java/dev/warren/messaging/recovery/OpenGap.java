@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param broker the one that had no marker, and whose journal is compared; null if no marker was missing
  * @param queues the only ones that have lost events; empty if all may have
  * @param offset up to which the journal is delivered, or one of the two constants
+ * @param hold which work waits for an operator, or for the recovered events
  */
 record OpenGap(
         UUID id,
@@ -22,7 +23,8 @@ record OpenGap(
         @Nullable UUID broker,
         Set<String> queues,
         @Nullable String approvedBy,
-        long offset) {
+        long offset,
+        Hold hold) {
 
     static final long NOT_STARTED = -1;
     static final long NEEDS_APPROVAL = -2;
@@ -32,6 +34,13 @@ record OpenGap(
         WAITING,
         DELIVERING,
         DELIVERED
+    }
+
+    enum Hold {
+        NONE,
+        /** The queues are consumed, so that the recovered events are handled before a deadline. */
+        DELAYED_EVENTS,
+        ALL
     }
 
     /** The state has no column, because instances of earlier releases change the same row. */
@@ -47,11 +56,19 @@ record OpenGap(
         return cause != Cause.DATABASE_RESTARTED || state() != State.NOTICED;
     }
 
+    boolean awaitsOperator() {
+        return hold == Hold.ALL && approvedBy == null;
+    }
+
     boolean includes(Subscriber subscriber) {
         return queues.isEmpty() || queues.contains(subscriber.queue());
     }
 
     OpenGap with(@Nullable String actor, long newOffset) {
-        return new OpenGap(id, cause, noticedAt, isUndone, broker, queues, actor, newOffset);
+        return new OpenGap(id, cause, noticedAt, isUndone, broker, queues, actor, newOffset, hold);
+    }
+
+    OpenGap with(Hold newHold) {
+        return new OpenGap(id, cause, noticedAt, isUndone, broker, queues, approvedBy, offset, newHold);
     }
 }

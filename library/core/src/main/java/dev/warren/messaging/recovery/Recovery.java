@@ -130,6 +130,7 @@ public final class Recovery {
      * Delivers the events of a period that are not handled, waiting, parked or erased, and blocks until they are in the
      * outbox. It includes dismissed events, and those from before a handler was added. It needs no gap, and closes no
      * known loss. The result counts the events that it has to leave out. After a failure or a crash, call it again.
+     * It releases the queues that a gap holds, but delayed events and deadlines wait until that gap ends.
      * The audit log gets {@code RECOVERED} first, and then {@code RECOVERY_COMPLETED} or {@code RECOVERY_FAILED}.
      *
      * @param actor who has decided it, for the audit log
@@ -166,6 +167,13 @@ public final class Recovery {
     private Result deliver(PeriodSelection period, String actor)
             throws SQLException, IOException, InterruptedException {
         Result result = new PeriodDelivery(context, period, actor).run(comparison(period), watch.stopping);
+        Sql.transact(context.database(), transaction -> {
+            MarkerRow row = context.table().lock(transaction);
+            if (row.hold() == OpenGap.Hold.ALL) {
+                context.table().apply(transaction, row.gap(), new GapRules.Queued());
+            }
+            return row;
+        });
         watch.changed();
         return result;
     }
@@ -175,6 +183,7 @@ public final class Recovery {
      * background, and continues after a crash. The gap then closes, unless events are left out or unknown:
      * such a gap needs {@link #dismiss}. Each event reaches only the handlers that lack it.
      * They run as for a new event, so they may repeat an email, and they publish their events again with new ids.
+     * Held queues are released after the delivery, and delayed events and deadlines when its events are handled.
      *
      * @param actor who has decided it, for the audit log
      * @return false if this gap is closed or has grown; call {@link #gap} again
@@ -184,8 +193,9 @@ public final class Recovery {
     }
 
     /**
-     * Closes the gap and delivers nothing more. Unless its events were delivered, no later gap includes an event
-     * from before this one was noticed. The recovery of a {@link RecoveryPeriod} still delivers those.
+     * Closes the gap, releases the work that it holds, and delivers nothing more. Unless its events were delivered, no
+     * later gap includes an event from before this one was noticed. The recovery of a {@link RecoveryPeriod} still
+     * delivers those.
      *
      * @param actor who has decided it, for the audit log
      * @return false if this gap is closed or has grown; call {@link #gap} again
@@ -216,7 +226,8 @@ public final class Recovery {
                             null,
                             Set.of(),
                             null,
-                            OpenGap.NEEDS_APPROVAL));
+                            OpenGap.NEEDS_APPROVAL,
+                            OpenGap.Hold.NONE));
             context.table().set(transaction, "complete_until = least(complete_until, ?::timestamptz)", start);
             return row;
         });

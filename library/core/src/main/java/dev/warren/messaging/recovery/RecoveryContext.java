@@ -3,6 +3,7 @@ package dev.warren.messaging.recovery;
 import com.rabbitmq.client.Channel;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Participant;
+import dev.warren.messaging.broker.BrokerTrouble;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.broker.Links;
 import dev.warren.messaging.broker.Sight;
@@ -105,6 +106,25 @@ public record RecoveryContext(
 
     com.rabbitmq.client.Connection broker() throws IOException {
         return links.consuming().current().orElseThrow(() -> new IOException("there is no connection to the broker"));
+    }
+
+    /** Returns whether any queue that the marker lists has a consumer. */
+    boolean isConsumed(Marker found) throws IOException {
+        for (String queue : found.consumed().stream().map(Marker.Consumed::queue).collect(Collectors.toSet())) {
+            Channel channel = Link.channel(broker());
+            try {
+                if (channel.consumerCount(queue) > 0) {
+                    return true;
+                }
+            } catch (IOException e) {
+                if (BrokerTrouble.refusal(channel.getCloseReason()) == 0) {
+                    throw e;
+                }
+            } finally {
+                Link.abort(channel);
+            }
+        }
+        return false;
     }
 
     /** Returns the most messages that can be ready for each running subscriber, including dead letters. */

@@ -20,14 +20,7 @@ public record RecoverySettings(
                 usual = "true",
                 meaning = "Whether events that never reached the service, because its broker or queue was replaced,"
                         + " are delivered from the journal without an operator")
-        boolean deliverMissed,
-
-        @Setting(
-                usual = "false",
-                meaning =
-                        "Deprecated: approve each recovery instead. Whether events whose effects a proven restore has undone are"
-                                + " delivered again without an operator. Their handlers may repeat emails and other calls")
-        boolean repeatUndone) {
+        boolean deliverMissed) {
 
     public RecoverySettings {
         Settings.between("messaging.recovery.interval", interval, Duration.ofMillis(100), Duration.ofMinutes(1));

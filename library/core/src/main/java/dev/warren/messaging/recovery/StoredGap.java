@@ -28,11 +28,14 @@ public record StoredGap(DataSource database, String service) {
         return Sql.transact(database, new MarkerTable(service)::find)
                 .map(MarkerRow::gap)
                 .filter(OpenGap::isReported)
-                .map(gap -> new Summary(gap.id(), gap.cause(), gap.noticedAt(), describe(gap.state())));
+                .map(gap -> new Summary(gap.id(), gap.cause(), gap.noticedAt(), describe(gap)));
     }
 
-    private static String describe(OpenGap.State state) {
-        return switch (state) {
+    private static String describe(OpenGap gap) {
+        if (gap.awaitsOperator()) {
+            return "the service holds its queues and delayed events until the gap is recovered or dismissed";
+        }
+        return switch (gap.state()) {
             case NOTICED -> "the service has not compared it with the journal yet";
             case WAITING -> "it waits for a decision";
             case DELIVERING -> "its events are being delivered";

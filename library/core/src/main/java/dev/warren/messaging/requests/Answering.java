@@ -89,7 +89,12 @@ public final class Answering implements AutoCloseable {
     }
 
     public void start() {
-        listener.start();
+        start(Listener.Gate.OPEN);
+    }
+
+    /** Takes requests only while the gate is open. */
+    public void start(Listener.Gate gate) {
+        listener.start(gate);
     }
 
     private void take(Delivery delivery) {

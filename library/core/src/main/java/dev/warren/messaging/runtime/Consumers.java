@@ -95,14 +95,16 @@ public final class Consumers {
         return handlers.isPresent() && participant.consumes().isEmpty();
     }
 
-    /** Lets the monitor see the deadlines and the queues, and the deadlines wait for the queues and a recovery. */
+    /** Lets the monitor see the deadlines and the queues, and lets the work wait for a recovery. */
     public void reportTo(ProgressMonitor progress, OpenDeliveries open, RestoreStatus restore) {
+        path.restore = restore;
         path.decider.ifPresent(it ->
                 it.watchDeadlines(new DeadlineBarrier(participant, resources, deliveries, open, restore), progress));
         var queues = new TreeSet<>(participant.queues().keySet());
         queues.addAll(participant.routes().queues());
         queues.add(participant.deadQueue());
         Predicate<String> mayWait = queue -> catchUp.map(CatchUp::trouble).isPresent()
+                || restore.holdReason() != null
                 || (isPaused() && queue.equals(participant.queue()))
                 || handlers.filter(it -> it.mayWait(queue)).isPresent();
         progress.add(Kind.BACKLOG, new QueueMovement(queues, depths, open, mayWait));
@@ -151,11 +153,18 @@ public final class Consumers {
 
     /** Like {@link #awaitConsuming}, but throws {@link IllegalStateException} with the reason. */
     public void awaitBroker(Duration timeout) throws InterruptedException {
+        long began = System.nanoTime();
         String problem = awaitConsuming(timeout);
         if (problem != null) {
             throw new IllegalStateException(
                     "%s did not start consuming within %s: %s".formatted(participant.name(), timeout, problem));
         }
+        path.restore.awaitDecision(timeout.minusNanos(System.nanoTime() - began));
+    }
+
+    /** @throws IllegalStateException if the queues are held until an operator decides */
+    public void requireNoHold() {
+        path.restore.requireNoHold();
     }
 
     /** Whether the broker is there, but what this service needs on it is not, or not heard yet. */
@@ -169,9 +178,8 @@ public final class Consumers {
                 listenerTrouble(),
                 path.relay.isBlocked(),
                 path.isPublishing(),
-                path.decider
-                        .flatMap(it -> it.effects)
-                        .map(EffectRunner::congestion)
+                Optional.ofNullable(path.restore.holdReason())
+                        .or(() -> path.decider.flatMap(it -> it.effects).map(EffectRunner::congestion))
                         .orElse(null),
                 path.sweep.backlog(),
                 path.sweep.capacity());

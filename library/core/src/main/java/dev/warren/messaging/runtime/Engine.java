@@ -13,6 +13,7 @@ import dev.warren.messaging.handlers.Handlers;
 import dev.warren.messaging.health.ProgressMonitor;
 import dev.warren.messaging.health.Unfinished;
 import dev.warren.messaging.instances.InstanceDeclarations;
+import dev.warren.messaging.recovery.GapWatch;
 import dev.warren.messaging.recurring.Repeats;
 import dev.warren.messaging.replay.CatchUp;
 import dev.warren.messaging.requests.Answer;
@@ -137,12 +138,14 @@ public final class Engine {
         DatabaseClock clock = dependencies.clock();
         BooleanSupplier isIdle = parts.path::isAtRest;
         Link link = parts.path.links().consuming();
+        GapWatch gaps = parts.gaps;
         lifecycle.start(Phase.MONITORING, () -> clock.follow(dependencies.database(), isIdle), clock::close);
         lifecycle.start(Phase.MAINTENANCE, parts.instances::start, parts.instances::close);
         lifecycle.start(Phase.MAINTENANCE, parts.gaps::start, parts.gaps::close);
         lifecycle.start(Phase.MAINTENANCE, parts.indexes::start, parts.indexes::close);
-        lifecycle.start(Phase.MAINTENANCE, parts.retryQueues::start, parts.retryQueues::close);
-        lifecycle.start(Phase.MAINTENANCE, () -> parts.deadLetters.start(link, isIdle), parts.deadLetters::close);
+        lifecycle.start(Phase.MAINTENANCE, () -> parts.retryQueues.start(gaps::mayConsume), parts.retryQueues::close);
+        lifecycle.start(
+                Phase.MAINTENANCE, () -> parts.deadLetters.start(link, isIdle, gaps::holdsQueues), parts.deadLetters::close);
         lifecycle.start(Phase.MAINTENANCE, parts.strandedRetries::start, parts.strandedRetries::close);
         lifecycle.start(Phase.MONITORING, progress::start, progress::close);
         lifecycle.start(Phase.MONITORING, parts.unconsumedQueues::start, parts.unconsumedQueues::close);
@@ -229,7 +232,9 @@ public final class Engine {
         var answering = new Answering(
                 path.participant, path.links(), formats, answers, settings.requests(), dependencies.tracing());
         answering.measure(dependencies.meters());
-        Runnable start = () -> lifecycle.start(Phase.ANSWERS, answering::start, answering::close);
+        GapWatch gaps = service().gaps;
+        Runnable start = () -> lifecycle.start(
+                Phase.ANSWERS, () -> answering.start(isConsuming -> !gaps.holdsQueues()), answering::close);
         if (released.isDone()) {
             start.run();
         } else {

@@ -8,6 +8,7 @@ import dev.warren.messaging.batch.BatchLoop;
 import dev.warren.messaging.batch.Database;
 import dev.warren.messaging.batch.DeciderLoop;
 import dev.warren.messaging.batch.Resources;
+import dev.warren.messaging.batch.RestoreStatus;
 import dev.warren.messaging.batch.ServiceRuntime.Service;
 import dev.warren.messaging.broker.ConsumerGate;
 import dev.warren.messaging.broker.Links;
@@ -76,6 +77,7 @@ public final class MessagePath {
     private final TableOwner owner;
     final CountDownLatch stopping = new CountDownLatch(1);
     private final CompletableFuture<Instant> stopDeadline = new CompletableFuture<>();
+    volatile RestoreStatus restore = RestoreStatus.NONE;
     private volatile boolean isOpen;
     private volatile @Nullable Throwable startFailure;
     private volatile Supplier<@Nullable String> otherDatabaseProblem = () -> null;
@@ -96,7 +98,8 @@ public final class MessagePath {
         this.participant = participant;
         this.resources = resources;
         owner = new TableOwner(participant, resources.database());
-        preparation = new Preparation(new Migrations(resources.database(), configuration.migrations()));
+        preparation = new Preparation(
+                new Migrations(resources.database(), configuration.migrations()).of(participant.name()));
         relay = new Relay(
                 resources.links().publishing(),
                 // Not a copy of a consumed event, and not one with personal data.
@@ -106,7 +109,7 @@ public final class MessagePath {
                 machine.tracing());
         sweep = new OutboxSweep(
                 database.transactions(),
-                new SweptOutbox(machine.clock(), configuration.outbox().claimAge()),
+                new SweptOutbox(machine.clock(), configuration.outbox().claimAge(), () -> restore.holdsDelayedEvents()),
                 relay,
                 configuration.outbox(),
                 (transaction, id, reason, now) ->
@@ -123,8 +126,7 @@ public final class MessagePath {
                 new Background.Threads());
         // Without the application's transaction manager, which may wait until the service has started.
         gate = deliveries.suspendDuringOutages(
-                () -> knownDatabaseProblem().isPresent(),
-                () -> Availability.require(Transactions.of(resources.database())));
+                this::isSuspended, () -> Availability.require(Transactions.of(resources.database())));
         var surroundings = new BatchLoop.Surroundings(database, relay, machine, resources.meters());
         decider = service.map(it -> new DeciderLoop<>(it, configuration, surroundings, sweep, deliveries.meters()));
         deciding = decider.map(it -> Waits.thread("batches", it::isStopped, it::run));
@@ -184,6 +186,14 @@ public final class MessagePath {
     /** Why the service cannot commit, or null if it can. */
     public @Nullable String databaseTrouble() {
         return knownDatabaseProblem().orElse(gate.problem());
+    }
+
+    private boolean isSuspended() {
+        if (knownDatabaseProblem().isPresent()) {
+            restore.databaseIsUnavailable();
+            return true;
+        }
+        return !restore.mayConsume();
     }
 
     private Optional<String> knownDatabaseProblem() {

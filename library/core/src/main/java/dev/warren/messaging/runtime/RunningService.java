@@ -122,7 +122,8 @@ public final class RunningService {
                 configuration.bindingsInterval(),
                 clock,
                 declarer);
-        bindings.keepBound(type -> instances
+        // A second database must not change the bindings of the first.
+        bindings.keepBound(type -> !mayConsume() || instances
                 .peers()
                 .otherHandlers(Declared.Kind.HANDLER)
                 .anyMatch(it -> it.name().isEmpty() && it.type().equals(type)));
@@ -241,6 +242,10 @@ public final class RunningService {
                                 .map(HandlerDefinition::type)
                                 .collect(Collectors.toSet())),
                 /* startsThreads= */ false);
+    }
+
+    private boolean mayConsume() {
+        return gaps.mayConsume();
     }
 
     Profile profile() {

@@ -89,7 +89,7 @@ class OutboxIT {
         Instant start = Instant.now();
         var time = new AtomicReference<>(start);
         // Every scan appears to take 50 ms.
-        var outbox = new SweptOutbox(() -> time.updateAndGet(it -> it.plusMillis(50)), AGE);
+        var outbox = new SweptOutbox(() -> time.updateAndGet(it -> it.plusMillis(50)), AGE, () -> false);
         try (var tables = new RuntimeTables();
                 var service = tables.database.getConnection()) {
             outbox.insert(service, List.of(message(1)), start.minusSeconds(60));

@@ -6,11 +6,15 @@ import dev.warren.messaging.Participant;
 import dev.warren.messaging.recovery.Gap.Cause;
 import dev.warren.messaging.recovery.MarkerRow.Finding;
 import dev.warren.messaging.recovery.MarkerRow.Observation;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MarkerRowTest {
 
@@ -20,7 +24,7 @@ class MarkerRowTest {
     private static final UUID FOREIGN = new UUID(0, 3);
 
     private static MarkerRow row(boolean hasMoved) {
-        return new MarkerRow(List.of(UNSENT), CONFIRMED, hasMoved, false, false, Instant.EPOCH, null, null);
+        return new MarkerRow(List.of(UNSENT), CONFIRMED, List.of(), null, hasMoved, false, false, Instant.EPOCH, null, null);
     }
 
     @Test
@@ -51,7 +55,7 @@ class MarkerRowTest {
 
     @Test
     void empty_tables_are_a_finding_unless_the_service_catches_up() {
-        var empty = new MarkerRow(List.of(), null, false, false, false, Instant.EPOCH, null, null);
+        var empty = new MarkerRow(List.of(), null, List.of(), null, false, false, false, Instant.EPOCH, null, null);
         var seen = new Observation(FOREIGN, null, false, false, false);
 
         assertThat(empty.diagnose(seen, SERVICE)).contains(new Finding(Cause.RESTORED, true));
@@ -70,7 +74,8 @@ class MarkerRowTest {
 
     @Test
     void only_the_latest_markers_prove_that_the_broker_is_the_same() {
-        var row = new MarkerRow(List.of(at(5), at(4), at(3)), at(4), false, false, false, Instant.EPOCH, null, null);
+        var row = new MarkerRow(
+                List.of(at(5), at(4), at(3)), at(4), List.of(), null, false, false, false, Instant.EPOCH, null, null);
 
         for (UUID earlier : List.of(at(3), at(1))) {
             assertThat(row.diagnose(new Observation(earlier, null, false, false, true), SERVICE))
@@ -81,6 +86,46 @@ class MarkerRowTest {
                 .isEmpty();
         assertThat(row.diagnose(new Observation(at(6), null, false, false, true), SERVICE))
                 .contains(new Finding(Cause.RESTORED, true));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            # The database                        | behind | same broker | moved | owner | consumed | result
+            has failed over under this instance   | 79     | true        | true  | true  | false    | continues
+            has failed over before its start      | 79     | true        | true  | false | false    | continues
+            may be a fresh copy                   | 5      | true        | true  | false | true     | waits
+            has a rival that does not wait        | 5      | true        | false | false | true     | continues
+            was restored                          | 81     | true        | true  | false | false    | holds
+            was restored under this instance      | 81     | true        | true  | true  | false    | holds
+            is the old one after a move           | 81     | true        | false | false | false    | holds
+            has used another virtual host so far  | 5      | false       | false | false | false    | holds
+            """)
+    void a_foreign_marker_holds_work_unless_less_than_a_minute_is_lost(
+            String name, int seconds, boolean isSame, boolean hasMoved, boolean isOwner, boolean isUsed, String result) {
+        var broker = new UUID(0, 7);
+        var row = new MarkerRow(
+                List.of(at(0)), at(0), List.of(broker), null, hasMoved, false, false, Instant.EPOCH, null, null);
+        var found = new Marker(at(seconds * 1000L), isSame ? broker : new UUID(0, 8), Instant.EPOCH, List.of());
+        Finding finding = row.diagnose(new Observation(found.id(), null, false, false, true), SERVICE)
+                .orElseThrow();
+
+        var takeover = Takeover.of(row, found, finding, isOwner, isUsed, Duration.ofSeconds(20));
+
+        assertThat(takeover.finding()).isEqualTo(new Finding(Cause.RESTORED, true));
+        assertThat(takeover.holds() ? "holds" : takeover.isAllowed() ? "continues" : "waits")
+                .isEqualTo(result);
+    }
+
+    @Test
+    void an_old_marker_means_a_return_only_on_a_broker_that_the_database_has_used() {
+        var brokers = List.of(new UUID(0, 7), new UUID(0, 8));
+        var row = new MarkerRow(List.of(at(5)), at(5), brokers, null, false, false, false, Instant.EPOCH, null, null);
+        var returned = new Finding(Cause.NEW_BROKER, true);
+        Function<UUID, Takeover> on = broker -> Takeover.of(
+                row, new Marker(at(1), broker, Instant.EPOCH, List.of()), returned, false, false, Duration.ZERO);
+
+        assertThat(on.apply(brokers.getLast())).isEqualTo(new Takeover(returned, false, true));
+        assertThat(on.apply(new UUID(0, 9)).holds()).isTrue();
     }
 
     private static UUID at(long millis) {

@@ -57,12 +57,13 @@ class ConsoleApiController {
 
     @Post("/{+path}")
     HttpResponse<byte[]> change(HttpRequest<?> request, String path, Caller caller, @Body JsonNode parameters) {
-        if (path.startsWith("gap/") && path.endsWith("/recover")) {
+        // The recovery of a period also delivers the events of a gap that the shop's restore has dismissed.
+        if (path.endsWith("/recover")) {
             throw new ProblemException(
                     HttpStatus.CONFLICT,
                     "RECOVERY_REFUSED",
                     "A recovery could repeat work that a restore has lost in the other services too, such as a charge."
-                            + " Dismiss the gap, or replay the missed events of a chosen period");
+                            + " After a restore, run after-restore. Otherwise replay the missed events, and dismiss the gap");
         }
         return answer(
                 new OperatorRequest(request, path, caller, parameters.toString().getBytes(UTF_8)));
