@@ -20,8 +20,6 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Tells a person from other things with the same id, such as customer 42 from order 42.
@@ -48,7 +46,6 @@ record ErasureScope(
         LISTED
     }
 
-    private static final Logger log = LoggerFactory.getLogger(ErasureScope.class);
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]+");
     private static final Pattern ID = Pattern.compile("\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
@@ -143,7 +140,7 @@ record ErasureScope(
             return true;
         }
         SagaModel<?> model = namingPerson.get(saga);
-        return model != null && names(model, data, person);
+        return model != null && data != null && names(model, data, person);
     }
 
     @Override
@@ -151,18 +148,20 @@ record ErasureScope(
         return namingPerson.containsKey(saga) || includesSaga(person, saga, key, null);
     }
 
-    /** An instance from before the saga used {@code erasedWith} has its key as its subject, so only its data can tell. */
-    private <T> boolean names(SagaModel<T> saga, @Nullable String data, UUID person) {
+    /**
+     * An instance from before the saga used {@code erasedWith} has its key as its subject, so only its data can tell. If
+     * that is unreadable, the id counts, as it does in an unreadable message.
+     */
+    private <T> boolean names(SagaModel<T> saga, String data, UUID person) {
+        T read;
         try {
-            return data != null
-                    && Subjects.id(saga.person().apply(codec.read(data.getBytes(UTF_8), saga.type())))
-                            .equals(person);
-        } catch (IOException | RuntimeException e) {
-            log.warn(
-                    "An instance of saga {} has an erased id as its key, but its person cannot be read ({}). It is kept"
-                            + " until its retention ends; delete it if it belongs to that person",
-                    saga.name(),
-                    e.getClass().getName());
+            read = codec.read(data.getBytes(UTF_8), saga.type());
+        } catch (IOException | RuntimeException unreadable) {
+            return true;
+        }
+        try {
+            return Subjects.id(saga.person().apply(read)).equals(person);
+        } catch (RuntimeException namesNobody) {
             return false;
         }
     }

@@ -87,11 +87,12 @@ class DelayedErasureIT {
             }
             Workshop.store(transaction, "use " + used.number());
         }));
-        workshop.publish(new BenchUsed("oak", BOB, 1), new BenchUsed("oak", ANN, 2), new BenchUsed("oak", BOB, 3));
+        workshop.publish(new BenchUsed("oak", BOB, 1), new BenchUsed("oak", ANN, 2));
         var letter = workshop.awaitDeadLetters(1).getFirst();
-        await().until(() -> workshop.texts("select message_id from held_events").size() == 2);
+        await().until(() -> workshop.texts("select message_id from held_events").size() == 1);
 
         workshop.publish(new ApprenticeErased(ANN));
+        workshop.publish(new BenchUsed("oak", BOB, 3));
 
         assertThat(erased()).hasSize(1);
         await().until(() -> workshop.texts("select waits_for from held_events").equals(List.of(letter.messageId())));

@@ -16,6 +16,7 @@ import dev.warren.saga.SagaDefinition;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +51,9 @@ class ErasureScopeIT {
 
     @Event("ward.guest-erased.v1")
     record GuestErased(String guest) {}
+
+    @Event(value = "ward.invited.v1", plainSubject = true)
+    record Invited(String guest) {}
 
     record Stay(int number, int patient) {}
 
@@ -141,6 +145,7 @@ class ErasureScopeIT {
             ward.publish(new GuestErased("ann"));
             assertThat(ward.texts("select message_id from dead_letters")).hasSize(1);
             assertThat(warren.deadLetters().original(letter.id())).isEmpty();
+            assertThat(ward.texts("select reason from dead_letters")).noneMatch(it -> it.contains("ann"));
 
             ward.publish(new GuestErased("carl"));
             assertThat(ward.texts("select message_id from dead_letters")).isEmpty();
@@ -169,12 +174,45 @@ class ErasureScopeIT {
         }
     }
 
+    @Test
+    void a_saga_with_the_id_as_its_subject_is_erased_if_its_data_is_unreadable() throws Exception {
+        try (var ward = new Workshop()) {
+            Warren warren = ward.start(ward.service()
+                    .publishes(PatientErased.class)
+                    .erasesSubjectOn(PatientErased.class, PatientErased.class)
+                    .saga(BILLING));
+            warren.transact(it -> warren.startSaga(it, BILLING, new Stay(5, 5)));
+            ward.execute("update warren_sagas set data = '[]'");
+
+            ward.publish(new PatientErased(5));
+
+            assertThat(ward.texts("select key from warren_sagas where not erased")).isEmpty();
+        }
+    }
+
+    @Test
+    void a_delayed_event_with_a_plain_subject_is_erased() throws Exception {
+        try (var ward = new Workshop()) {
+            Warren warren = ward.start(ward.service()
+                    .publishes(GuestErased.class, Invited.class)
+                    .erasesSubjectOn(GuestErased.class, Invited.class));
+            Instant later = Instant.now().plusSeconds(3600);
+            warren.transact(it -> warren.publishAt(later, it, new Invited("ann")));
+            UUID kept = warren.transact(it -> warren.publishAt(later, it, new Invited("bob")));
+
+            ward.publish(new GuestErased("ann"));
+
+            assertThat(ward.texts("select id from outbox where routing_key = 'ward.invited.v1'"))
+                    .containsExactly(kept.toString());
+        }
+    }
+
     private static WarrenBuilder refusingReferrals(Workshop ward) {
         return ward.service()
                 .publishes(GuestErased.class)
                 .erasesSubjectOn(GuestErased.class, Referred.class)
                 .on(Referred.class, (it, transaction) -> {
-                    throw new NonRetryableException("no bed");
+                    throw new NonRetryableException("no bed for " + it.guest());
                 });
     }
 

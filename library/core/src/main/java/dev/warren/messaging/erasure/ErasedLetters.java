@@ -42,10 +42,11 @@ public record ErasedLetters(Privacy privacy) {
         (select id, original_type as type, handler, message_id, original_properties as properties, original_body as body
          from /*warren.*/dead_letters where original_body is not null) as originals""";
 
-    /** For a dead letter that an edit has turned into the message of another person. */
+    /** For a dead letter that an edit has turned into the message of another person. Its reason may quote the original. */
     private static final String FORGET_ORIGINALS = """
         update /*warren.*/dead_letters
-        set original_message_id = null, original_type = null, original_properties = null, original_body = null
+        set original_message_id = null, original_type = null, original_properties = null, original_body = null,
+            reason = 'Erased with the original message', version = version + 1
         where id = any(?)""";
 
     /** An operator's notes may be personal as well. Earlier releases copied a dead letter's reason to its bulk redrive. */

@@ -46,10 +46,13 @@ record ErasedWaitingEvents(Erasures erasures) {
     private static final String DELETE_DELAYED =
             "delete from /*warren.*/outbox where id = ?::uuid and claimed_at < said_at";
 
-    /** The id of a held event is its inbox id. With that row it counts as skipped, and the sweep releases the next. */
+    /**
+     * The id of a held event is its inbox id. Events before it may be unfinished, so the row has no time yet: the next
+     * event is held until the sweep has found out what it must wait for.
+     */
     private static final String SKIP_HELD = """
             with erased as (delete from /*warren.*/held_events where message_id = ? returning message_id)
-            insert into /*warren.*/inbox select message_id::uuid, ? from erased on conflict do nothing""";
+            insert into /*warren.*/inbox select message_id::uuid, 'infinity' from erased on conflict do nothing""";
 
     private record Found(String row, String messageId) {}
 
@@ -63,7 +66,7 @@ record ErasedWaitingEvents(Erasures erasures) {
             // An ordered event has a UUID of version 7, which begins with the time of its publication.
             boolean isEarlier =
                     UUID.fromString(held.messageId()).getMostSignificantBits() >>> 16 < publishedAt.toEpochMilli();
-            if (isEarlier && Sql.update(transaction, SKIP_HELD, held.row(), now) > 0) {
+            if (isEarlier && Sql.update(transaction, SKIP_HELD, held.row()) > 0) {
                 erasures.audit(transaction, held.messageId(), now);
             }
         }

@@ -71,7 +71,7 @@ public record Turns(Participant participant, @Nullable String handler) {
                     select from /*warren.*/warren_services
                     where warren_services.name = split_part(handler, '/', 1) and warren_services.name <> ?) end)
             select case
-                when exists (select from /*warren.*/inbox where message_id = named) then 'DONE'
+                when exists (select from /*warren.*/inbox where message_id = named and isfinite(handled_at)) then 'DONE'
                 when exists (select from /*warren.*/held_events where message_id = named::text)
                   or exists (select from letters where status in ('PARKED', 'REDRIVEN')) then 'STUCK'
                 when exists (select from letters) then 'DISCARDED'
@@ -82,11 +82,12 @@ public record Turns(Participant participant, @Nullable String handler) {
 
     /** A predecessor of an ordered type has waited for all before it. The server plans a query with arrays anew each time. */
     private static final String ONE_READY = """
-            select from /*warren.*/inbox, /*warren.*/ordered_types where message_id = ? and type = ?""";
+            select from /*warren.*/inbox, /*warren.*/ordered_types
+            where message_id = ? and isfinite(handled_at) and type = ?""";
 
     private static final String MANY_READY = """
             select id from unnest(?::uuid[], ?::uuid[], ?::text[]) as event (id, predecessor, type)
-            where (select true from /*warren.*/inbox where message_id = predecessor)
+            where (select isfinite(handled_at) from /*warren.*/inbox where message_id = predecessor)
               and type in (select type from /*warren.*/ordered_types)""";
 
     /** Two statements, because the second must see what was committed while the first waited. */

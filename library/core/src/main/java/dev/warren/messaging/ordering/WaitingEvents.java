@@ -51,6 +51,10 @@ public record WaitingEvents(Recipient recipient) {
                 where waits_for = inbox_id::text and next.message_id not in (table behind)), message_id desc
             limit 1""";
 
+    /** An event that was erased while it was held is skipped only when it has a successor to pass its wait on to. */
+    private static final String COMPLETE_SKIP =
+            "update /*warren.*/inbox set handled_at = ? where message_id = ?::uuid and not isfinite(handled_at)";
+
     public void add(Connection transaction, UUID id, BasicProperties event, Instant now) throws SQLException {
         // An unreadable message can state a type that the database would refuse.
         String type = String.valueOf(event.getType()).replaceAll("[^!-~]", "?");
@@ -61,6 +65,7 @@ public record WaitingEvents(Recipient recipient) {
     public void bypass(Connection transaction, UUID skipped, Instant now) throws SQLException {
         String awaited = recipient.inboxId(skipped).toString();
         Turns.lock(transaction, List.of(awaited));
+        Sql.update(transaction, COMPLETE_SKIP, now, awaited);
         var successors = Sql.select(
                 transaction,
                 "select message_id, properties from /*warren.*/held_events where waits_for = ?",

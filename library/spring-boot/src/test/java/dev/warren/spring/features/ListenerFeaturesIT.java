@@ -278,7 +278,12 @@ class ListenerFeaturesIT {
         assertThat(awaitReasons("kept", 2)).anyMatch(it -> it.contains("declined"));
         awaitReasons("kept-by-jakarta", 2);
         for (DeadLetter letter : parked("kept")) {
-            warren.deadLetters().redrive(letter.id(), false, "alice");
+            if (letter.reason().contains("no-rollback rule")) {
+                assertThatThrownBy(() -> warren.deadLetters().redrive(letter.id(), false, "alice"))
+                        .hasMessageContaining("already handled");
+            } else {
+                warren.deadLetters().redrive(letter.id(), false, "alice");
+            }
         }
         warren.warren().awaitIdle(Await.LIMIT);
         assertThat(notes("kept")).as("neither retried nor redriven").hasSize(1);
