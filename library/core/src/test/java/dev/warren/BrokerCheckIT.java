@@ -148,6 +148,15 @@ class BrokerCheckIT {
     }
 
     @Test
+    void a_topic_permission_that_excludes_the_next_version_stops_the_start() {
+        admin.put(
+                "topic-permissions/%s/%s".formatted(vhost, user),
+                Map.of("exchange", "workshop.events", "write", ALL, "read", "v1"));
+
+        assertThatThrownBy(() -> workshop.start(service())).hasMessageContaining("workshop.job.v2");
+    }
+
+    @Test
     void what_is_missing_and_would_not_be_declared_is_listed() throws Exception {
         importDefinitions();
         admin.delete("queues/%s/workshop.events.dead".formatted(vhost));

@@ -10,7 +10,6 @@ import dev.warren.messaging.Participant;
 import dev.warren.messaging.Participant.Binding;
 import dev.warren.messaging.Versions;
 import dev.warren.messaging.broker.Listener.Upkeep;
-import dev.warren.messaging.log.ProblemLog;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
@@ -61,7 +60,6 @@ public final class Bindings implements Upkeep {
 
     private volatile Predicate<String> isNeededByPeer = type -> false;
     private volatile Check check = connection -> {};
-    private final ProblemLog problems = new ProblemLog(log);
     private final Participant participant;
     private final ManagementApi management;
     private final Duration interval;
@@ -259,6 +257,10 @@ public final class Bindings implements Upkeep {
         for (String queue : participant.queues().keySet()) {
             for (Binding binding : participant.bindings(queue)) {
                 channel.queueBind(queue, binding.exchange(), binding.routingKey());
+                // A publisher's next version must become a dead letter. A wildcard would also bring older versions.
+                for (String next : Versions.after(binding.routingKey(), participant.consumes())) {
+                    channel.queueBind(queue, binding.exchange(), next);
+                }
             }
         }
         // An earlier release may have handled these types from the service's queue.
@@ -268,41 +270,12 @@ public final class Bindings implements Upkeep {
         for (Binding binding : moved) {
             channel.queueUnbind(participant.queue(), binding.exchange(), binding.routingKey());
         }
-        bindNextVersions(channel.getConnection());
         missing.ifPresent(lost -> {
             tell(lost);
             allThereAt = looked;
         });
         requireSameQueue(participant.queue());
         check.run(channel.getConnection());
-    }
-
-    /**
-     * Lets a publisher's next version become a dead letter instead of passing the queue. A wildcard would also bring
-     * older versions, and would keep a type coming after an operator has unbound it.
-     */
-    private void bindNextVersions(Connection connection) throws IOException {
-        // A refusal closes the channel, so this is not the consumer's.
-        Channel channel = Link.channel(connection);
-        try {
-            for (String queue : participant.queues().keySet()) {
-                for (Binding binding : participant.bindings(queue)) {
-                    for (String next : Versions.after(binding.routingKey(), participant.consumes())) {
-                        channel.queueBind(queue, binding.exchange(), next);
-                    }
-                }
-            }
-        } catch (IOException e) {
-            if (!BrokerTrouble.isMissingRight(e)) {
-                throw e;
-            }
-            problems.occurred(
-                    "versions",
-                    "The broker's topic permissions keep the next versions of events from %s: %s. Permit them"
-                            .formatted(participant.name(), BrokerTrouble.reply(e)));
-        } finally {
-            Link.abort(channel);
-        }
     }
 
     private void tell(Set<Binding> missing) {
