@@ -6,10 +6,15 @@ import static org.awaitility.Awaitility.await;
 
 import dev.warren.local.Await;
 import dev.warren.messaging.NonRetryableException;
+import dev.warren.messaging.Privacy;
+import dev.warren.messaging.erasure.Erasures;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -77,6 +82,24 @@ class DelayedErasureIT {
         assertThat(workshop.texts("select id from outbox where routing_key = 'workshop.reminded.v1'"))
                 .map(UUID::fromString)
                 .containsExactlyInAnyOrder(ofAnother, within, after);
+    }
+
+    @Test
+    void a_second_handler_keeps_the_clean_up_of_the_first_if_the_publishers_clock_is_ahead() throws Exception {
+        Warren warren = workshop.start(service());
+        var erasures = new Erasures(new Privacy(Optional.of("workshop.apprentice-erased.v1"), Set.of()));
+        var erasure = Map.of(ANN, Instant.now().plusSeconds(30));
+        UUID cleanUp = warren.transact(it -> {
+            erasures.erasePublished(it, erasure, Instant.now());
+            return warren.publishAt(LATER, it, new Reminded(ANN));
+        });
+
+        warren.transact(it -> {
+            erasures.erasePublished(it, erasure, Instant.now());
+            return true;
+        });
+
+        assertThat(workshop.texts("select id from outbox")).contains(cleanUp.toString());
     }
 
     @Test

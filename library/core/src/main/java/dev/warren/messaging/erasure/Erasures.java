@@ -63,7 +63,8 @@ public record Erasures(Privacy privacy) {
         // In one order, so that two transactions cannot deadlock.
         for (var subject : new TreeMap<>(subjects).entrySet()) {
             Instant stated = subject.getValue();
-            Instant publishedAt = stated.isAfter(Instant.EPOCH) && stated.isBefore(now) ? stated : now;
+            // The publisher's clock may be a little ahead, and all handlers of one erasure must get the same time.
+            Instant publishedAt = stated.isAfter(Instant.EPOCH) && stated.isBefore(now.plusSeconds(60)) ? stated : now;
             // A service can publish an erasure and handle it several times. What it published since then must stay.
             if (Sql.update(transaction, REMEMBER, subject.getKey(), publishedAt) > 0) {
                 new ErasedWaitingEvents(this).erase(transaction, subject.getKey(), publishedAt, now);
