@@ -50,8 +50,8 @@ record Access(
             remedy = "Under ./warren up, follow the link to the console under Services on the shop's page, or open the"
                     + " console's page with ?token= and the content of .warren/secrets/console.token";
         } else {
-            remedy = "For development, set warren.console.port=8000 and open http://localhost:8000/, or in plain Java"
-                    + " call listen(8000)";
+            remedy = "For development, set warren.console.enabled=local and open http://localhost:8000/, or in plain"
+                    + " Java call listen(8000)";
         }
         throw new Problem(
                 403,

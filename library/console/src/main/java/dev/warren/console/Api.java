@@ -60,9 +60,7 @@ final class Api {
         if (name.equals("GET spans") && spans != null) {
             Parameters query = Parameters.of(request);
             query.requireOnly(name, List.of("trace", "signature"));
-            return Json.response(
-                    200,
-                    spans.find(query.text("trace"), query.optional("signature").orElse(null)));
+            return Json.response(200, spans.find(query.text("trace")));
         }
         Call.Route route = routes.get(name);
         if (route == null) {

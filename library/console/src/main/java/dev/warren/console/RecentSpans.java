@@ -26,7 +26,6 @@ final class RecentSpans implements SpanSource {
     private static final int KEPT = 5_000;
 
     private final Deque<ReadableSpan> spans = new ArrayDeque<>();
-    private final @Nullable ShopSecret secret;
 
     private record Span(
             String traceId,
@@ -42,11 +41,6 @@ final class RecentSpans implements SpanSource {
     private record Telemetry(TracerProvider getTracerProvider, ContextPropagators getPropagators)
             implements OpenTelemetry {}
 
-    /** @param secretFile if it is given, a request needs the shop's signature */
-    RecentSpans(@Nullable String secretFile) {
-        secret = secretFile == null ? null : new ShopSecret(secretFile);
-    }
-
     @Override
     public void record(WarrenBuilder service, boolean hasOpenTelemetry) {
         if (hasOpenTelemetry) {
@@ -59,11 +53,7 @@ final class RecentSpans implements SpanSource {
     }
 
     @Override
-    public List<?> find(String traceId, @Nullable String signature) {
-        if (secret != null && !secret.hasSigned("spans:" + traceId, signature)) {
-            throw new Problem(
-                    403, "ROLE_MISSING", "In a secured shop, call its GET /traces/ID with an operator's token instead");
-        }
+    public List<?> find(String traceId) {
         List<ReadableSpan> all;
         synchronized (spans) {
             all = List.copyOf(spans);

@@ -16,9 +16,6 @@ import org.jspecify.annotations.Nullable;
 /** Verifies the signatures of a secured shop. A signature opens one answer, whereas a token would open the whole shop. */
 final class ShopSecret {
 
-    /** The property that a secured shop sets for its added services. */
-    static final String FILE = "edge.security.secret-file";
-
     private static final String HMAC = "HmacSHA256";
 
     private final SecretKeySpec key;
@@ -27,7 +24,7 @@ final class ShopSecret {
         try {
             key = new SecretKeySpec(Files.readString(Path.of(file)).strip().getBytes(UTF_8), HMAC);
         } catch (IOException e) {
-            throw new UncheckedIOException(FILE + " must be a readable file but was " + file, e);
+            throw new UncheckedIOException("EDGE_SECURITY_SECRET_FILE must be a readable file but was " + file, e);
         }
     }
 

@@ -3,7 +3,6 @@ package dev.warren.console;
 import dev.warren.WarrenBuilder;
 import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
-import org.jspecify.annotations.Nullable;
 
 /** Keeps the console independent of the OpenTelemetry SDK, which is optional. */
 @ApiStatus.Internal
@@ -17,5 +16,5 @@ public interface SpanSource {
     void record(WarrenBuilder service, boolean hasOpenTelemetry);
 
     /** Returns the spans of a trace in the form of the shop's {@code GET /traces/{id}}. */
-    List<?> find(String traceId, @Nullable String signature);
+    List<?> find(String traceId);
 }

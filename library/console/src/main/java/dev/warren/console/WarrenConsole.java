@@ -10,7 +10,6 @@ import java.security.Principal;
 import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -159,14 +158,14 @@ public final class WarrenConsole {
      * @hidden
      */
     @API(status = INTERNAL)
-    public static SpanSource recentSpans(UnaryOperator<@Nullable String> properties) {
+    public static SpanSource recentSpans() {
         try {
             Class.forName("io.opentelemetry.sdk.trace.SdkTracerProvider");
         } catch (ClassNotFoundException e) {
             throw new IllegalStateException(
                     "warren.console.spans=true needs the dependency io.opentelemetry:opentelemetry-sdk-trace", e);
         }
-        return new RecentSpans(properties.apply(ShopSecret.FILE));
+        return new RecentSpans();
     }
 
     /**

@@ -63,7 +63,7 @@ class ConsoleApiIT {
                 .toString();
         var secret = new ShopSecret(file);
         var variables = Map.of("MICRONAUT_SECURITY_ENABLED", "true", "EDGE_SECURITY_SECRET_FILE", file);
-        try (var secured = WarrenConsole.of(() -> bakery.warren, new RecentSpans(file), variables)
+        try (var secured = WarrenConsole.of(() -> bakery.warren, new RecentSpans(), variables)
                         .roles("READER", "WRITER")
                         .readOnly(false)
                         .listen(0);

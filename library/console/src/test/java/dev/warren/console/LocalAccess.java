@@ -13,7 +13,7 @@ public final class LocalAccess {
     /** A proxy on this machine can send exactly this request. */
     public static void assertALocalRequestNeedsALogin(int port, String api) throws IOException {
         Client local = Client.of(port).changing();
-        assertThat(local.get(api + "/dead-letters").body()).contains("LOGIN_REQUIRED", "warren.console.port=8000");
+        assertThat(local.get(api + "/dead-letters").body()).contains("LOGIN_REQUIRED", "enabled=local");
         assertThat(local.post(api + "/dead-letters/redrive", "{}").status()).isEqualTo(403);
     }
 

@@ -8,6 +8,8 @@ import io.micronaut.context.annotation.Context;
 import io.micronaut.context.annotation.Factory;
 import io.micronaut.context.annotation.Property;
 import io.micronaut.context.annotation.Requires;
+import io.micronaut.context.condition.Condition;
+import io.micronaut.context.condition.ConditionContext;
 import io.micronaut.context.env.Environment;
 import io.micronaut.context.event.ApplicationEventListener;
 import io.micronaut.context.event.StartupEvent;
@@ -15,9 +17,9 @@ import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Configures the console, and serves it on {@code warren.console.port}. */
+/** Configures the console, and serves it on its own port. */
 @Factory
-@Requires(property = "warren.console.enabled", value = "true", defaultValue = "true")
+@Requires(property = "warren.console.enabled", pattern = "true|local")
 @Requires(property = "warren.enabled", notEquals = "false")
 @Requires(classes = WarrenTemplate.class)
 class ConsoleFactory {
@@ -51,15 +53,23 @@ class ConsoleFactory {
 
     @Context
     @Bean(preDestroy = "close")
-    @Requires(property = "warren.console.port")
-    ConsoleServer server(@Property(name = "warren.console.port") int port) throws IOException {
+    @Requires(condition = HasOwnPort.class)
+    ConsoleServer server(@Property(name = "warren.console.port", defaultValue = "8000") int port) throws IOException {
         return console().listen(port);
     }
 
     /** Starts to build the index. */
     @Singleton
-    @Requires(property = "warren.console.port")
+    @Requires(condition = HasOwnPort.class)
     ApplicationEventListener<StartupEvent> startup() {
         return event -> template.warren().operations();
+    }
+
+    public static final class HasOwnPort implements Condition {
+        @Override
+        public boolean matches(ConditionContext context) {
+            return context.containsProperty("warren.console.port")
+                    || context.getProperty("warren.console.enabled", String.class, "").equals("local");
+        }
     }
 }

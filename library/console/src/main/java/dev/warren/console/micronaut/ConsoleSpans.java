@@ -15,13 +15,11 @@ import jakarta.inject.Singleton;
 @Requires(classes = WarrenCustomizer.class)
 final class ConsoleSpans implements WarrenCustomizer {
 
-    final SpanSource source;
+    final SpanSource source = WarrenConsole.recentSpans();
     private final ApplicationContext context;
 
     ConsoleSpans(ApplicationContext context) {
         this.context = context;
-        source = WarrenConsole.recentSpans(
-                name -> context.getProperty(name, String.class).orElse(null));
     }
 
     @Override

@@ -125,8 +125,9 @@ class MicronautConsoleIT {
     }
 
     @Test
-    void a_port_alone_serves_the_console_only_there() throws IOException {
-        try (var application = start(Map.of("micronaut.security.enabled", false, "warren.console.port", 0))) {
+    void a_local_console_is_served_only_on_its_own_port() throws IOException {
+        try (var application = start(Map.of(
+                "warren.console.enabled", "local", "warren.console.port", 0, "micronaut.security.enabled", false))) {
             assertThat(ownPort(application).get("/api/session").body()).contains("\"service\":\"dairy\"");
             assertThat(client(application).get("/warren/").status()).isEqualTo(404);
         }

@@ -5,6 +5,7 @@ import dev.warren.console.SpanSource;
 import dev.warren.console.WarrenConsole;
 import dev.warren.spring.WarrenCustomizer;
 import dev.warren.spring.WarrenTemplate;
+import dev.warren.spring.console.ConsoleProperties.Enabled;
 import io.opentelemetry.api.OpenTelemetry;
 import java.io.IOException;
 import org.springframework.beans.factory.ObjectProvider;
@@ -27,8 +28,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * Serves the console in the application's server if {@code warren.console.enabled} is true. Unless it is false, also
- * serves it on {@code warren.console.port}, and as an endpoint if Actuator exposes that.
+ * Serves the console in the application's server if {@code warren.console.enabled} is true, and only on its own port if
+ * it is local. If it is true or not set, Actuator can expose the console too.
  */
 @AutoConfiguration(afterName = "dev.warren.spring.WarrenAutoConfiguration")
 @ConditionalOnClass(WarrenConsole.class)
@@ -46,7 +47,7 @@ class ConsoleAutoConfiguration {
     ApplicationListener<ApplicationStartedEvent> warrenConsoleStartup(
             ConsoleProperties properties, WarrenTemplate template, ObjectProvider<ConsoleServer> server) {
         return event -> {
-            if (server.stream().findAny().isPresent() || properties.enabled()) {
+            if (server.stream().findAny().isPresent() || properties.enabled() == Enabled.TRUE) {
                 template.warren().operations();
             }
         };
@@ -54,8 +55,8 @@ class ConsoleAutoConfiguration {
 
     @Bean
     @ConditionalOnProperty(name = SPANS, havingValue = "true")
-    SpanSource warrenConsoleSpans(Environment environment) {
-        return WarrenConsole.recentSpans(environment::getProperty);
+    SpanSource warrenConsoleSpans() {
+        return WarrenConsole.recentSpans();
     }
 
     @Bean
@@ -80,8 +81,9 @@ class ConsoleAutoConfiguration {
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata bean) {
             Environment environment = context.getEnvironment();
             boolean hasPort = !environment.getProperty("warren.console.port", "").isEmpty();
-            return environment.getProperty(ENABLED, Boolean.class, hasPort)
-                    && (hasPort || !context.getRegistry().containsBeanDefinition("warrenConsoleServlet"));
+            boolean hasServlet = context.getRegistry().containsBeanDefinition("warrenConsoleServlet");
+            String enabled = environment.getProperty(ENABLED);
+            return "local".equalsIgnoreCase(enabled) || ("true".equalsIgnoreCase(enabled) && (hasPort || !hasServlet));
         }
     }
 

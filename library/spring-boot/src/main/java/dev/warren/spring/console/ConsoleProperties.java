@@ -11,13 +11,19 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /** The properties under {@code warren.console}. An unknown one fails the start, as it may be a misspelled restriction. */
 @ConfigurationProperties(prefix = "warren.console", ignoreUnknownFields = false)
 record ConsoleProperties(
-        boolean enabled,
+        @Nullable Enabled enabled,
         @DefaultValue("/warren") String path,
         @Nullable Integer port,
         @DefaultValue(WarrenConsole.READ_ROLE) String readRole,
         @DefaultValue(WarrenConsole.CHANGE_ROLE) String changeRole,
         boolean readOnly,
         boolean spans) {
+
+    enum Enabled {
+        TRUE,
+        LOCAL,
+        FALSE
+    }
 
     WarrenConsole console(WarrenTemplate template, ObjectProvider<SpanSource> source) {
         return WarrenConsole.of(template::warren, source.getIfAvailable())

@@ -196,13 +196,20 @@ class SpringConsoleIT {
     }
 
     @Test
-    void a_port_alone_gives_the_console_its_own_server_and_an_exposed_endpoint_needs_a_login() throws IOException {
+    void a_port_alone_opens_nothing_and_an_exposed_endpoint_needs_a_login() throws IOException {
         try (var application = start("--warren.console.port=0")) {
+            assertThat(application.getBeansOfType(ConsoleServer.class)).isEmpty();
+            LocalAccess.assertALocalRequestNeedsALogin(port(application), "/actuator/warren");
+        }
+    }
+
+    @Test
+    void a_local_console_is_served_only_on_its_own_port() throws IOException {
+        try (var application = start("--warren.console.enabled=local", "--warren.console.port=0")) {
             int port = application.getBean(ConsoleServer.class).uri().getPort();
 
             assertThat(Client.of(port).get("/api/session").body()).contains("\"service\":\"mill\"");
             assertThat(Client.of(port(application)).get("/warren/").status()).isEqualTo(404);
-            LocalAccess.assertALocalRequestNeedsALogin(port(application), "/actuator/warren");
         }
     }
 

@@ -59,7 +59,7 @@ final class Loyalty implements AutoCloseable {
                 .publishes(PointsEarned.class)
                 .on(OrderConfirmed.class, this::award)
                 .retries(OrderConfirmed.class, Retries.times(1, Duration.ofHours(1)));
-        SpanSource spans = WarrenConsole.recentSpans(name -> secretFile == null ? null : secretFile.toString());
+        SpanSource spans = WarrenConsole.recentSpans();
         spans.record(service, false);
         warren = service.start();
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
