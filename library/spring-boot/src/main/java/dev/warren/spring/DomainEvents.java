@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.core.Ordered;
 import org.springframework.util.function.SingletonSupplier;
@@ -42,10 +42,10 @@ final class DomainEvents implements ApplicationListener<ApplicationEvent>, Order
     private volatile @Nullable Backend backend;
 
     /** @param mode null if the user has not chosen */
-    DomainEvents(ConfigurableListableBeanFactory beans, @Nullable Mode mode, EarlyCalls earlyCalls) {
+    DomainEvents(ConfigurableApplicationContext context, @Nullable Mode mode, EarlyCalls earlyCalls) {
         this.mode = mode;
         this.earlyCalls = earlyCalls;
-        listeners = SingletonSupplier.of(() -> new SpringListeners(beans));
+        listeners = SingletonSupplier.of(() -> new SpringListeners(context));
     }
 
     void publishTo(Backend backend) {

@@ -2,6 +2,7 @@ package dev.warren.spring;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
@@ -19,8 +20,8 @@ class DomainEventsConfiguration {
 
     @Bean(BEAN)
     DomainEvents warrenDomainEvents(
-            ConfigurableListableBeanFactory beans, Environment environment, EarlyCalls earlyCalls) {
+            ConfigurableApplicationContext context, Environment environment, EarlyCalls earlyCalls) {
         var mode = Binder.get(environment).bind("warren.domain-events", DomainEvents.Mode.class);
-        return new DomainEvents(beans, mode.orElse(null), earlyCalls);
+        return new DomainEvents(context, mode.orElse(null), earlyCalls);
     }
 }

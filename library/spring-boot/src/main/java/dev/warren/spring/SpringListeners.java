@@ -9,9 +9,12 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.event.ApplicationListenerMethodAdapter;
 import org.springframework.context.event.EventListener;
+import org.springframework.context.event.GenericApplicationListenerAdapter;
+import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -20,7 +23,7 @@ import org.springframework.util.ReflectionUtils.MethodFilter;
 /** The application's listeners of Spring events. It reads the bean definitions, so it includes lazy beans. Immutable. */
 final class SpringListeners {
 
-    private record Found(String bean, Predicate<ResolvableType> supports) {
+    private record Found(String name, Predicate<ResolvableType> supports) {
         boolean takes(Class<?> event) {
             return supports.test(
                     ApplicationEvent.class.isAssignableFrom(event)
@@ -36,7 +39,8 @@ final class SpringListeners {
     private final List<Found> listeners = new ArrayList<>();
 
     /** Leaves out the listeners for all events that frameworks register, because every application has some. */
-    SpringListeners(ConfigurableListableBeanFactory beans) {
+    SpringListeners(ConfigurableApplicationContext context) {
+        ConfigurableListableBeanFactory beans = context.getBeanFactory();
         List<String> packages = AutoConfigurationPackages.has(beans) ? AutoConfigurationPackages.get(beans) : List.of();
         MethodFilter isListener = method -> AnnotatedElementUtils.hasAnnotation(method, EventListener.class);
         for (String bean : beans.getBeanNamesForType(Object.class, true, false)) {
@@ -44,10 +48,11 @@ final class SpringListeners {
             if (type == null || type == DomainEvents.class) {
                 continue;
             }
+            String name = "the bean '%s'".formatted(bean);
             if (!type.getName().startsWith("org.springframework.")) {
                 for (Method method : MethodIntrospector.selectMethods(type, isListener)) {
                     var adapter = new ApplicationListenerMethodAdapter(bean, type, method);
-                    listeners.add(new Found(bean, adapter::supportsEventType));
+                    listeners.add(new Found(name, adapter::supportsEventType));
                 }
             }
             if (ApplicationListener.class.isAssignableFrom(type)) {
@@ -56,12 +61,24 @@ final class SpringListeners {
                 var event = ofClass.toClass().isAssignableFrom(ApplicationEvent.class) && beans.containsBeanDefinition(bean)
                         ? eventOf(beans.getMergedBeanDefinition(bean).getResolvableType())
                         : ofClass;
-                var listener = new Found(bean, it -> event.resolve() == null || event.isAssignableFrom(it));
+                var listener = new Found(name, it -> event.resolve() == null || event.isAssignableFrom(it));
                 if (!listener.takesAll()
                         || packages.stream().anyMatch(it -> type.getName().startsWith(it + "."))) {
                     listeners.add(listener);
                 }
             }
+        }
+        if (context instanceof AbstractApplicationContext it) {
+            it.getApplicationListeners().forEach(this::addRegistered);
+        }
+    }
+
+    /** Covers {@code addApplicationListener}. Listener methods are registered there too, but are known from their beans. */
+    private void addRegistered(ApplicationListener<?> listener) {
+        var adapter = new GenericApplicationListenerAdapter(listener);
+        var found = new Found(listener.getClass().getName(), adapter::supportsEventType);
+        if (!(listener instanceof ApplicationListenerMethodAdapter) && !found.takesAll()) {
+            listeners.add(found);
         }
     }
 
@@ -79,7 +96,7 @@ final class SpringListeners {
         List<String> found = events.stream()
                 .flatMap(event -> listeners.stream()
                         .filter(it -> it.takes(event) && (isSpringEvent || !it.takesAll()))
-                        .map(it -> "%s in the bean '%s'".formatted(event.getName(), it.bean())))
+                        .map(it -> event.getName() + " in " + it.name()))
                 .distinct()
                 .toList();
         if (!found.isEmpty()) {

@@ -102,6 +102,19 @@ class DomainEventsTest {
                         .hasStackTraceContaining("InvoiceSent in the bean"));
     }
 
+    static class AddedListener implements ApplicationListener<PayloadApplicationEvent<InvoiceSent>> {
+        @Override
+        public void onApplicationEvent(PayloadApplicationEvent<InvoiceSent> event) {}
+    }
+
+    @Test
+    void a_spring_listener_that_is_no_bean_stops_the_start_too() {
+        onH2().withInitializer(it -> it.addApplicationListener(new AddedListener()))
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasStackTraceContaining("InvoiceSent in " + AddedListener.class.getName()));
+    }
+
     static class Audit {
         @EventListener
         void on(Object any) {}
