@@ -9,6 +9,7 @@ import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.handlers.HandlerDefinition;
 import dev.warren.messaging.handlers.HandlerDefinition.Execution;
 import dev.warren.messaging.handlers.Invocation;
+import dev.warren.messaging.handlers.Listener;
 import dev.warren.messaging.limit.Limits;
 import dev.warren.messaging.topology.BrokerNames;
 import java.time.Duration;
@@ -78,9 +79,9 @@ public final class HandlerBuilder<E> {
     private List<String> queues = List.of();
     Limits limits = Limits.NONE;
 
-    /** The {@code bean.method} of a listener without existing queues. */
+    /** Null for a plain handler, and for a listener with its own existing queues. */
     @Nullable
-    String listener;
+    Listener listener;
 
     boolean hasImplicitName;
 

@@ -5,10 +5,11 @@ import dev.warren.messaging.Routes;
 import dev.warren.messaging.instances.Declared;
 import dev.warren.messaging.instances.Declared.Kind;
 import dev.warren.messaging.instances.InstanceDeclarations;
-import dev.warren.messaging.instances.Peers;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -17,39 +18,50 @@ import java.util.stream.Stream;
 /**
  * Refuses an instance whose handlers would repeat or miss events, because other instances declare them differently. An
  * instance that only adds or only lacks handlers is never refused, because the instances of a service may differ.
- *
- * @param others all that the other instances declare, including what this one declares too
  */
-record HandlerChanges(Description service, Participant participant, Set<Declared> own, Peers others) {
+record HandlerChanges(Description service, Participant participant) {
 
     private static final String STOP_FIRST =
             "stop the other instances first; one that was killed counts as running for 30 seconds";
 
-    static List<String> problems(Description service, InstanceDeclarations instances, Connection transaction)
-            throws SQLException {
-        Set<Declared> own = instances.read(transaction).own();
-        return new HandlerChanges(service, service.participant(), own, instances.readAll(transaction)).problems();
+    HandlerChanges(Description service) {
+        this(service, service.participant());
     }
 
-    private List<String> problems() {
+    /** Compares with each running instance separately, so that an instance that has started can also restart. */
+    List<String> beforeStart(InstanceDeclarations instances, Connection transaction) throws SQLException {
+        var problems = new LinkedHashSet<>(sinceLastRelease(instances, transaction));
+        if (problems.isEmpty()) {
+            Set<Declared> own = instances.read(transaction).own();
+            for (Set<Declared> other : instances.readRunning(transaction)) {
+                for (String type : participant.consumes()) {
+                    rename(type, own, other).or(() -> sharedInbox(type, other)).ifPresent(problems::add);
+                }
+            }
+        }
+        return List.copyOf(problems);
+    }
+
+    /** Returns the problems that remain if the other instances are stopped first. */
+    List<String> sinceLastRelease(InstanceDeclarations instances, Connection transaction) throws SQLException {
+        Set<Declared> recorded = instances.readAll(transaction);
         return service.consumed.stream()
-                .flatMap(event -> {
-                    String type = service.definition(event).name();
-                    return implicitRename(event, type).or(() -> rename(type)).or(() -> sharedInbox(type)).stream();
-                })
+                .flatMap(event -> implicitRename(event, recorded).stream())
                 .toList();
     }
 
     /** The handler of a listener without a name depends on its bean, its method and the event's other listeners. */
-    private Optional<String> implicitRename(Class<?> event, String type) {
-        var unnamed = service.handlers.stream()
-                .filter(it -> it.hasImplicitName && it.event().equals(service.upcast(event)))
+    private Optional<String> implicitRename(Class<?> event, Set<Declared> recorded) {
+        String type = service.definition(event).name();
+        var own = service.handlers.stream()
+                .filter(it -> it.event().equals(service.upcast(event)))
                 .toList();
-        var known = handlers(others.lacking(), type);
+        var unnamed = own.stream().filter(it -> it.hasImplicitName).toList();
+        var known = handlers(recorded, type);
         var earlier = known.stream()
                 .filter(it -> it.isEmpty() || it.endsWith(ListenerHandlers.suffix(event)))
                 .toList();
-        if (handlers(own, type).containsAll(earlier)
+        if (own.stream().map(HandlerBuilder::storedName).toList().containsAll(earlier)
                 || unnamed.stream().allMatch(it -> known.contains(it.storedName()))) {
             return Optional.empty();
         }
@@ -61,23 +73,23 @@ record HandlerChanges(Description service, Participant participant, Set<Declared
                                 " or ", "Add ", " to each listener that ran before, and another name to a new one"));
         return Optional.of(("The listeners %s of %s have no name, and would get other queues and inbox rows than in the"
                         + " last release, so events could be repeated or left behind. %s")
-                .formatted(unnamed.stream().map(it -> it.listener).toList(), type, remedy));
+                .formatted(unnamed.stream().map(it -> Objects.requireNonNull(it.listener).name()).toList(), type, remedy));
     }
 
     /** Two named handlers can be those of two workers, unless one listener method has both names. */
-    private Optional<String> rename(String type) {
-        var added = without(handlers(own, type), handlers(others.running(), type));
-        var lacked = without(handlers(others.running(), type), handlers(own, type));
+    private Optional<String> rename(String type, Set<Declared> own, Set<Declared> other) {
+        var added = without(handlers(own, type), handlers(other, type));
+        var lacked = without(handlers(other, type), handlers(own, type));
         if (!added.isEmpty() && !lacked.isEmpty() && (added.contains("") || lacked.contains(""))) {
             return Optional.of(("This instance handles %s with %s, and a running one with %s instead. If that is one"
                             + " handler, it would handle each event twice: keep its name, or %s. If the instances"
                             + " differ on purpose, give each handler a name")
                     .formatted(type, describe(added.getFirst()), describe(lacked.getFirst()), STOP_FIRST));
         }
-        return of(others.running(), Kind.LISTENER, type)
-                .filter(other -> !own.contains(other)
+        return of(other, Kind.LISTENER, type)
+                .filter(theirs -> !own.contains(theirs)
                         && of(own, Kind.LISTENER, type)
-                                .anyMatch(it -> it.name().equals(other.name()) && !others.isRunning(it)))
+                                .anyMatch(it -> it.name().equals(theirs.name()) && !other.contains(it)))
                 .findFirst()
                 .map(it -> ("The listener %s is %s in a running instance. Under another name, it would handle each %s"
                                 + " twice. Keep its name, or %s")
@@ -85,15 +97,15 @@ record HandlerChanges(Description service, Participant participant, Set<Declared
     }
 
     /** A message that reaches both queues may be meant once for the service, or once for each instance. */
-    private Optional<String> sharedInbox(String type) {
+    private Optional<String> sharedInbox(String type, Set<Declared> other) {
         Routes routes = participant.routes();
         var here = routes.sources().stream()
                 .filter(it -> it.type().equals(type) && it.binding() == null && !(it.id() instanceof Routes.Id.None))
                 .map(Routes.Source::queue)
                 .filter(it -> !routes.reserved().containsKey(it))
                 .toList();
-        var there = of(others.running(), Kind.SOURCE, type)
-                .filter(it -> handlers(others.running(), type).contains(it.name()))
+        var there = of(other, Kind.SOURCE, type)
+                .filter(it -> handlers(other, type).contains(it.name()))
                 .map(Declared::queue)
                 .filter(it -> !it.startsWith(service.name + ".source."))
                 .toList();

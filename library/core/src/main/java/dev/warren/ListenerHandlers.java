@@ -57,7 +57,7 @@ record ListenerHandlers(WarrenBuilder builder, Description service) {
                 .flatMap(handler -> Stream.ofNullable(handler.listener)
                         .map(it -> new Declared(
                                 Declared.Kind.LISTENER,
-                                it,
+                                it.name(),
                                 service.definition(handler.event()).name(),
                                 handler.storedName())))
                 .toList();
@@ -106,7 +106,7 @@ record ListenerHandlers(WarrenBuilder builder, Description service) {
                     (event, message) -> listener.transaction().runWithout(() -> listener.call(event, () -> message)));
         }
         if (options.queues().declared().isEmpty()) {
-            handler.listener = listener.name();
+            handler.listener = listener;
         } else {
             listener.signature().requireNoReply();
             handler.queues(options.queues().names().toArray(String[]::new));

@@ -3,6 +3,7 @@ package dev.warren;
 import dev.warren.messaging.Routes;
 import dev.warren.messaging.encoding.FrameworkHeaders;
 import dev.warren.messaging.handlers.HandlerDefinition;
+import dev.warren.messaging.handlers.Listener;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Collects the existing exchanges and queues that a service uses, and checks that they can work together. */
 final class Routing {
@@ -39,6 +41,7 @@ final class Routing {
         all.replaceAll(it -> withoutOtherTypes(it, events));
         var routes = new Routes(publications(events, service.published), all, reserved.byName(temporaryQueues));
         requireClearReceivers(service, routes);
+        service.handlers.forEach(it -> requireNoReply(it.listener, events.definition(it.event()), routes));
         for (EventDefinition event : events.definitions()) {
             var destination = destinations.get(event.type());
             if (destination != null || routes.hasSource(event.name())) {
@@ -70,6 +73,16 @@ final class Routing {
                             destination == null && event.journal()));
         }
         return publications;
+    }
+
+    private static void requireNoReply(@Nullable Listener listener, EventDefinition event, Routes routes) {
+        if (listener != null && routes.sharedQueues(event.name()).findAny().isPresent()) {
+            try {
+                listener.signature().requireNoReply();
+            } catch (IllegalArgumentException e) {
+                throw Listener.invalid(listener.name(), e);
+            }
+        }
     }
 
     /** Several handlers with several queues are usually listeners that had one queue each. */

@@ -7,6 +7,7 @@ import dev.warren.messaging.broker.Connections;
 import dev.warren.messaging.check.Deployment;
 import dev.warren.messaging.check.DeploymentCheck;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.instances.InstanceDeclarations;
 import dev.warren.messaging.recovery.QueueInspection;
 import dev.warren.messaging.recovery.QueueReport;
 import dev.warren.messaging.retention.RetentionSettings;
@@ -48,7 +49,16 @@ record ServiceInspector(Description service, EngineOptions options) {
             service.check().requireHandlers();
         }
         service.check().requireReadableEvents();
-        return DeploymentCheck.run(deployment(), storedSagas()::problems, startupTimeout);
+        return DeploymentCheck.run(deployment(), storedSagas()::problems, this::renamedListeners, startupTimeout);
+    }
+
+    private List<String> renamedListeners(java.sql.Connection transaction) throws SQLException {
+        String exists = "select from pg_class where oid = to_regclass(/*warren.*/'warren_instances')";
+        if (Sql.select(transaction, exists, row -> true).isEmpty()) {
+            return List.of();
+        }
+        var instances = new InstanceDeclarations(service.participant(), options.tables());
+        return new HandlerChanges(service).sinceLastRelease(instances, transaction);
     }
 
     List<QueueReport> inspectQueues() throws IOException, InterruptedException {

@@ -108,7 +108,7 @@ final class ServiceStarter {
                 service.sagas.consumedByHandler().keySet(),
                 it -> {
                     List<String> problems = firstCheck.in(it);
-                    problems = problems.isEmpty() ? HandlerChanges.problems(service, instances, it) : problems;
+                    problems = problems.isEmpty() ? new HandlerChanges(service).beforeStart(instances, it) : problems;
                     return problems.isEmpty() ? sagas.release.beforeStart(it, instances.read(it)) : problems;
                 },
                 service.newestTypes());

@@ -30,8 +30,10 @@ class HandlerChangesIT {
 
     @Test
     void a_second_listener_needs_a_name_so_that_the_first_keeps_its_handler() throws Exception {
+        assertThat(listeners("ledger.book").check()).allMatch(it -> !it.contains("listeners"));
         workshop.start(listeners("ledger.book")).close();
 
+        assertThat(listeners("ledger.book", "mail.send").check()).anyMatch(it -> it.startsWith("RENAMED_LISTENER"));
         assertRefused(listeners("ledger.book", "mail.send"), "[ledger.book, mail.send]", "add @WarrenListener(name");
         workshop.start(listeners("ledger.book", "mail.send=mail"));
     }
@@ -74,11 +76,22 @@ class HandlerChangesIT {
             broker.channel().queueDeclare("a", true, false, false, null);
             broker.channel().queueDeclare("b", true, false, false, null);
         }
-        workshop.start(from("a"));
+        Warren old = workshop.start(from("a"));
 
         assertRefused(from("b"), "@WarrenListener(queues = \"b\")");
         workshop.start(from("a").consumes(Job.class, it -> it.queue("b")));
+        // The instance on a could not restart beside it, once the one with both queues has stopped.
+        assertRefused(from("b"), "@WarrenListener(queues = \"b\")");
+        old.close();
         workshop.start(from("b"));
+    }
+
+    @Test
+    void a_listener_of_an_existing_queue_returns_no_result() {
+        var service = workshop.service();
+        service.listeners(List.of(listener("prices.quote", "", String.class)));
+
+        assertRefused(service.consumes(Job.class, it -> it.queue("a")), "prices.quote", "not be sent as a reply");
     }
 
     private WarrenBuilder from(String queue) {
@@ -94,16 +107,16 @@ class HandlerChangesIT {
         var service = workshop.service();
         service.listeners(Stream.of(methods)
                 .map(it -> (it + "=").split("=", -1))
-                .map(it -> listener(it[0], it[1]))
+                .map(it -> listener(it[0], it[1], void.class))
                 .toList());
         return service;
     }
 
-    private static Listener listener(String method, String name) {
+    private static Listener listener(String method, String name, Class<?> result) {
         var signature = new Signature(
                 List.of(Signature.Parameter.of(Job.class)),
-                void.class,
-                new Completion(type -> false, result -> (Flow.Publisher<?>) result),
+                result,
+                new Completion(type -> false, it -> (Flow.Publisher<?>) it),
                 Event.class);
         var attributes = new ListenerAttributes(
                 name,

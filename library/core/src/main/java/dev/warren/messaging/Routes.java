@@ -101,6 +101,13 @@ public record Routes(Map<String, Publication> publications, List<Source> sources
         return sources.stream().anyMatch(it -> it.type().equals(type));
     }
 
+    /** Returns the existing queues whose messages of a type go to all handlers without their own queues. */
+    public Stream<String> sharedQueues(String type) {
+        return sources.stream()
+                .filter(it -> it.type().equals(type) && it.binding() == null && !reserved.containsKey(it.queue()))
+                .map(Source::queue);
+    }
+
     /** Returns whether the type's handlers, except those with reserved queues, get it from a source. */
     public boolean replacesExchange(String type) {
         return sources.stream().anyMatch(it -> it.type().equals(type) && !reserved.containsKey(it.queue()));

@@ -31,12 +31,7 @@ final class MovedListenerChecks {
         if (listener.hasQueues()) {
             return listener.queues().stream();
         }
-        return routes.sources().stream()
-                .filter(it -> it.binding() == null && !routes.reserved().containsKey(it.queue()))
-                .filter(it -> listener.signature().events().stream()
-                        .map(ListenerMethod::nameOf)
-                        .anyMatch(it.type()::equals))
-                .map(Routes.Source::queue);
+        return listener.signature().events().stream().map(ListenerMethod::nameOf).flatMap(routes::sharedQueues);
     }
 
     /**
@@ -46,7 +41,6 @@ final class MovedListenerChecks {
     void check(List<String> ordered) {
         for (ListenerMethod listener : moved) {
             try {
-                listener.signature().requireNoReply();
                 requireAutoStartup();
                 requireChosenOrder(listener, ordered);
             } catch (IllegalArgumentException e) {

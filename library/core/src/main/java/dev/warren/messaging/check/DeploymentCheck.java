@@ -23,18 +23,21 @@ public final class DeploymentCheck {
 
     /**
      * @param sagas returns the problems of the stored sagas
+     * @param listeners returns the listeners that would be renamed
      * @param timeout for each part
      */
-    public static List<String> run(Deployment deployment, Sql.Work<List<String>> sagas, Duration timeout)
+    public static List<String> run(
+            Deployment deployment, Sql.Work<List<String>> sagas, Sql.Work<List<String>> listeners, Duration timeout)
             throws InterruptedException {
         var check = new DeploymentCheck(deployment, timeout);
-        check.broker(check.database(sagas));
+        check.broker(check.database(sagas, listeners));
         check.managementApi();
         return check.findings.lines();
     }
 
     /** Returns whether there is a connection. */
-    private boolean database(Sql.Work<List<String>> sagas) throws InterruptedException {
+    private boolean database(Sql.Work<List<String>> sagas, Sql.Work<List<String>> listeners)
+            throws InterruptedException {
         var database = new DatabaseCheck(deployment);
         if (!findings.run("the connection to the database", timeout, database::connection)) {
             findings.notChecked(
@@ -48,6 +51,8 @@ public final class DeploymentCheck {
                 "the stored sagas",
                 timeout,
                 it -> RolledBack.run(deployment.database(), sagas).forEach(problem -> it.add("STORED_SAGAS", problem)));
+        findings.run("the listeners' names", timeout, it -> RolledBack.run(deployment.database(), listeners)
+                .forEach(problem -> it.add("RENAMED_LISTENER", problem)));
         for (StoredEvents events : StoredEvents.all(deployment)) {
             findings.run("the " + events.name(), timeout, it -> events.check(deployment, samplingTime(), it));
         }

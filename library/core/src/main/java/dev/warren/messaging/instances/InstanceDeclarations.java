@@ -96,9 +96,14 @@ public final class InstanceDeclarations {
         return rows.read(transaction, Set.copyOf(own), last == null ? now(transaction) : last, Instant.EPOCH);
     }
 
-    /** Like {@link #read}, as if this instance declared nothing, so that it lacks all that the others declare. */
-    public Peers readAll(Connection transaction) throws SQLException {
-        return rows.read(transaction, Set.of(), now(transaction), Instant.EPOCH);
+    /** Returns what the other instances declare or have declared, unless it counts as removed. */
+    public Set<Declared> readAll(Connection transaction) throws SQLException {
+        return rows.read(transaction, Set.of(), now(transaction), Instant.EPOCH).lacking();
+    }
+
+    /** Returns what each other running instance declares. */
+    public List<Set<Declared>> readRunning(Connection transaction) throws SQLException {
+        return rows.readRunning(transaction, now(transaction));
     }
 
     /** Never blocks. */

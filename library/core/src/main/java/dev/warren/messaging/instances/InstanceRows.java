@@ -87,6 +87,13 @@ record InstanceRows(Participant service, UUID instance) {
         return new Peers(own, Set.copyOf(running), Set.copyOf(lacking), removed);
     }
 
+    List<Set<Declared>> readRunning(Connection transaction, Instant present) throws SQLException {
+        return Sql.select(transaction, SELECT, row -> recorded(row, present), service.name()).stream()
+                .filter(it -> it.isRunning() && !it.isOwn())
+                .map(it -> Set.copyOf(it.declared()))
+                .toList();
+    }
+
     private Instance recorded(Row row, Instant present) throws SQLException {
         return new Instance(
                 row.id("id").equals(instance),
