@@ -65,6 +65,9 @@ record HandlerChanges(Description service, Participant participant) {
                 || unnamed.stream().allMatch(it -> known.contains(it.storedName()))) {
             return Optional.empty();
         }
+        var names = unnamed.stream()
+                .map(it -> Objects.requireNonNull(it.listener).name())
+                .toList();
         String remedy = earlier.contains("")
                 ? "Leave the listener that ran before as it is, and add @WarrenListener(name = \"…\") to the others"
                 : earlier.stream()
@@ -73,7 +76,7 @@ record HandlerChanges(Description service, Participant participant) {
                                 " or ", "Add ", " to each listener that ran before, and another name to a new one"));
         return Optional.of(("The listeners %s of %s have no name, and would get other queues and inbox rows than in the"
                         + " last release, so events could be repeated or left behind. %s")
-                .formatted(unnamed.stream().map(it -> Objects.requireNonNull(it.listener).name()).toList(), type, remedy));
+                .formatted(names, type, remedy));
     }
 
     /** Two named handlers can be those of two workers, unless one listener method has both names. */

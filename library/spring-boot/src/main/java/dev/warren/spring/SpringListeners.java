@@ -73,7 +73,7 @@ final class SpringListeners {
         }
     }
 
-    /** Covers {@code addApplicationListener}. Listener methods are registered there too, but are known from their beans. */
+    /** Covers {@code addApplicationListener}. Listener methods are known from their beans. */
     private void addRegistered(ApplicationListener<?> listener) {
         var adapter = new GenericApplicationListenerAdapter(listener);
         var found = new Found(listener.getClass().getName(), adapter::supportsEventType);
