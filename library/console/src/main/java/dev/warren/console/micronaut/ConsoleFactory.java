@@ -67,6 +67,7 @@ class ConsoleFactory {
 
     public static final class HasOwnPort implements Condition {
         @Override
+        @SuppressWarnings("rawtypes") // as Condition declares it
         public boolean matches(ConditionContext context) {
             return context.containsProperty("warren.console.port")
                     || context.getProperty("warren.console.enabled", String.class, "").equals("local");
