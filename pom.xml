@@ -624,7 +624,7 @@
                                         <goal>testCompile</goal>
                                     </goals>
                                     <configuration>
-                                        <compileSourceRoots>${project.build.sourceDirectory},${project.basedir}/src/main/deprecated</compileSourceRoots>
+                                        <compileSourceRoots>${project.build.sourceDirectory}</compileSourceRoots>
                                         <outputDirectory>${project.build.directory}/checked-classes</outputDirectory>
                                         <proc>none</proc>
                                         <annotationProcessorPaths combine.self="override">
@@ -847,7 +847,6 @@
                     <plugin>
                         <artifactId>maven-javadoc-plugin</artifactId>
                         <configuration>
-                            <additionalOptions>-sourcepath '${project.build.sourceDirectory}${path.separator}${project.basedir}/src/main/deprecated'</additionalOptions>
                             <show>${api.visibility}</show>
                         </configuration>
                         <executions>
@@ -903,7 +902,7 @@
                                             <regexpmapper from="^.*/src/main/java/(.*)$" to="\1" handledirsep="true" />
                                         </pathconvert>
                                         <pathconvert property="api.sourcepath" dirsep="/">
-                                            <dirset dir="${project.basedir}" includes="events-schema/src/main/java,library/**/src/main/java,library/**/src/main/deprecated" />
+                                            <dirset dir="${project.basedir}" includes="events-schema/src/main/java,library/**/src/main/java" />
                                         </pathconvert>
                                     </target>
                                 </configuration>
@@ -915,7 +914,6 @@
                         <inherited>false</inherited>
                         <configuration>
                             <outputDirectory>${project.basedir}/tools/site/target</outputDirectory>
-                            <additionalOptions>-sourcepath '${api.sourcepath}'</additionalOptions>
                             <doctitle>Warren ${project.version}: the stable API</doctitle>
                             <windowtitle>Warren API</windowtitle>
                             <header><![CDATA[<a style="color: inherit" href="{@docRoot}/../index.html">Warren manual</a>]]></header>

@@ -166,57 +166,7 @@
         </dependency>
     </dependencies>
 
-    <build>
-        <plugins>
-            <plugin>
-                <groupId>org.codehaus.mojo</groupId>
-                <artifactId>build-helper-maven-plugin</artifactId>
-                <executions>
-                    <execution>
-                        <!-- Released types that Warren no longer uses. IDEs would not find them in the compiler's configuration. -->
-                        <id>deprecated-sources</id>
-                        <phase>generate-sources</phase>
-                        <goals>
-                            <goal>add-source</goal>
-                        </goals>
-                        <configuration>
-                            <sources>
-                                <source>src/main/deprecated</source>
-                            </sources>
-                        </configuration>
-                    </execution>
-                </executions>
-            </plugin>
-        </plugins>
-    </build>
-
     <profiles>
-        <profile>
-            <!-- The formatter checks both source folders. -->
-            <id>format</id>
-            <activation>
-                <jdk>[21,)</jdk>
-                <property>
-                    <name>!library</name>
-                </property>
-            </activation>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>com.diffplug.spotless</groupId>
-                        <artifactId>spotless-maven-plugin</artifactId>
-                        <configuration>
-                            <java>
-                                <includes>
-                                    <include>src/*/java/**/*.java</include>
-                                    <include>src/main/deprecated/**/*.java</include>
-                                </includes>
-                            </java>
-                        </configuration>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
         <profile>
             <!-- The full test run repeats the tests of frames and TLS with the oldest supported client, which is Spring Boot 3.4's. -->
             <id>examples</id>

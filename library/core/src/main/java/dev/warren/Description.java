@@ -15,6 +15,7 @@ import dev.warren.messaging.encoding.Jackson2Codec;
 import dev.warren.messaging.erasure.Erasures;
 import dev.warren.messaging.handlers.HandlerDefinition;
 import dev.warren.messaging.handlers.Invocation;
+import dev.warren.messaging.limit.Limits;
 import dev.warren.messaging.recurring.Repeat;
 import dev.warren.messaging.requests.Answer;
 import dev.warren.messaging.requests.Formats;
@@ -274,7 +275,10 @@ final class Description {
                                 new HandlerDefinition.Execution(true, 0, 1, Duration.ZERO),
                                 Retries.DEFAULT,
                                 null,
-                                Description::decidedInBatches)));
+                                Description::decidedInBatches,
+                                null,
+                                Limits.NONE,
+                                List.of())));
         var definitions = Stream.concat(ofApplication, ofSagas).toList();
         var byName = new HashMap<String, HandlerDefinition>();
         for (var handler : definitions) {

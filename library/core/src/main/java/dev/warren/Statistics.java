@@ -31,10 +31,6 @@ public final class Statistics {
      * @param held taken from the queue by this instance, and not finished
      */
     public record Queue(String name, @Nullable Long messages, long held) {
-
-        public Queue(String name, @Nullable Long messages) {
-            this(name, messages, 0);
-        }
     }
 
     /**

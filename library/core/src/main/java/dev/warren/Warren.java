@@ -458,12 +458,6 @@ public final class Warren implements AutoCloseable {
         return status.health().get();
     }
 
-    /** @deprecated Use {@link #health}. */
-    @Deprecated
-    public Map<String, Object> condition() {
-        return health();
-    }
-
     /**
      * Returns whether this instance should receive traffic; use it for a readiness probe. It is not ready while the
      * database is unavailable, or while it is connected to the broker but cannot consume from its queue. It stays ready

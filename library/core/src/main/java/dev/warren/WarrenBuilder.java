@@ -404,12 +404,6 @@ public final class WarrenBuilder extends FrameworkHooks {
         return this;
     }
 
-    /** @deprecated Use {@link #recurring}. */
-    @Deprecated
-    public WarrenBuilder repeats(UnaryOperator<Instant> next, Function<Instant, ?> event) {
-        return recurring(next, event);
-    }
-
     /**
      * Like {@link #recurring(UnaryOperator, Function)}, with a name by which later releases recognize the schedule. An
      * unnamed schedule is recognized by its event type, so use names if several schedules publish the same type.
@@ -420,12 +414,6 @@ public final class WarrenBuilder extends FrameworkHooks {
     public WarrenBuilder recurring(String name, UnaryOperator<Instant> next, Function<Instant, ?> event) {
         service.repeats.add(Repeat.named(name, next, event, service.repeats));
         return this;
-    }
-
-    /** @deprecated Use {@link #recurring}. */
-    @Deprecated
-    public WarrenBuilder repeats(String name, UnaryOperator<Instant> next, Function<Instant, ?> event) {
-        return recurring(name, next, event);
     }
 
     /**
@@ -476,12 +464,6 @@ public final class WarrenBuilder extends FrameworkHooks {
         return this;
     }
 
-    /** @deprecated Use {@link #meterRegistry}. */
-    @Deprecated
-    public WarrenBuilder meters(MeterRegistry meters) {
-        return meterRegistry(meters);
-    }
-
     /**
      * Sets one of the {@code messaging.*} settings. The range of the value is checked by {@link #start()}.
      *
@@ -502,12 +484,6 @@ public final class WarrenBuilder extends FrameworkHooks {
     public WarrenBuilder startupTimeout(Duration startupTimeout) {
         this.startupTimeout = startupTimeout;
         return this;
-    }
-
-    /** @deprecated Use {@link #startupTimeout}. */
-    @Deprecated
-    public WarrenBuilder patience(Duration startupTimeout) {
-        return startupTimeout(startupTimeout);
     }
 
     /**

@@ -25,7 +25,6 @@ import dev.warren.messaging.deadletters.RefusedException;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.outbox.Outbox;
 import dev.warren.messaging.outbox.WireProperties;
-import dev.warren.messaging.retry.FailedMessages;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -190,13 +189,20 @@ class BrokerLimitsIT {
     }
 
     @Test
-    @SuppressWarnings("deprecation") // writes the dead letter as older releases do
     void an_event_that_an_older_release_has_cut_is_redriven_only_with_a_new_body_and_to_its_exchange()
             throws Exception {
         Warren warren = shop.start(service());
         var participant = new Participant("workshop", "workshop", Set.of());
-        insert(FailedMessages.unpublishable(participant, message(new byte[LIMIT + 1]), "too large", Instant.now())
-                .orElseThrow());
+        Message first = message(new byte[MessageSize.FIRST_PART]);
+        Map<String, Object> headers = Map.ofEntries(
+                Map.entry("warren-unpublishable", true),
+                Map.entry("warren-exchange", first.exchange()),
+                Map.entry("warren-routing-key", first.routingKey()),
+                Map.entry("warren-handler", "workshop"),
+                Map.entry("warren-reason", "the message cannot be published to the broker: too large"),
+                Map.entry(MessageSize.WHOLE_BODY, LIMIT + 1L));
+        var properties = first.properties().builder().headers(headers).build();
+        insert(new Message(first.id(), participant.ownExchange(), participant.deadQueue(), properties, first.body()));
         DeadLetter cut = shop.awaitDeadLetters(1).getFirst();
         var letters = warren.deadLetters();
 

@@ -7,6 +7,8 @@ import dev.warren.messaging.database.Sql;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -24,8 +26,8 @@ final class ReleasedShop {
 
     private ReleasedShop() {}
 
-    static WarrenBuilder shop(DataSource database, String broker) {
-        return Warren.service("shop")
+    static WarrenBuilder shop(DataSource database, String broker) throws ReflectiveOperationException {
+        var builder = Warren.service("shop")
                 .database(database)
                 .broker(broker)
                 .publishes(OrderPlaced.class, Reminder.class)
@@ -39,10 +41,16 @@ final class ReleasedShop {
                         Reminder.class,
                         (reminder, handling) ->
                                 Sql.update(handling.connection(), "insert into reminders values (?)", reminder.text()))
-                .retries(OrderPlaced.class, Retries.NONE)
-                .repeats(
-                        now -> now.truncatedTo(ChronoUnit.DAYS).plus(400, ChronoUnit.DAYS),
-                        at -> new Reminder("recurring"));
+                .retries(OrderPlaced.class, Retries.NONE);
+        UnaryOperator<Instant> next = now -> now.truncatedTo(ChronoUnit.DAYS).plus(400, ChronoUnit.DAYS);
+        Function<Instant, Reminder> event = at -> new Reminder("recurring");
+        try {
+            return builder.recurring(next, event);
+        } catch (NoSuchMethodError olderRelease) {
+            return (WarrenBuilder) WarrenBuilder.class
+                    .getMethod("repeats", UnaryOperator.class, Function.class)
+                    .invoke(builder, next, event);
+        }
     }
 
     /** Leaves a handled event, a dead letter, an event held behind it, a delayed event and a recurring one. */

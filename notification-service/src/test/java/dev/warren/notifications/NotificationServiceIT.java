@@ -224,7 +224,7 @@ class NotificationServiceIT {
         surroundings.withoutMailServer(() -> {
             orders.subList(0, 25).forEach(order -> surroundings.confirm(order, user));
             await().until(() -> !isMailServerUp());
-            assertThat(messaging.runtime().orElseThrow().condition().inWords())
+            assertThat(messaging.engine().service().consumers.condition().inWords())
                     .containsEntry(
                             "consuming",
                             "paused: mail-server is down: messages stay queued until an automatic probe succeeds");
@@ -239,7 +239,7 @@ class NotificationServiceIT {
     }
 
     private boolean isMailServerUp() {
-        return messaging.runtime().orElseThrow().dependency().orElseThrow().isUp();
+        return messaging.engine().service().path.dependency().orElseThrow().isUp();
     }
 
     @Test

@@ -132,8 +132,9 @@ class ProviderAwayIT {
 
     private boolean isProviderUp() {
         return service.bean(Messaging.class)
-                .runtime()
-                .orElseThrow()
+                .engine()
+                .service()
+                .path
                 .dependency()
                 .orElseThrow()
                 .isUp();

@@ -93,10 +93,4 @@ public record Contract<E>(
                         privacy,
                         aliases);
     }
-
-    /** @deprecated Use {@link #publishing}. */
-    @Deprecated
-    public Contract<E> saying(Collection<String> versions) {
-        return publishing(versions);
-    }
 }

@@ -3,9 +3,7 @@ package dev.warren.messaging;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +33,8 @@ public interface Decider<K extends Comparable<K>, S, I, F> {
      *     in microseconds, which has gaps
      */
     default I toInput(Object event, long sequence) {
-        return hear(event, sequence);
+        throw new IllegalStateException("%s cannot consume %s. Implement Decider.toInput"
+                .formatted(getClass().getName(), event.getClass().getSimpleName()));
     }
 
     /**
@@ -45,21 +44,6 @@ public interface Decider<K extends Comparable<K>, S, I, F> {
      * @param headers the application's headers as text, without those of Warren, CloudEvents, tracing and the broker
      */
     default I toInput(Object event, long sequence, Map<String, String> headers) {
-        return toInput(event, sequence);
-    }
-
-    /** @deprecated Use {@link #toInput(Object, long)}. */
-    @Deprecated
-    default I hear(Object event, long sequence) {
-        // Each of the two methods calls the other, so that old and new deciders both work with old and new callers.
-        boolean overridesToInput = Stream.of(getClass().getMethods())
-                .anyMatch(it -> it.getName().equals("toInput")
-                        && List.of(it.getParameterTypes()).equals(List.of(Object.class, long.class))
-                        && it.getDeclaringClass() != Decider.class);
-        if (!overridesToInput) {
-            throw new IllegalStateException("%s cannot consume %s. Implement Decider.toInput"
-                    .formatted(getClass().getName(), event.getClass().getSimpleName()));
-        }
         return toInput(event, sequence);
     }
 
@@ -83,12 +67,6 @@ public interface Decider<K extends Comparable<K>, S, I, F> {
      * would lead to an unwanted effect.
      */
     default Decision<S, F> decideOnReplay(@Nullable S state, I input, Instant now) {
-        return recall(state, input, now);
-    }
-
-    /** @deprecated Use {@link #decideOnReplay}. */
-    @Deprecated
-    default Decision<S, F> recall(@Nullable S state, I input, Instant now) {
         return decide(state, input, now);
     }
 

@@ -24,39 +24,19 @@ public sealed interface Decision<S, F> {
      * that waits for it a deadline. When the deadline expires, request the effect again with the same idempotency key.
      *
      * @param state the aggregate's new state
-     * @param said the events to publish; read them with {@link #published()}
+     * @param published the events to publish, in order
      * @param effects the effects to pass to {@link Effects#perform}
      */
-    @SuppressWarnings("deprecation") // released programs use the component of type Said
-    record Decided<S, F>(S state, List<Said> said, List<F> effects) implements Decision<S, F> {
+    record Decided<S, F>(S state, List<PublishedEvent> published, List<F> effects) implements Decision<S, F> {
 
         public Decided {
-            said = List.copyOf(said);
+            published = List.copyOf(published);
             effects = List.copyOf(effects);
         }
 
         /** Creates a decision from its parts, for example to combine two decisions. */
         public static <S, F> Decided<S, F> of(S state, List<PublishedEvent> events, List<F> effects) {
-            return new Decided<>(
-                    state,
-                    events.stream()
-                            .map(it -> new Said(it.event(), it.sequence(), it.at()))
-                            .toList(),
-                    effects);
-        }
-
-        /** Returns the events that this decision publishes, in order. */
-        public List<PublishedEvent> published() {
-            return said.stream()
-                    .map(it -> new PublishedEvent(it.event(), it.sequence(), it.at()))
-                    .toList();
-        }
-
-        /** @deprecated Use {@link #published}. */
-        @Deprecated
-        @Override
-        public List<Said> said() {
-            return said;
+            return new Decided<>(state, events, effects);
         }
 
         /**
@@ -67,18 +47,12 @@ public sealed interface Decision<S, F> {
          * @param at when the event happened, usually the {@code now} that was passed to the decider
          */
         public Decided<S, F> publish(Object event, long sequence, Instant at) {
-            return new Decided<>(state, plus(said, new Said(event, sequence, at)), effects);
-        }
-
-        /** @deprecated Use {@link #publish}. */
-        @Deprecated
-        public Decided<S, F> say(Object event, long sequence, Instant at) {
-            return publish(event, sequence, at);
+            return new Decided<>(state, plus(published, new PublishedEvent(event, sequence, at)), effects);
         }
 
         /** Returns a copy of this decision that also performs the effect after the commit. */
         public Decided<S, F> perform(F effect) {
-            return new Decided<>(state, said, plus(effects, effect));
+            return new Decided<>(state, published, plus(effects, effect));
         }
 
         private static <T> List<T> plus(List<T> list, T next) {
@@ -116,12 +90,6 @@ public sealed interface Decision<S, F> {
         return new Contradiction<>(reason);
     }
 
-    /** @deprecated Use {@link #reject}. */
-    @Deprecated
-    static <S, F> Decision<S, F> contradiction(String reason) {
-        return reject(reason);
-    }
-
     /**
      * Returns the class name of an input as quoted lower-case words, for use in a rejection reason. For example, a
      * {@code PaymentCaptured} becomes {@code 'payment captured'}.
@@ -129,11 +97,5 @@ public sealed interface Decision<S, F> {
     static String describe(Object input) {
         String words = input.getClass().getSimpleName().replaceAll("(?<=[a-z])(?=[A-Z])", " ");
         return "'" + words.toLowerCase(Locale.ROOT) + "'";
-    }
-
-    /** @deprecated Use {@link #describe}. */
-    @Deprecated
-    static String inWords(Object input) {
-        return describe(input);
     }
 }

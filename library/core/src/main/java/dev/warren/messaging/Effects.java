@@ -38,12 +38,6 @@ public interface Effects<I, F> {
      * appears in health and in the log. The default is empty.
      */
     default Optional<String> unavailableReason() {
-        return trouble();
-    }
-
-    /** @deprecated Use {@link #unavailableReason}. */
-    @Deprecated
-    default Optional<String> trouble() {
         return Optional.empty();
     }
 

@@ -5,14 +5,11 @@ import static org.apiguardian.api.API.Status.STABLE;
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ConnectionFactory;
-import dev.warren.messaging.batch.ServiceRuntime;
 import dev.warren.messaging.batch.ServiceRuntime.Service;
 import dev.warren.messaging.broker.Link;
-import dev.warren.messaging.consume.OpenDeliveries;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.handlers.Handlers;
-import dev.warren.messaging.health.ProgressMonitor;
 import dev.warren.messaging.journal.JournalReader;
 import dev.warren.messaging.journal.Receiver;
 import dev.warren.messaging.journal.Start;
@@ -92,46 +89,6 @@ public final class Messaging implements AutoCloseable {
         }
     }
 
-    /** @deprecated Use {@link Infrastructure}. */
-    @Deprecated
-    public record Surroundings(
-            ConnectionFactory broker,
-            List<Address> nodes,
-            DataSource database,
-            Transactions transactions,
-            List<AgedRows> aged,
-            MeterRegistry meters,
-            Tracing tracing,
-            DatabaseClock clock) {
-
-        public Surroundings(
-                ConnectionFactory broker,
-                List<Address> nodes,
-                DataSource database,
-                List<AgedRows> aged,
-                MeterRegistry meters,
-                Tracing tracing,
-                DatabaseClock clock) {
-            this(broker, nodes, database, Transactions.of(database), aged, meters, tracing, clock);
-        }
-    }
-
-    /** @deprecated Use {@link #Messaging(Settings.Source, Infrastructure)}. */
-    @Deprecated
-    public Messaging(Settings.Source settings, Surroundings given) {
-        this(
-                settings,
-                new Infrastructure(
-                        given.broker(),
-                        given.nodes(),
-                        given.database(),
-                        given.transactions(),
-                        given.aged(),
-                        given.meters(),
-                        given.tracing(),
-                        given.clock()));
-    }
-
     /**
      * Reads the settings. Does not connect to the broker or the database.
      *
@@ -186,17 +143,6 @@ public final class Messaging implements AutoCloseable {
     }
 
     /**
-     * Starts a service that has handlers and no decider in the background.
-     *
-     * @hidden
-     */
-    @API(status = API.Status.INTERNAL)
-    public <E> void start(Participant participant, Contract<E> contract, Handlers.Application application) {
-        engine.start(new ServiceDefinition<E, String, Object, Object, Object>(
-                participant, contract, Optional.empty(), application));
-    }
-
-    /**
      * Blocks until the service's tables are up to date. The timeout does not end the wait while a migration is running.
      *
      * @throws IllegalStateException if the database is unavailable until the timeout expires, or is not supported; the
@@ -209,12 +155,6 @@ public final class Messaging implements AutoCloseable {
     /** Starts and returns the client that sends requests to other services. Call it once, after {@code serve}. */
     public Requests requests(Formats formats) {
         return engine.startRequests(formats);
-    }
-
-    /** @deprecated Use {@link #requests}. */
-    @Deprecated
-    public Requests asking(Formats formats) {
-        return requests(formats);
     }
 
     /**
@@ -277,34 +217,8 @@ public final class Messaging implements AutoCloseable {
 
     /** @hidden */
     @API(status = API.Status.INTERNAL)
-    public ProgressMonitor progress() {
-        return engine.progress();
-    }
-
-    /** @hidden */
-    @API(status = API.Status.INTERNAL)
-    public OpenDeliveries openDeliveries() {
-        return engine.service().openDeliveries();
-    }
-
-    /**
-     * Returns the running service, or empty before {@code serve} is called.
-     *
-     * @hidden
-     */
-    @API(status = API.Status.INTERNAL)
-    public Optional<ServiceRuntime<?, ?, ?, ?, ?>> runtime() {
-        return engine.started().map(it -> new ServiceRuntime<>(it.consumers, engine.lifecycle()));
-    }
-
-    /**
-     * The service's handlers; empty if it has a decider.
-     *
-     * @hidden
-     */
-    @API(status = API.Status.INTERNAL)
-    public Optional<Handlers> handlers() {
-        return engine.started().flatMap(it -> it.handlers);
+    public boolean isPaused() {
+        return engine.started().filter(it -> it.consumers.isPaused()).isPresent();
     }
 
     /** Returns the service registry, or empty before {@code serve} is called. */
@@ -344,12 +258,6 @@ public final class Messaging implements AutoCloseable {
         return Optional.ofNullable(engine.dependencies().clock().trouble());
     }
 
-    /** @deprecated Use {@link #clockWarning}. */
-    @Deprecated
-    public Optional<String> clockTrouble() {
-        return clockWarning();
-    }
-
     /**
      * Returns whether this instance should receive traffic. It is not ready while the database is unavailable, or while
      * it is connected to the broker but cannot consume from its queue. It stays ready during a broker outage, because
@@ -367,21 +275,9 @@ public final class Messaging implements AutoCloseable {
         return engine.started().filter(it -> it.path.isAtRest()).isPresent();
     }
 
-    /** @deprecated Use {@link #isIdle}. */
-    @Deprecated
-    public boolean isAtRest() {
-        return isIdle();
-    }
-
     /** Returns the health of this instance by component; see {@link dev.warren.Warren#health()}. */
     public Map<String, Object> health() {
         return engine.service().health();
-    }
-
-    /** @deprecated Use {@link #health}. */
-    @Deprecated
-    public Map<String, Object> condition() {
-        return health();
     }
 
     /**

@@ -76,68 +76,6 @@ public record MessagingConfiguration(
         @Nullable
         String schema) {
 
-    /** Finds the tables through the search path. */
-    public MessagingConfiguration(
-            int batchSize,
-            int prefetch,
-            Duration deadlineInterval,
-            int effectConcurrency,
-            int effectBacklog,
-            Duration probeInterval,
-            Duration bindingsInterval,
-            List<String> versions,
-            List<URI> managementUri,
-            OutboxConfiguration outbox,
-            RegistryConfiguration registry,
-            MigrationsConfiguration migrations,
-            String encoding) {
-        this(
-                batchSize,
-                prefetch,
-                deadlineInterval,
-                effectConcurrency,
-                effectBacklog,
-                probeInterval,
-                bindingsInterval,
-                versions,
-                managementUri,
-                outbox,
-                registry,
-                migrations,
-                encoding,
-                null);
-    }
-
-    /** Publishes JSON. */
-    public MessagingConfiguration(
-            int batchSize,
-            int prefetch,
-            Duration deadlineInterval,
-            int effectConcurrency,
-            int effectBacklog,
-            Duration probeInterval,
-            Duration bindingsInterval,
-            List<String> versions,
-            List<URI> managementUri,
-            OutboxConfiguration outbox,
-            RegistryConfiguration registry,
-            MigrationsConfiguration migrations) {
-        this(
-                batchSize,
-                prefetch,
-                deadlineInterval,
-                effectConcurrency,
-                effectBacklog,
-                probeInterval,
-                bindingsInterval,
-                versions,
-                managementUri,
-                outbox,
-                registry,
-                migrations,
-                "json");
-    }
-
     /** Lists are null where nobody has set them. */
     public MessagingConfiguration {
         versions = versions == null ? List.of() : List.copyOf(versions);

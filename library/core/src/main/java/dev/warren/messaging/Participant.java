@@ -17,7 +17,7 @@ import org.apiguardian.api.API;
  *
  * @param name the service's name, for example {@code order-service}
  * @param noun the prefix of the names of the events that it publishes, for example {@code order}
- * @param hears the event types that it consumes; read them with {@link #consumes()}
+ * @param consumes the event types that it consumes
  * @param answers the request types that it handles, for example {@code user.lookup.v1}
  * @param readsJournal whether it may read the journal, the stream that keeps at most a week and at most 5 GB of
  *     published events, whichever limit is reached first
@@ -30,7 +30,7 @@ import org.apiguardian.api.API;
 public record Participant(
         String name,
         String noun,
-        Set<String> hears,
+        Set<String> consumes,
         Set<String> answers,
         boolean readsJournal,
         boolean catchesUp,
@@ -42,7 +42,7 @@ public record Participant(
             List.of(Duration.ofSeconds(1), Duration.ofSeconds(10), Duration.ofMinutes(1));
 
     public Participant {
-        hears = Set.copyOf(hears);
+        consumes = Set.copyOf(consumes);
         answers = Set.copyOf(answers);
         var sorted = new TreeMap<String, Set<String>>();
         queues.forEach((queue, types) -> sorted.put(queue, Set.copyOf(types)));
@@ -53,45 +53,33 @@ public record Participant(
     public Participant(
             String name,
             String noun,
-            Set<String> hears,
+            Set<String> consumes,
             Set<String> answers,
             boolean readsJournal,
             boolean catchesUp,
             Map<String, Set<String>> queues) {
-        this(name, noun, hears, answers, readsJournal, catchesUp, queues, Routes.NONE);
+        this(name, noun, consumes, answers, readsJournal, catchesUp, queues, Routes.NONE);
     }
 
     /** Creates a participant that consumes all its events from {@link #queue()}. */
     public Participant(
-            String name, String noun, Set<String> hears, Set<String> answers, boolean readsJournal, boolean catchesUp) {
-        this(name, noun, hears, answers, readsJournal, catchesUp, Map.of(name + ".events", hears));
+            String name, String noun, Set<String> consumes, Set<String> answers, boolean readsJournal, boolean catchesUp) {
+        this(name, noun, consumes, answers, readsJournal, catchesUp, Map.of(name + ".events", consumes));
     }
 
     /** Creates a participant that handles no requests and does not read the journal. */
-    public Participant(String name, String noun, Set<String> hears) {
-        this(name, noun, hears, Set.of());
+    public Participant(String name, String noun, Set<String> consumes) {
+        this(name, noun, consumes, Set.of());
     }
 
     /** Creates a participant that does not read the journal. */
-    public Participant(String name, String noun, Set<String> hears, Set<String> answers) {
-        this(name, noun, hears, answers, false, false);
-    }
-
-    /** Returns the event types that the service consumes. */
-    public Set<String> consumes() {
-        return hears;
-    }
-
-    /** @deprecated Use {@link #consumes}. */
-    @Deprecated
-    @Override
-    public Set<String> hears() {
-        return hears;
+    public Participant(String name, String noun, Set<String> consumes, Set<String> answers) {
+        this(name, noun, consumes, answers, false, false);
     }
 
     /** Returns a copy that has permission to read the journal. */
     public Participant readingJournal() {
-        return new Participant(name, noun, hears, answers, true, catchesUp, queues, routes);
+        return new Participant(name, noun, consumes, answers, true, catchesUp, queues, routes);
     }
 
     /**
@@ -100,7 +88,7 @@ public record Participant(
      * this option do not act on replayed events.
      */
     public Participant catchingUp() {
-        return new Participant(name, noun, hears, answers, true, true, queues, routes);
+        return new Participant(name, noun, consumes, answers, true, true, queues, routes);
     }
 
     /** Returns the name of the topic exchange for the service's events. No other service publishes to it. */
@@ -175,12 +163,6 @@ public record Participant(
         return queue() + ".retry." + delay.toSeconds() + "s";
     }
 
-    /** @deprecated Use {@link #retryQueue(Duration)}. */
-    @Deprecated
-    public String retryQueue(Rung rung) {
-        return retryQueue(rung.waiting());
-    }
-
     /** Returns the name of the queue for requests to this service. */
     public String requestQueue() {
         return name + ".requests";
@@ -188,7 +170,7 @@ public record Participant(
 
     /** Returns the bindings of all the service's event queues, sorted by event type. */
     public List<Binding> bindings() {
-        var types = new TreeSet<>(hears);
+        var types = new TreeSet<>(consumes);
         if (!routes.reserved().isEmpty()) {
             types.removeIf(type -> queues.values().stream().noneMatch(it -> it.contains(type)));
         }

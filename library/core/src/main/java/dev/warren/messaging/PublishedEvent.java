@@ -20,10 +20,6 @@ import org.apiguardian.api.API;
 public record PublishedEvent(Object event, long sequence, Instant at) {
 
     public PublishedEvent {
-        requireSequence(sequence);
-    }
-
-    static void requireSequence(long sequence) {
         if (sequence < 1) {
             throw new IllegalArgumentException("The sequence of an event must be at least 1 but was " + sequence);
         }

@@ -35,10 +35,6 @@ public final class Retries {
     public static final Retries DEFAULT =
             times(3, Duration.ofSeconds(1)).then(3, Duration.ofSeconds(10)).then(3, Duration.ofMinutes(1));
 
-    /** @deprecated Use {@link #DEFAULT}. */
-    @Deprecated
-    public static final Retries USUAL = DEFAULT;
-
     private static final int MOST = 10_000;
     /** Every inbox remembers for this long whether another copy of the message was handled. */
     private static final int MOST_DAYS = 7;
@@ -57,12 +53,6 @@ public final class Retries {
     private Retries(List<Delay> delays, Set<Class<? extends Throwable>> notRetried) {
         this.delays = delays;
         this.notRetried = notRetried;
-    }
-
-    /** @deprecated Use {@link #times(int, Duration)}. */
-    @Deprecated
-    public static Retries times(int times, Rung pause) {
-        return NONE.then(times, pause);
     }
 
     /** Returns a schedule with a fixed delay. The limits of {@link #then(int, Duration)} apply. */
@@ -88,12 +78,6 @@ public final class Retries {
                 times,
                 Stream.iterate(first, step -> Collections.min(List.of(step.multipliedBy(2), longest)))
                         .map(step -> new Delay(step, true)));
-    }
-
-    /** @deprecated Use {@link #then(int, Duration)}. */
-    @Deprecated
-    public Retries then(int times, Rung pause) {
-        return then(times, pause.waiting());
     }
 
     /**
@@ -174,11 +158,5 @@ public final class Retries {
                         .filter(queueDelay -> queueDelay.compareTo(delay) >= 0)
                         .findFirst()
                         .orElse(Participant.RETRY_QUEUE_DELAYS.getLast()));
-    }
-
-    /** @deprecated Use {@link #queueDelayAfter}. */
-    @Deprecated
-    public Optional<Rung> after(long attempts) {
-        return queueDelayAfter(attempts).map(delay -> Rung.values()[Participant.RETRY_QUEUE_DELAYS.indexOf(delay)]);
     }
 }

@@ -42,10 +42,6 @@ public final class Story<S, I, F> {
     /** The time at which every story begins. */
     public static final Instant START_TIME = Instant.parse("2030-01-01T00:00:00Z");
 
-    /** @deprecated Use {@link #START_TIME}. */
-    @Deprecated
-    public static final Instant BEGINNING = START_TIME;
-
     private final Decider<?, S, I, F> decider;
     private final @Nullable S state;
     private final Instant now;
@@ -213,12 +209,6 @@ public final class Story<S, I, F> {
         return expect("the decision", Decision.reject(reason), last);
     }
 
-    /** @deprecated Use {@link #expectRejected}. */
-    @Deprecated
-    public Story<S, I, F> expectContradiction(String reason) {
-        return expectRejected(reason);
-    }
-
     /** Expects that the decider rejected the last input with a reason that contains the given text. */
     public Story<S, I, F> expectRejectedContaining(String text) {
         if (decision() instanceof Decision.Contradiction<S, F> it && it.reason().contains(text)) {
@@ -227,23 +217,12 @@ public final class Story<S, I, F> {
         throw new AssertionError("Expected a rejection containing \"%s\" but was %s".formatted(text, last));
     }
 
-    /** @deprecated Use {@link #expectRejectedContaining}. */
-    @Deprecated
-    public Story<S, I, F> expectContradictionContaining(String text) {
-        return expectRejectedContaining(text);
-    }
-
     /** Returns the decision of the last step, for assertions that this class does not provide. */
     public Decision<S, F> decision() {
         if (last == null) {
             throw new AssertionError("There is no decision to check. Call when(…) before an expectation");
         }
         return last;
-    }
-
-    @Nullable
-    S state() {
-        return state;
     }
 
     String describeState() {

@@ -77,12 +77,6 @@ public final class ExactlyOnce {
         }
     }
 
-    /** @deprecated Use {@link #resultsIn}. */
-    @Deprecated
-    public void hasLedTo(DataSource consumer, String effects, Duration within) {
-        resultsIn(consumer, effects, within);
-    }
-
     private List<String> violations(DataSource consumer, String effects) {
         return Stream.concat(
                         compare(column(publisher, causes), column(consumer, effects)).stream(),

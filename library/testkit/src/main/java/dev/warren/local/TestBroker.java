@@ -119,12 +119,6 @@ public record TestBroker(String host, int port, RabbitAdmin admin, boolean endsW
         return node.start(installation);
     }
 
-    /** @deprecated Use {@link #dedicatedNode}. */
-    @Deprecated
-    public static RabbitNode ownNode() {
-        return dedicatedNode();
-    }
-
     private static TestBroker pick() {
         return named().or(TestBroker::onUsualPorts)
                 .or(TestBroker::installed)

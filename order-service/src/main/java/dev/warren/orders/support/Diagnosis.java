@@ -47,7 +47,7 @@ public record Diagnosis(Messaging messaging, LiveInstances instances, Provider p
     }
 
     private Optional<Advice> ownProblem() {
-        if (messaging.runtime().filter(it -> it.isPaused()).isPresent()) {
+        if (messaging.isPaused()) {
             return Optional.of(new Advice(
                     "order-service, which is paused",
                     "ask an operator to resume order-service; the deadlines are extended by the pause",

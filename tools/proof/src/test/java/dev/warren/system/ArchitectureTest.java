@@ -26,7 +26,6 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.warren.events.EventContract;
 import dev.warren.messaging.Messaging;
-import dev.warren.messaging.batch.ServiceRuntime;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.system.documents.Sources;
 import dev.warren.system.text.Progress;
@@ -226,8 +225,7 @@ class ArchitectureTest {
         }
 
         private static boolean isEntrance(JavaClass type) {
-            return type.isEquivalentTo(ServiceRuntime.class)
-                    || type.isEquivalentTo(Messaging.class)
+            return type.isEquivalentTo(Messaging.class)
                     || type.getName().startsWith(Messaging.class.getName() + "$");
         }
 

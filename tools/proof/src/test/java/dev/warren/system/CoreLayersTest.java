@@ -8,7 +8,6 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.warren.Warren;
 import dev.warren.messaging.Messaging;
-import dev.warren.messaging.batch.ServiceRuntime;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.supervision.Lifecycle;
 import dev.warren.saga.store.SagaEngine;
@@ -68,7 +67,6 @@ class CoreLayersTest {
                 .containsOnly(
                         "Messaging uses Engine",
                         "Messaging uses RunningService",
-                        "ServiceRuntime uses Engine",
                         "Warren uses ServiceAssembly",
                         "WarrenBuilder uses ServiceStarter",
                         "ContractServiceBuilder uses ServiceStarter",
@@ -77,7 +75,6 @@ class CoreLayersTest {
 
     @Test
     void no_part_of_the_sagas_reaches_another_through_their_engine() {
-        // The released constructors of SagaTable take the engine.
         assertThat(CORE.get(SagaEngine.class).getMethod("services").getAccessesToSelf())
                 .map(it -> it.getOriginOwner().getSimpleName() + "."
                         + it.getOrigin().getName())
@@ -99,9 +96,7 @@ class CoreLayersTest {
 
     private static String packageOf(JavaClass type) {
         String outermost = type.getBaseComponentType().getName().split("\\$", 2)[0];
-        return outermost.equals(Messaging.class.getName()) || type.isEquivalentTo(ServiceRuntime.class)
-                ? ROOT
-                : type.getPackageName();
+        return outermost.equals(Messaging.class.getName()) ? ROOT : type.getPackageName();
     }
 
     private static List<String> packages() throws IOException {

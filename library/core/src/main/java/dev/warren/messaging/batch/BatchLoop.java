@@ -26,7 +26,7 @@ import org.apiguardian.api.API;
 
 /**
  * A service with a decider that has no threads and no broker. The caller passes it deliveries and drives it round by
- * round, as the simulation does. It consists of the same parts as a {@link ServiceRuntime}. Deliveries and commands may
+ * round, as the simulation does. It consists of the same parts as a running service. Deliveries and commands may
  * come on any thread; rounds are for one thread at a time.
  */
 @API(status = INTERNAL)

@@ -1,10 +1,10 @@
 package dev.warren.messaging.batch;
 
-import dev.warren.messaging.ContradictionException;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision.Contradiction;
 import dev.warren.messaging.Decision.Decided;
 import dev.warren.messaging.Decision.Ignored;
+import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.Occurrence;
 import dev.warren.messaging.Occurrence.Direction;
 import dev.warren.messaging.PublishedEvent;
@@ -149,8 +149,9 @@ final class Fold<K extends Comparable<K>, S, I, F> {
                     settle(arrival, Outcome.Done.HANDLED);
                 }
                 case Contradiction<S, F> contradiction -> {
-                    @SuppressWarnings("deprecation") // released programs catch this subclass
-                    var reason = new ContradictionException(contradiction.reason());
+                    var reason = new NonRetryableException(contradiction.reason());
+                    // A rejection is a decision, so Warren's own frames would explain nothing.
+                    reason.setStackTrace(new StackTraceElement[0]);
                     failed(arrival, reason);
                 }
             }

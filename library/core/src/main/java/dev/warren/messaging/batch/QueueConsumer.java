@@ -33,8 +33,4 @@ public interface QueueConsumer {
     default boolean mayWait(String queue) {
         return false;
     }
-
-    /** Why it is waiting for the database, or null. */
-    @Nullable
-    String databaseProblem();
 }

@@ -43,9 +43,6 @@ public final class Bindings implements Upkeep {
     private static final Logger log = LoggerFactory.getLogger(Bindings.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    /** How to ask the broker's management API, of which each node has one that knows everything; without a node nobody is asked. */
-    public record Management(List<URI> nodes, String virtualHost, String username, String password) {}
-
     /** Declares the exchanges, queues and bindings of a service that manages its own. */
     public interface Declarer {
         /** @return the queues that did not exist */
@@ -77,21 +74,6 @@ public final class Bindings implements Upkeep {
     /** When all bindings were there last, as far as that was looked at; null before. */
     private volatile @Nullable Instant allThereAt;
 
-    /** @param clock by which it is told since when bindings are missing */
-    public Bindings(Participant participant, Management management, Duration interval, InstantSource clock) {
-        this(participant, management, interval, clock, Optional.empty());
-    }
-
-    /** @param declarer empty if an administrator declares the topology */
-    public Bindings(
-            Participant participant,
-            Management management,
-            Duration interval,
-            InstantSource clock,
-            Optional<Declarer> declarer) {
-        this(participant, management.nodes(), connections(management), interval, clock, declarer);
-    }
-
     /**
      * @param managementUris empty if missing bindings are not to be reported
      * @param broker has the virtual host and the login, which is read for each request because it can change
@@ -108,16 +90,6 @@ public final class Bindings implements Upkeep {
         this.management = new ManagementApi(managementUris, broker, TIMEOUT);
         this.interval = interval;
         this.clock = clock;
-    }
-
-    private static ConnectionFactory connections(Management management) {
-        var factory = new ConnectionFactory();
-        if (!management.nodes().isEmpty()) {
-            factory.setVirtualHost(management.virtualHost());
-            factory.setUsername(management.username());
-            factory.setPassword(management.password());
-        }
-        return factory;
     }
 
     @ApiStatus.Internal

@@ -3,19 +3,12 @@ package dev.warren.messaging.broker;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
-import com.rabbitmq.client.LongString;
 import com.rabbitmq.client.impl.Frame;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apiguardian.api.API;
-import org.jspecify.annotations.Nullable;
 
 /** How large a message may be, the same for whoever says, carries and hears it. */
 @API(status = INTERNAL)
@@ -33,16 +26,13 @@ public final class MessageSize {
     /** On a message that holds the first part of its body only: how many bytes the whole had. */
     public static final String WHOLE_BODY = "warren-whole-body";
 
-    /** On a message some of whose headers are cut or left out: their names. */
-    public static final String CUT_HEADERS = "warren-cut-headers";
-
     /** All properties travel in one frame. */
     private static final int LARGEST_FRAME = 128 * 1024;
 
     /** Brokers and traces add some on the way. */
     private static final int LARGEST_PROPERTIES = LARGEST_FRAME - 4 * 1024;
 
-    /** Characters that are kept of a header's text, and of the names of those that are not whole. */
+    /** Characters that are kept of a header's text. */
     private static final int LONGEST_TEXT = 1000;
 
     private static final int SHARE_OF_HEAP = 8;
@@ -92,52 +82,6 @@ public final class MessageSize {
                             + " limit is %s bytes; move the data into the body")
                     .formatted(properties.getType(), headers, LARGEST_PROPERTIES));
         }
-    }
-
-    /**
-     * The same properties, if they fit; otherwise with the largest headers cut or left out, and a header that names them.
-     *
-     * @deprecated A message whose headers do not fit is parked whole.
-     */
-    @Deprecated
-    public static BasicProperties fitting(BasicProperties properties) {
-        var headers = new HashMap<>(Headers.of(properties));
-        int excess = size(headers) - LARGEST_PROPERTIES;
-        if (excess <= 0) {
-            return properties;
-        }
-        var cut = new LinkedHashSet<String>();
-        for (var name = largestFirst(headers).iterator(); name.hasNext() && excess > 0; ) {
-            String next = name.next();
-            Object value = headers.get(next);
-            if ((value instanceof String || value instanceof LongString)
-                    && value.toString().length() > LONGEST_TEXT) {
-                excess -= size(next, value);
-                headers.put(next, shortened(value.toString()));
-                excess += size(next, headers.get(next));
-                cut.add(next);
-            }
-        }
-        for (var name = largestFirst(headers).iterator(); name.hasNext() && excess > 0; ) {
-            String next = name.next();
-            excess -= size(next, headers.remove(next));
-            cut.add(next);
-        }
-        headers.put(CUT_HEADERS, shortened(String.join(" ", cut)));
-        return properties.builder().headers(headers).build();
-    }
-
-    /** Foreign ones before ours: these say why and how often a message has failed. */
-    private static List<String> largestFirst(Map<String, Object> headers) {
-        return headers.keySet().stream()
-                .sorted(Comparator.comparing((String name) -> name.startsWith("warren-"))
-                        .thenComparing(name -> -size(name, headers.get(name)))
-                        .thenComparing(Comparator.naturalOrder()))
-                .toList();
-    }
-
-    private static int size(String name, @Nullable Object value) {
-        return size(Collections.singletonMap(name, value));
     }
 
     private static int size(Map<String, Object> headers) {

@@ -1,6 +1,6 @@
 package dev.warren.messaging.consume;
 
-import dev.warren.messaging.ContradictionException;
+import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.events.UnreadableMessageException;
 import dev.warren.messaging.retry.FailedMessages;
@@ -62,12 +62,11 @@ public sealed interface Outcome {
         }
 
         /** Null where the reason says it all. */
-        @SuppressWarnings("deprecation") // a decider's rejection is reported as this exception
         @Nullable
         String stackTrace() {
             return cause == null
                             || cause instanceof UnreadableMessageException
-                            || cause instanceof ContradictionException
+                            || (cause instanceof NonRetryableException && cause.getStackTrace().length == 0)
                     ? null
                     : StackTraces.of(cause);
         }

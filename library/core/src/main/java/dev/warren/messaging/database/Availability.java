@@ -6,7 +6,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -85,18 +84,6 @@ public final class Availability {
             ages = LoginRole.run(connection, query);
         }
         return !ages.isEmpty() && ages.getFirst() > TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanoTime);
-    }
-
-    /**
-     * Decides whether a failure is an outage, and checks the database if {@linkplain Failures#isAmbiguous the SQLSTATE
-     * does not tell}. Call it after the failed transaction has ended. Blocks as long as the pool does.
-     *
-     * @return the cause of the outage, or empty if there is none
-     */
-    public static Optional<Throwable> outage(Transactions transactions, Throwable failure) {
-        var verdict =
-                FailurePolicy.of(FailurePolicy.Work.OUTBOX_SWEEP, transactions).classify(failure);
-        return verdict.action() == FailurePolicy.Action.OUTAGE ? Optional.of(verdict.cause()) : Optional.empty();
     }
 
     /** Like {@link #run}, and returns the result. Fails if the work has left the transaction aborted. */

@@ -21,7 +21,7 @@ import org.postgresql.util.PSQLException;
 public enum Failures {
     /**
      * The database may be unavailable, or lacks something that the service needs: the same batch again, when it is back.
-     * {@link Availability#outage} checks whether it really is.
+     * {@link FailurePolicy} checks whether it really is.
      */
     OUTAGE,
     /** Another transaction was faster: roll back and decide again, as often as it takes. */

@@ -59,13 +59,6 @@ public final class Audit {
         public String actor() {
             return byWhom;
         }
-
-        /** @deprecated Use {@link #actor}. */
-        @Deprecated
-        @Override
-        public String byWhom() {
-            return byWhom;
-        }
     }
 
     static void write(Connection transaction, DeadLetter letter, Entry entry) throws SQLException {

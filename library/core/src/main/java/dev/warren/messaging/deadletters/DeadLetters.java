@@ -194,12 +194,6 @@ public final class DeadLetters implements AutoCloseable {
         return Audit.of(store.database, id);
     }
 
-    /** @deprecated Use {@link #auditLog}. */
-    @Deprecated
-    public List<Audit.Entry> deeds(UUID id) throws SQLException {
-        return auditLog(id);
-    }
-
     /**
      * Sends a parked message back to the handler or decider that failed. Returns when the message is in the outbox,
      * without waiting for it to be handled. If it fails again, it is parked again without retries.

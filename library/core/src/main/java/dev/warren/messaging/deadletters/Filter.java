@@ -25,12 +25,6 @@ public record Filter(Optional<DeadLetter.Status> status, Optional<String> type, 
         return new Filter(PARKED.status, Optional.empty(), Optional.of(reason));
     }
 
-    /** @deprecated Use {@link #parkedWithReason}. */
-    @Deprecated
-    public static Filter parkedFor(String reason) {
-        return parkedWithReason(reason);
-    }
-
     Filter parked() {
         return new Filter(Optional.of(DeadLetter.Status.PARKED), type, reason);
     }

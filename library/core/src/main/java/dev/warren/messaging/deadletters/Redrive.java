@@ -34,13 +34,6 @@ public record Redrive(
         return byWhom;
     }
 
-    /** @deprecated Use {@link #actor}. */
-    @Deprecated
-    @Override
-    public String byWhom() {
-        return byWhom;
-    }
-
     /** The status of a bulk redrive. */
     public enum Status {
         RUNNING,

@@ -7,7 +7,6 @@ import dev.warren.messaging.Contract;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.messaging.Routes;
-import dev.warren.messaging.Said;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.broker.MessageSize;
@@ -99,18 +98,6 @@ public final class EventMessages<E> {
                 published.sequence(),
                 published.at());
         return write(id, published, causation, trace);
-    }
-
-    /** @deprecated Use {@link #write(PublishedEvent, UUID, SpanContext)}. */
-    @Deprecated
-    public Message write(Said said, @Nullable UUID causation, SpanContext trace) {
-        return write(new PublishedEvent(said.event(), said.sequence(), said.at()), causation, trace);
-    }
-
-    /** @deprecated Use {@link #write(UUID, PublishedEvent, UUID, SpanContext)}. */
-    @Deprecated
-    public Message write(UUID id, Said said, @Nullable UUID causation, SpanContext trace) {
-        return write(id, new PublishedEvent(said.event(), said.sequence(), said.at()), causation, trace);
     }
 
     @SuppressWarnings("unchecked") // a service reads and says only events of its own contract

@@ -3,15 +3,11 @@ package dev.warren.messaging.handlers;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.Participant;
-import dev.warren.messaging.batch.Routed;
-import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.database.Availability;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Transactions;
-import dev.warren.messaging.events.Heard;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.time.Machine;
-import io.opentelemetry.api.trace.Span;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.function.Consumer;
@@ -32,14 +28,7 @@ public record Environment(
         Transactions transactions,
         Machine machine,
         Consumer<List<Message>> relay,
-        Consumer<List<Message>> relayIfCommitted,
-        BatchInput decider) {
-
-    /** Takes a delivery for one of the next batches of the service's decider; never blocks. */
-    public interface BatchInput {
-        @SuppressWarnings("deprecation") // only the deprecated constructor of Handlers calls it
-        void decide(Delivery delivery, Heard event, Span span, Routed routed);
-    }
+        Consumer<List<Message>> relayIfCommitted) {
 
     <T> T transact(Sql.Work<T> work) throws SQLException {
         return Availability.call(transactions, work);

@@ -37,30 +37,6 @@ public record HandlerDefinition(
         Limits limits,
         List<String> sources) {
 
-    public HandlerDefinition(
-            @Nullable String givenName,
-            String type,
-            boolean ordered,
-            Execution execution,
-            Retries retries,
-            @Nullable Duration timeout,
-            Body body,
-            @Nullable Transactions transactions,
-            Limits limits) {
-        this(givenName, type, ordered, execution, retries, timeout, body, transactions, limits, List.of());
-    }
-
-    public HandlerDefinition(
-            @Nullable String givenName,
-            String type,
-            boolean ordered,
-            Execution execution,
-            Retries retries,
-            @Nullable Duration timeout,
-            Body body) {
-        this(givenName, type, ordered, execution, retries, timeout, body, null, Limits.NONE);
-    }
-
     /** The application's code. */
     @FunctionalInterface
     public interface Body {

@@ -15,8 +15,6 @@ import dev.warren.messaging.consume.Route;
 import dev.warren.messaging.consume.ServicePauses;
 import dev.warren.messaging.database.ChainedTransactions;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.deadletters.Forecast;
-import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.health.Unfinished;
 import dev.warren.messaging.instances.InstanceDeclarations;
@@ -28,7 +26,6 @@ import dev.warren.messaging.ordering.HeldEventSweep;
 import dev.warren.messaging.ordering.Turns;
 import dev.warren.messaging.outbox.WaitingRetries;
 import dev.warren.messaging.replay.CatchUp;
-import dev.warren.messaging.retry.UnknownTypes;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.SQLException;
 import java.util.Collection;
@@ -68,16 +65,6 @@ public final class Handlers implements QueueConsumer {
             Sql.Work<List<String>> storedStateCheck,
             Map<String, String> upcasts) {
 
-        public Application(
-                List<HandlerDefinition> handlers,
-                List<ConsumeInterceptor> interceptors,
-                boolean managesTransactions,
-                Consumer<List<Message>> relayIfCommitted,
-                Set<String> batched,
-                Sql.Work<List<String>> storedStateCheck) {
-            this(handlers, interceptors, managesTransactions, relayIfCommitted, batched, storedStateCheck, Map.of());
-        }
-
         /** An unnamed handler has a name for each version of its event. Its pause and limits go by the newest. */
         String newestName(HandlerDefinition handler) {
             return handler.givenName() == null ? upcasts.getOrDefault(handler.type(), handler.type()) : handler.name();
@@ -85,7 +72,7 @@ public final class Handlers implements QueueConsumer {
     }
 
     /** How messages arrive. */
-    public record Source(Link link, Bindings bindings, EventMessages<?> messages, UnknownTypes unknownTypes) {}
+    public record Source(Link link, Bindings bindings) {}
 
     private final Participant service;
     private final Application application;
@@ -94,7 +81,6 @@ public final class Handlers implements QueueConsumer {
     private final CountDownLatch stopping = new CountDownLatch(1);
     private final WorkerPools workers;
     private final Deliveries deliveries;
-    private volatile boolean ownsDeliveries;
     private boolean isClosed;
     private final HandlerQueues queues;
     private final SourceQueues sources;
@@ -107,28 +93,7 @@ public final class Handlers implements QueueConsumer {
     private final HandlerGuards guards;
     private final HandlerHealth health;
 
-    /** @deprecated The runtime owns the path of deliveries and passes it to the other constructor. */
-    @Deprecated
-    public Handlers(
-            Application application,
-            Environment environment,
-            Source source,
-            MessagingConfiguration configuration,
-            HandlerSettings settings,
-            MeterRegistry meters) {
-        this(
-                application,
-                environment,
-                source,
-                configuration,
-                settings,
-                meters,
-                StandaloneHandlers.deliveries(environment, source, configuration, meters),
-                StandaloneHandlers.sagas(environment.decider()));
-        ownsDeliveries = true;
-    }
-
-    /** Adds a route for each handler and saga to the deliveries. */
+    /** Adds a route for each handler and saga to the deliveries. The caller then calls {@link #startThreads}. */
     public Handlers(
             Application application,
             Environment environment,
@@ -138,21 +103,6 @@ public final class Handlers implements QueueConsumer {
             MeterRegistry meters,
             Deliveries deliveries,
             Route.Sagas sagas) {
-        this(application, environment, source, configuration, settings, meters, deliveries, sagas, true);
-    }
-
-    /** @param startsThreads false if the caller calls {@link #startThreads} */
-    @ApiStatus.Internal
-    public Handlers(
-            Application application,
-            Environment environment,
-            Source source,
-            MessagingConfiguration configuration,
-            HandlerSettings settings,
-            MeterRegistry meters,
-            Deliveries deliveries,
-            Route.Sagas sagas,
-            boolean startsThreads) {
         this.application = application;
         this.environment = environment;
         service = environment.service();
@@ -196,9 +146,6 @@ public final class Handlers implements QueueConsumer {
         health = new HandlerHealth(application.handlers(), queues, monitor, guards);
         health.measure(meters);
         shutdown = new HandlerShutdown(workers, invoker, settings.shutdownTimeout(), this::stopConsuming);
-        if (startsThreads) {
-            startThreads();
-        }
     }
 
     @ApiStatus.Internal
@@ -277,15 +224,6 @@ public final class Handlers implements QueueConsumer {
         return problem == null ? sources.problem() : problem;
     }
 
-    @Override
-    public @Nullable String databaseProblem() {
-        return deliveries.outages().cause();
-    }
-
-    public Forecast.Trial trial() {
-        return deliveries.dryRun();
-    }
-
     /** The handler call that the current thread is in, or null. */
     public @Nullable Invocation current() {
         return invoker.current();
@@ -335,9 +273,6 @@ public final class Handlers implements QueueConsumer {
             return;
         }
         shutdown.run();
-        if (ownsDeliveries) {
-            deliveries.close();
-        }
         isClosed = true;
     }
 

@@ -35,10 +35,6 @@ public final class Invocation implements Cause {
         return task.event().event();
     }
 
-    public long sequence() {
-        return task.event().sequence();
-    }
-
     @Override
     public UUID messageId() {
         return task.event().id();

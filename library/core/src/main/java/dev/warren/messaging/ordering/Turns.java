@@ -11,7 +11,6 @@ import dev.warren.messaging.database.Pipeline;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.TransactionLease;
 import dev.warren.messaging.events.Message;
-import dev.warren.messaging.inbox.Inbox;
 import dev.warren.messaging.inbox.Recipient;
 import dev.warren.messaging.instances.InstanceDeclarations;
 import dev.warren.messaging.ordering.Predecessors.Predecessor;
@@ -130,36 +129,6 @@ public record Turns(Participant participant, @Nullable String handler) {
         DISCARDED,
         STUCK,
         UNSEEN
-    }
-
-    /**
-     * What became of a batch.
-     *
-     * @param released for the outbox
-     */
-    public record Admission(Set<UUID> held, List<Message> released) {}
-
-    /**
-     * Holds back the events of a batch whose turn has not come, and releases the successors of the others.
-     *
-     * @deprecated use {@link #hold} and {@link #release}, which keep no lock while a handler runs
-     */
-    @Deprecated
-    public Admission admit(Connection transaction, Map<UUID, Delivery> batch, Instant now) throws SQLException {
-        var inbox = new Inbox();
-        var held = new HashSet<UUID>();
-        var admitted = new ArrayList<UUID>();
-        // The caller has put the whole batch into the inbox, but an event counts as handled only after its predecessor.
-        inbox.remove(transaction, batch.keySet());
-        for (var event : batch.entrySet()) {
-            if (hold(transaction, event.getKey(), event.getValue(), now)) {
-                held.add(event.getKey());
-            } else {
-                inbox.insert(transaction, List.of(event.getKey()), now);
-                admitted.add(event.getKey());
-            }
-        }
-        return new Admission(held, release(transaction, admitted));
     }
 
     /**

@@ -69,12 +69,7 @@ public class Outbox {
         }
     }
 
-    /** Stores a message with a new id, which saves the check for a conflict. */
-    public void insertNew(Connection transaction, Message message, Instant now) throws SQLException {
-        insert(transaction, OutboxTable.INSERT_NEW, message, now);
-    }
-
-    /** Like {@link #insertNew}, with a {@code RETURNING} clause for the given expressions. */
+    /** Stores a message with a new id, which saves the check for a conflict, and returns the given expressions. */
     public static <T> T insertReturning(
             Connection transaction, Message message, Instant now, String expressions, Sql.Reader<T> reader)
             throws SQLException {
@@ -113,12 +108,6 @@ public class Outbox {
      */
     public void insertUntil(Connection transaction, Message message, Instant due, Duration age) throws SQLException {
         insert(transaction, OutboxTable.INSERT_ONE, message, due, due.minus(age));
-    }
-
-    /** @deprecated Warren does not use it. */
-    @Deprecated
-    public boolean contains(Connection transaction, UUID id) throws SQLException {
-        return !Sql.select(transaction, OutboxTable.CONTAINS, row -> true, id).isEmpty();
     }
 
     /** Deletes a message that is not due yet, and returns whether there was one. */

@@ -72,7 +72,6 @@ public final class OutboxTable {
     static final String INSERT_IF =
             INSERT_INTO + "select ?::uuid, ?::text, ?::text, ?::bytea, ?::bytea, ?::timestamptz, ?::timestamptz where ";
 
-    static final String CONTAINS = "select from " + TABLE + " where id = ?";
     static final String DELETE = "delete from " + TABLE + " where id = any(?)";
     static final String CANCEL = "delete from " + TABLE + " where id = ? and " + WAITING + " returning id";
     static final String REMOVE =

@@ -64,16 +64,6 @@ public abstract class Outgoing {
         return !held.isEmpty();
     }
 
-    /**
-     * Returns whether nothing is held, or nothing goes out.
-     *
-     * @deprecated Warren does not use it.
-     */
-    @Deprecated
-    public boolean isIdle() {
-        return !isPublishing() || held.isEmpty();
-    }
-
     /** Messages that wait in memory to be published, while messages go out at all. */
     public int unpublished() {
         return isPublishing() ? waiting.size() : 0;
@@ -209,12 +199,6 @@ public abstract class Outgoing {
             ids.add(id);
         }
         return ids;
-    }
-
-    /** @deprecated The sweep keeps the ids of confirmed messages until their rows are deleted. */
-    @Deprecated
-    public void putBack(List<UUID> undeleted) {
-        confirmed.addAll(undeleted);
     }
 
     /** The rows of confirmed messages are deleted; called after the commit, so that no sweep offers them in between. */

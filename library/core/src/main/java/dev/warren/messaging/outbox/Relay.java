@@ -28,12 +28,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.apiguardian.api.API;
 import org.jetbrains.annotations.ApiStatus;
@@ -105,17 +103,6 @@ public final class Relay extends Outgoing implements AutoCloseable {
                 Collections.max(List.of(settings.claimAge().dividedBy(3), IDLE_TICK.plus(TICK.multipliedBy(5))));
         this.refusals = new Refusals(this, settings.claimAge(), System::nanoTime);
         this.publisher = Waits.thread("relay", this::run);
-    }
-
-    /** @deprecated The sweep moves unpublishable messages to the dead letters, so {@code parked} is not called. */
-    @Deprecated
-    public Relay(
-            Link link,
-            Predicate<Message> journalled,
-            BiFunction<Message, String, Optional<Message>> parked,
-            OutboxConfiguration settings,
-            Tracing tracing) {
-        this(link, journalled, settings, tracing);
     }
 
     public void start() {

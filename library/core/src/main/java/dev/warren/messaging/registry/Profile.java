@@ -38,10 +38,6 @@ public record Profile(
     /** The profile of an instance whose heartbeats contain none. It counts as ready. */
     public static final Profile UNKNOWN = new Profile(true, false, List.of(), List.of(), List.of(), Map.of());
 
-    /** @deprecated Use {@link #UNKNOWN}. */
-    @Deprecated
-    public static final Profile UNTOLD = UNKNOWN;
-
     public Profile {
         publishes = List.copyOf(new TreeSet<>(publishes));
         consumes = List.copyOf(new TreeSet<>(consumes));

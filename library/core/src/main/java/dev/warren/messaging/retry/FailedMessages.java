@@ -19,7 +19,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -108,11 +107,6 @@ public final class FailedMessages {
             return permanent() ? this : new Failure(reason, instead, postponed);
         }
 
-        /** The same with other retries, or with none if they exclude the exception or one of its causes. */
-        public Failure retried(Retries instead, Throwable thrown) {
-            return retried(Failures.causes(thrown).stream().anyMatch(instead::excludes) ? Retries.NONE : instead);
-        }
-
         public static Failure permanent(@Nullable String reason) {
             return new Failure(reason, Retries.NONE);
         }
@@ -142,19 +136,6 @@ public final class FailedMessages {
         public Copy(Message message, long attempt, boolean parked) {
             this(message, attempt, parked, Duration.ZERO);
         }
-    }
-
-    /** @deprecated It addresses a retry queue, which Warren no longer creates. Pass the queue to which the copy returns. */
-    @Deprecated
-    public static Copy copy(Participant participant, Delivery delivery, Failure failure, Instant now) {
-        Copy copy = copy(new Recipient(participant, null), participant.queue(), delivery, failure, now);
-        if (copy.parked()) {
-            return copy;
-        }
-        String queue = participant.retryQueue(
-                Retries.times(1, copy.delay()).queueDelayAfter(1).orElseThrow());
-        Message it = copy.message();
-        return new Copy(new Message(it.id(), it.exchange(), queue, it.properties(), it.body()), copy.attempt(), false);
     }
 
     /** Returns a copy that returns to the given queue unless it is parked. */
@@ -219,51 +200,6 @@ public final class FailedMessages {
                 .userId(null)
                 .build();
         return new Message(id, participant.ownExchange(), queue, copy, delivery.body());
-    }
-
-    /**
-     * A message of ours that no broker takes, as a dead letter that is small enough: under the same id, so that the row in the outbox goes with
-     * it. Empty if it is one already.
-     *
-     * @deprecated It cuts the message. The sweep moves such a row to the dead-letter table whole.
-     */
-    @Deprecated
-    public static Optional<Message> unpublishable(
-            Participant participant, Message message, String reason, Instant now) {
-        boolean parked = message.routingKey().equals(participant.deadQueue())
-                && message.exchange().equals(participant.ownExchange());
-        var headers = new HashMap<>(Headers.of(message.properties()));
-        if (parked && headers.containsKey(UNPUBLISHABLE)) {
-            return Optional.empty();
-        }
-        byte[] body = message.body();
-        byte[] kept = body.length > MessageSize.FIRST_PART ? Arrays.copyOf(body, MessageSize.FIRST_PART) : body;
-        headers.put(UNPUBLISHABLE, true);
-        headers.putIfAbsent(EXCHANGE, message.exchange());
-        headers.putIfAbsent(ROUTING_KEY, message.routingKey());
-        headers.putIfAbsent(HANDLER, participant.name());
-        headers.putIfAbsent(FIRST_FAILED_AT, now.toString());
-        headers.putIfAbsent(LAST_FAILED_AT, now.toString());
-        headers.merge(
-                REASON,
-                "the message cannot be published to the broker: " + MessageSize.shortened(reason),
-                (before, why) -> parked ? before : why);
-        var properties = message.properties()
-                .builder()
-                .headers(headers)
-                .expiration(null)
-                .userId(null)
-                .build();
-        if (kept.length < body.length) {
-            properties =
-                    MessageSize.firstPartOf(MessageSize.wholeBody(properties).orElse((long) body.length), properties);
-        }
-        return Optional.of(new Message(
-                message.id(),
-                participant.ownExchange(),
-                participant.deadQueue(),
-                MessageSize.fitting(properties),
-                kept));
     }
 
     /** Whoever publishes may have written anything there: a message that claims fewer attempts than none would be tried for ever. */

@@ -115,7 +115,7 @@ public final class Engine {
 
     /**
      * Step 2: starts the relay, and the thread that migrates and checks the tables and then runs steps 3 and 4. It is
-     * static because the released {@code ServiceRuntime} runs a message path without the other parts.
+     * static so that a test can run a message path without the other parts.
      *
      * @param beforeConsuming runs when the outbox is swept, so that a stop from then on sends what is committed
      */

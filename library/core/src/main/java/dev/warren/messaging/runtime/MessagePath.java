@@ -46,7 +46,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -80,7 +79,6 @@ public final class MessagePath {
     volatile RestoreStatus restore = RestoreStatus.NONE;
     private volatile boolean isOpen;
     private volatile @Nullable Throwable startFailure;
-    private volatile Supplier<@Nullable String> otherDatabaseProblem = () -> null;
 
     /**
      * @param service its decider, which executes the sagas if there are handlers; empty if it needs none
@@ -170,11 +168,6 @@ public final class MessagePath {
                 .orElse(command -> CompletableFuture.failedFuture(noDecider()));
     }
 
-    /** For handlers that do not report their outages to {@link #deliveries}. */
-    public void reportDatabaseProblem(Supplier<@Nullable String> problem) {
-        otherDatabaseProblem = problem;
-    }
-
     /** Takes commands from now on; the tables must be there. */
     public void open() {
         if (!isOpen) {
@@ -203,8 +196,7 @@ public final class MessagePath {
                 .or(() -> Optional.ofNullable(isOpen ? null : "database migrations have not finished yet"))
                 .or(() -> decider.map(DeciderLoop::databaseProblem))
                 .or(() -> Optional.ofNullable(sweep.outage()))
-                .or(() -> Optional.ofNullable(deliveries.outages().cause()))
-                .or(() -> Optional.ofNullable(otherDatabaseProblem.get()));
+                .or(() -> Optional.ofNullable(deliveries.outages().cause()));
     }
 
     /** Whether tables are being made or changed, which may take hours. */

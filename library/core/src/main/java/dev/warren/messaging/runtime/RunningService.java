@@ -10,7 +10,6 @@ import dev.warren.messaging.consume.OpenDeliveries;
 import dev.warren.messaging.consume.RetryQueueMigration;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetters;
-import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.handlers.Environment;
 import dev.warren.messaging.handlers.HandlerDefinition;
 import dev.warren.messaging.handlers.Handlers;
@@ -36,7 +35,6 @@ import dev.warren.messaging.registry.Profile;
 import dev.warren.messaging.registry.Registry;
 import dev.warren.messaging.requests.Requests;
 import dev.warren.messaging.retention.Cleaner;
-import dev.warren.messaging.retry.UnknownTypes;
 import dev.warren.messaging.time.DatabaseClock;
 import dev.warren.messaging.time.Machine;
 import dev.warren.messaging.topology.Declaration;
@@ -211,7 +209,6 @@ public final class RunningService {
                 path::relay);
     }
 
-    @SuppressWarnings("deprecation") // the released record has a component for it
     private Handlers newHandlers(Handlers.Application application, Machine machine) {
         var environment = new Environment(
                 participant,
@@ -219,15 +216,8 @@ public final class RunningService {
                 dependencies.transactions(),
                 machine,
                 path::relay,
-                application.relayIfCommitted(),
-                (delivery, event, span, routed) -> {
-                    throw new IllegalStateException("Internal error: the event of a saga bypassed its route");
-                });
-        var source = new Handlers.Source(
-                links.consuming(),
-                bindings,
-                new EventMessages<>(participant, contract),
-                new UnknownTypes(participant, type -> false));
+                application.relayIfCommitted());
+        var source = new Handlers.Source(links.consuming(), bindings);
         return new Handlers(
                 application,
                 environment,
@@ -240,8 +230,7 @@ public final class RunningService {
                         .inOrder(application.handlers().stream()
                                 .filter(it -> it.ordered() && it.name().equals(saga.name()))
                                 .map(HandlerDefinition::type)
-                                .collect(Collectors.toSet())),
-                /* startsThreads= */ false);
+                                .collect(Collectors.toSet())));
     }
 
     private boolean mayConsume() {

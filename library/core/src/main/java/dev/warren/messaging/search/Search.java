@@ -50,10 +50,6 @@ public record Search(SearchIndex index, StoredMessages messages, Set<String> sag
             boolean more,
             boolean isComplete) {}
 
-    public Result find(String text) throws SQLException {
-        return find(text, List.of(Table.values()));
-    }
-
     /** Leaves out the other tables of messages, whose new rows a search would have to index first. */
     public Result find(String text, List<Table> tables) throws SQLException {
         List<UUID> keys = MessageKeys.ofQuery(text);

@@ -66,14 +66,10 @@ public final class DatabaseClock extends Clock implements AutoCloseable {
     }
 
     /**
-     * Looks at the database's time, and from then on every second. Blocks until it was told once, or until this is closed; to be called
-     * once, before anything is done by time.
+     * Reads the database's time, and from then on every second. Blocks until the first reading, or until this is closed.
+     * Call it once, before anything is done by time. While the service is at rest, it reads twice a minute, and when the
+     * machine's clock has jumped, as after a sleep.
      */
-    public void follow(DataSource database) throws InterruptedException {
-        follow(database, () -> false);
-    }
-
-    /** The same for a service that is at rest at times: then it looks twice a minute, and when the machine's clock has jumped, as after a sleep. */
     public void follow(DataSource database, BooleanSupplier isAtRest) throws InterruptedException {
         while (!measure(database) && !Waits.happens(closing, PAUSE)) {
             // It is asked again.

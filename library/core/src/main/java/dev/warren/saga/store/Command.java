@@ -20,12 +20,7 @@ public sealed interface Command {
      *
      * @param deadline the one that was found; null for whichever has expired
      */
-    record SagaDeadline(SagaKey key, @Nullable Instant deadline) implements Command {
-
-        public SagaDeadline(SagaKey key) {
-            this(key, null);
-        }
-    }
+    record SagaDeadline(SagaKey key, @Nullable Instant deadline) implements Command {}
 
     /** An effect has no result, because it was too late for it or the process is stopping. */
     record SagaCallSkipped(SagaKey key) implements Command {}

@@ -38,22 +38,10 @@ public record StoredSaga(
         RowDetails details)
         implements Envelopes {
 
-    public StoredSaga(
-            SagaKey key,
-            Object state,
-            Map<String, String> formerNames,
-            SagaStatus status,
-            @Nullable String step,
-            Instant since,
-            @Nullable Instant deadline,
-            List<SagaInstance.HistoryEntry> newHistory) {
-        this(key, state, formerNames, status, step, since, deadline, newHistory, RowDetails.NONE);
-    }
-
     /** Stands for an instance that has no row. */
     static StoredSaga absent(SagaKey key, Instant now) {
         var state = new SagaState<>(SagaStatus.NOT_STARTED, null, Map.of(), null, false, 0);
-        return new StoredSaga(key, state, Map.of(), SagaStatus.NOT_STARTED, null, now, null, List.of());
+        return new StoredSaga(key, state, Map.of(), SagaStatus.NOT_STARTED, null, now, null, List.of(), RowDetails.NONE);
     }
 
     /** Returns a copy with the same {@link #details}, of which only the history needs to be stored. */

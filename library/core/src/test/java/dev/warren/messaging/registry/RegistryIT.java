@@ -144,7 +144,7 @@ class RegistryIT {
         await().until(() -> started(ahead).filter(soon::isBefore).isPresent());
 
         try (var database = world.surroundings.database()) {
-            clock.follow(database);
+            clock.follow(database, () -> false);
             await().until(() -> started(ahead).filter(soon::isAfter).isPresent());
         } finally {
             clock.close();

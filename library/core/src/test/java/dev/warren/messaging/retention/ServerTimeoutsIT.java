@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.warren.local.WithBrokerAndDatabase;
 import dev.warren.messaging.Settings;
-import dev.warren.messaging.database.Availability;
+import dev.warren.messaging.database.FailurePolicy;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Transactions;
@@ -60,7 +60,8 @@ class ServerTimeoutsIT {
         }));
 
         assertThat(failure).matches(Failures::isLostConnection);
-        assertThat(Availability.outage(Transactions.of(database), failure)).isEmpty();
+        var policy = FailurePolicy.of(FailurePolicy.Work.OUTBOX_SWEEP, Transactions.of(database));
+        assertThat(policy.classify(failure).action()).isNotEqualTo(FailurePolicy.Action.OUTAGE);
     }
 
     private static boolean isEmpty(DataSource database, String rows) throws SQLException {

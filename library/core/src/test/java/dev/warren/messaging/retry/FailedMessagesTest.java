@@ -8,6 +8,7 @@ import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.events.UnreadableMessageException;
+import dev.warren.messaging.inbox.Recipient;
 import dev.warren.messaging.retry.FailedMessages.Failure;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,7 +30,7 @@ class FailedMessagesTest {
     private static FailedMessages.Copy copy(BasicProperties properties, Failure failure) {
         var delivery =
                 new Delivery(null, new Envelope(1, false, "greeter.events", "greeter.greeted.v1"), properties, BODY);
-        return FailedMessages.copy(GUEST, delivery, failure, NOW);
+        return FailedMessages.copy(new Recipient(GUEST, null), GUEST.queue(), delivery, failure, NOW);
     }
 
     private static BasicProperties with(Map<String, Object> headers) {
@@ -72,27 +73,18 @@ class FailedMessagesTest {
     @Test
     void what_may_pass_climbs_three_rungs_with_three_attempts_each_and_is_parked_then_with_its_history() {
         var properties = new BasicProperties.Builder().messageId("m-1").build();
-        var rungs = new ArrayList<String>();
+        var delays = new ArrayList<Long>();
         FailedMessages.Copy last = null;
         for (int attempt = 1; attempt <= 10; attempt++) {
             last = copy(properties, Failure.passing("failure " + attempt));
             assertThat(last.attempt()).isEqualTo(attempt);
             assertThat(last.message().properties().getMessageId()).isEqualTo("m-1");
-            rungs.add(last.message().routingKey().substring("guest-service.events.".length()));
+            if (!last.parked()) {
+                delays.add(last.delay().toSeconds());
+            }
             properties = last.message().properties();
         }
-        assertThat(rungs)
-                .containsExactly(
-                        "retry.1s",
-                        "retry.1s",
-                        "retry.1s",
-                        "retry.10s",
-                        "retry.10s",
-                        "retry.10s",
-                        "retry.60s",
-                        "retry.60s",
-                        "retry.60s",
-                        "dead");
+        assertThat(delays).containsExactly(1L, 1L, 1L, 10L, 10L, 10L, 60L, 60L, 60L);
         assertThat(last.parked()).isTrue();
         assertThat((List<?>) headersOf(last).get("warren-history"))
                 .hasSize(10)

@@ -101,7 +101,7 @@ class BrokerRestartIT {
                 allowMemory("1");
                 await().until(() -> node.admin().get("nodes").at("/0/mem_alarm").asBoolean());
                 world.command(service, tallies[0], 1);
-                await().until(() -> !service.runtime.isPublishing());
+                await().until(() -> !service.path.isPublishing());
                 for (int i = 0; i < 50; i++) {
                     world.command(service, tallies[0], 1);
                 }

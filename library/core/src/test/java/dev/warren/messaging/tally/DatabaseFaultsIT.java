@@ -58,7 +58,7 @@ class DatabaseFaultsIT {
         world.ask(healthy, 2);
 
         await().until(() -> world.books.total(healthy) == 2 && service.metered(RETRIED) > retried);
-        assertThat(service.runtime.databaseTrouble()).isNull();
+        assertThat(service.path.databaseTrouble()).isNull();
         whenStoringTheFaultyTally("null");
         world.awaitAccountsInOrder();
     }
@@ -72,7 +72,7 @@ class DatabaseFaultsIT {
             world.ask(healthy, 2);
 
             await().until(() -> world.books.total(healthy) == 2 && service.metered(RETRIED) > retried);
-            assertThat(service.runtime.databaseTrouble()).isNull();
+            assertThat(service.path.databaseTrouble()).isNull();
         } finally {
             Tallies.UNREADABLE.remove(faulty);
         }
@@ -108,7 +108,7 @@ class DatabaseFaultsIT {
         try {
             world.ask(healthy, 1);
 
-            await().untilAsserted(() -> assertThat(service.runtime.databaseTrouble())
+            await().untilAsserted(() -> assertThat(service.path.databaseTrouble())
                     .startsWith("a table or schema is missing: relation \"tallies\" does not exist"));
             assertThatThrownBy(() -> service.command(new TallyInput.Add(faulty, 1)))
                     .cause()

@@ -60,8 +60,8 @@ class DeadLettersIT {
         var drain = new DeadLetters(
                 TallyService.TALLY,
                 service.database,
-                service.runtime::relay,
-                service.runtime::rehearse,
+                service.path::relay,
+                service.path.dryRun()::of,
                 new DeadLetters.Settings(Duration.ofDays(30), 20, Privacy.NONE),
                 clock);
         drain.start(link);

@@ -45,7 +45,7 @@ class DeadlinesIT {
             one.command(new AddLater(tally, TERM));
             Instant before = world.books.deadline(tally);
             door.shut();
-            await().until(() -> !one.runtime.isPublishing() && !other.runtime.isPublishing());
+            await().until(() -> !one.path.isPublishing() && !other.path.isPublishing());
             clock.advance(OUTAGE);
             // Answered in batches that had room for deadlines and the time to look for them.
             for (int i = 0; i < 3; i++) {
@@ -83,7 +83,7 @@ class DeadlinesIT {
             Instant before = world.books.deadline(tally);
             await().until(() -> !world.books.lastPublished().isAfter(clock.instant()));
             door.shut();
-            await().until(() -> !service.runtime.isPublishing());
+            await().until(() -> !service.path.isPublishing());
             clock.advance(OUTAGE);
             door.open();
             service.awaitWorking();

@@ -49,7 +49,7 @@ class RoundTripsIT {
     @Test
     void a_batch_takes_two_round_trips_and_three_under_a_transaction_manager() throws Exception {
         try (var service = world.service()) {
-            service.runtime.migrate();
+            service.path.migrate();
         }
         try (var pool = new HikariDataSource()) {
             pool.setJdbcUrl(world.surroundings.withDatabase(door).jdbcUrl());

@@ -5,11 +5,15 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.local.Await;
 import dev.warren.local.TestDatabase;
-import dev.warren.messaging.broker.Bindings.Management;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.broker.Bindings;
 import dev.warren.messaging.broker.Connections;
 import dev.warren.messaging.broker.Link;
 import java.net.URI;
+import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Everything needed to reach broker and database, as plain text: another process gets it on its command line.
@@ -77,8 +81,13 @@ public record Surroundings(
         return new Link(name, connection -> Connections.open(factory, connection));
     }
 
-    Management management() {
-        return new Management(List.of(URI.create(managementUri)), vhost, user, password);
+    Bindings bindings(Participant participant, Duration interval) {
+        var broker = new ConnectionFactory();
+        broker.setVirtualHost(vhost);
+        broker.setUsername(user);
+        broker.setPassword(password);
+        return new Bindings(
+                participant, List.of(URI.create(managementUri)), broker, interval, Clock.systemUTC(), Optional.empty());
     }
 
     public HikariDataSource database() {

@@ -9,11 +9,14 @@ import dev.warren.messaging.Effects;
 import dev.warren.messaging.MessagingConfiguration;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.Settings;
-import dev.warren.messaging.batch.ServiceRuntime;
+import dev.warren.messaging.batch.Resources;
 import dev.warren.messaging.batch.ServiceRuntime.Service;
-import dev.warren.messaging.broker.Bindings;
 import dev.warren.messaging.broker.Links;
 import dev.warren.messaging.database.Transactions;
+import dev.warren.messaging.runtime.Consumers;
+import dev.warren.messaging.runtime.Engine;
+import dev.warren.messaging.runtime.MessagePath;
+import dev.warren.messaging.supervision.Lifecycle;
 import dev.warren.messaging.tally.TallyDecider.FindNumber;
 import dev.warren.messaging.time.Machine;
 import dev.warren.messaging.tracing.Tracing;
@@ -24,7 +27,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /** One instance of the tally service on a real broker and a real database. */
@@ -83,7 +85,9 @@ final class TallyService implements AutoCloseable {
         }
     }
 
-    final ServiceRuntime<TallyEvent, UUID, Tally, TallyInput, FindNumber> runtime;
+    final MessagePath path;
+    final Consumers consumers;
+    private final Lifecycle lifecycle = new Lifecycle();
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final Links links;
     final HikariDataSource database;
@@ -93,24 +97,18 @@ final class TallyService implements AutoCloseable {
                 MessagingConfiguration.class, (name, type) -> setup.settings().get(name));
         database = surroundings.database();
         links = new Links(surroundings.link("publishes"), surroundings.link("consumes"));
-        runtime = new ServiceRuntime<>(
-                new Service<>(
-                        setup.participant(),
-                        TallyEvent.CONTRACT,
-                        new TallyDecider(),
-                        new Tallies(),
-                        Optional.of(setup.effects())),
+        var service = new Service<>(
+                setup.participant(), TallyEvent.CONTRACT, new TallyDecider(), new Tallies(), Optional.of(setup.effects()));
+        var resources = new Resources(
                 configuration,
                 database,
                 Transactions.of(database),
                 links,
-                new Bindings(
-                        setup.participant(),
-                        surroundings.management(),
-                        configuration.bindingsInterval(),
-                        Clock.systemUTC()),
+                surroundings.bindings(setup.participant(), configuration.bindingsInterval()),
                 meters,
                 new Machine.Real(setup.clock(), Tracing.none()));
+        path = new MessagePath(setup.participant(), TallyEvent.CONTRACT, Optional.of(service), resources, type -> false);
+        consumers = new Consumers(path, Optional.empty());
     }
 
     /** The outside world knows one number. */
@@ -122,7 +120,7 @@ final class TallyService implements AutoCloseable {
     TallyService start() {
         links.publishing().start();
         links.consuming().start();
-        runtime.start(() -> {});
+        Engine.startMessagePath(lifecycle, consumers, () -> {}, () -> {});
         return this;
     }
 
@@ -133,11 +131,12 @@ final class TallyService implements AutoCloseable {
     }
 
     boolean works() {
-        return runtime.listenerTrouble() == null && runtime.databaseTrouble() == null && runtime.isPublishing();
+        return consumers.listenerTrouble() == null && path.databaseTrouble() == null && path.isPublishing();
     }
 
+    @SuppressWarnings("unchecked") // the path was created for the tallies
     Commands<TallyInput, Tally> commands() {
-        return runtime.commands();
+        return (Commands<TallyInput, Tally>) path.commands();
     }
 
     /** Gives a command and waits for the state that it leaves. */
@@ -155,7 +154,9 @@ final class TallyService implements AutoCloseable {
 
     @Override
     public void close() throws InterruptedException {
-        runtime.stop();
+        lifecycle.stop();
+        links.publishing().close();
+        links.consuming().close();
         database.close();
     }
 }

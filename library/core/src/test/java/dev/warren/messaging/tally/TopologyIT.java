@@ -58,10 +58,10 @@ class TopologyIT {
         String queue = TallyService.TALLY.queue();
         await().untilAsserted(() -> assertThat(service.queued(queue)).isZero());
         world.admin.delete("queues/%s/%s".formatted(vhost(), queue));
-        await().untilAsserted(() -> assertThat(service.runtime.listenerTrouble())
+        await().untilAsserted(() -> assertThat(service.consumers.listenerTrouble())
                 .contains(queue)
                 .contains("import the service's definitions"));
-        assertThat(service.runtime.lacksTopology()).isTrue();
+        assertThat(service.consumers.lacksTopology()).isTrue();
         assertThat(service.metered("warren.consuming")).isZero();
         await().untilAsserted(() -> assertThat(service.queued(queue)).isNaN());
         assertThat(service.queued(TallyService.TALLY.deadQueue())).isZero();

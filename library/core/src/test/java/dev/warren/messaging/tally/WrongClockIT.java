@@ -38,7 +38,7 @@ class WrongClockIT {
     void one_is_ahead() throws Exception {
         world = new TallyWorld();
         ahead = world.service(Setup.usual().with(clock).with("messaging.outbox.claim-age", CLAIM_AGE));
-        clock.follow(ahead.database);
+        clock.follow(ahead.database, () -> false);
         ahead.start().awaitWorking();
         assertItFindsWhatIsDue(TallyWorld.aTally());
     }

@@ -25,7 +25,9 @@ final class MessagingHealth implements HealthIndicator {
     @Override
     public Publisher<HealthResult> getResult() {
         Object details =
-                messaging.runtime().isPresent() ? messaging.health() : "the messaging service has not been started";
+                messaging.engine().started().isPresent()
+                        ? messaging.health()
+                        : "the messaging service has not been started";
         return Publishers.just(
                 HealthResult.builder("messaging", messaging.isReady() ? HealthStatus.UP : HealthStatus.DOWN)
                         .details(details)

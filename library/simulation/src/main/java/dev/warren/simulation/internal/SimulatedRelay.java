@@ -71,7 +71,7 @@ public class SimulatedRelay extends Outgoing {
         return !dead && !taken.isEmpty();
     }
 
-    /** Unlike {@link #isIdle}, not while nothing goes out. */
+    /** Returns whether it is connected and everything is published and confirmed. */
     boolean isThrough() {
         return connected && flight.size() == 0 && !hasWaiting();
     }

@@ -73,7 +73,9 @@ public abstract class World {
                 List.of(),
                 new OutboxConfiguration(100_000, 100, 8, Duration.ofSeconds(5), Duration.ofSeconds(10)),
                 new RegistryConfiguration(Duration.ofSeconds(5), Duration.ofSeconds(15)),
-                MigrationsConfiguration.BY_APPLICATION);
+                MigrationsConfiguration.BY_APPLICATION,
+                "json",
+                null);
     }
 
     /** Adds what those outside of the services may do next. */

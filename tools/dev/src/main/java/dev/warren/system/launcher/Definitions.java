@@ -10,7 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.warren.local.LocalException;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.Secrets;
-import dev.warren.system.text.TextFile;
+import dev.warren.local.files.TextFile;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
 

@@ -4,7 +4,7 @@ import dev.warren.edge.security.SigningSecret;
 import dev.warren.edge.security.TokenSigner;
 import dev.warren.local.LocalException;
 import dev.warren.local.RabbitAdmin.QueueView;
-import dev.warren.system.text.TextFile;
+import dev.warren.local.files.TextFile;
 import dev.warren.system.topology.SavedListeners;
 import dev.warren.system.topology.SystemTopology;
 import java.net.URI;

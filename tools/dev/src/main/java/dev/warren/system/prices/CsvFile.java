@@ -1,9 +1,9 @@
 package dev.warren.system.prices;
 
+import dev.warren.local.files.TextFile;
 import dev.warren.orders.prices.Price;
 import dev.warren.system.prices.Table.Cell;
 import dev.warren.system.prices.Table.Row;
-import dev.warren.system.text.TextFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

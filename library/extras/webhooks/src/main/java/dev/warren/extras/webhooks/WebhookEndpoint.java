@@ -124,12 +124,6 @@ public final class WebhookEndpoint implements AutoCloseable {
         return trouble;
     }
 
-    /** @deprecated Use {@link #unavailableReason}. */
-    @Deprecated
-    public Optional<String> trouble() {
-        return unavailableReason();
-    }
-
     private boolean rests() {
         return clock.instant().isBefore(restsUntil);
     }
