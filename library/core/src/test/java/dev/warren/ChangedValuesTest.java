@@ -16,6 +16,9 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.util.StdConverter;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.messaging.broker.Delivery;
@@ -25,6 +28,9 @@ import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.events.PlainMessages;
 import dev.warren.messaging.events.UnreadableMessageException;
+import dev.warren.messaging.requests.Format;
+import dev.warren.messaging.requests.Formats;
+import dev.warren.recording.DisabledService;
 import io.opentelemetry.api.trace.SpanContext;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -67,6 +73,7 @@ class ChangedValuesTest {
     static class Bean {
         public int quantity;
         public int packs = 1;
+        public Long serial;
         public Line line;
 
         @JsonUnwrapped
@@ -118,6 +125,9 @@ class ChangedValuesTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             'rate':0,'count':19.99                                   | "count" of Many would lose digits
             'rate':0,'sizes':[1,2.5]                                 | "sizes" of Many would lose digits
+            'rate':0,'bean':{'serial':100000000000000010.0}          | "serial" of Bean would lose digits
+            'rate':'12345678901234567.89'                            | "rate" of Many would lose digits
+            'rate':1e999                                             | "rate" of Many would lose digits
             'rate':9007199254740993                                  | "rate" of Many would lose digits
             'rate':0,'extras':{'a':[{'b':12345678901234567.89}]}     | "extras" of Many would lose digits
             'rate':0,'tree':{'b':12345678901234567.89}               | "tree" of Many would lose digits
@@ -149,6 +159,8 @@ class ChangedValuesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "'rate':'19.99'",
+                "'rate':'-Infinity'",
                 "'rate':0,'added':{'rate':null}",
                 "'rate':0.10000000000000001,'count':20.00,'sizes':[1e2]",
                 "'rate':19.990000000000000000,'count':null,'pause':90",
@@ -229,6 +241,46 @@ class ChangedValuesTest {
     void the_data_of_a_saga_gets_zero_for_an_added_field() throws IOException {
         assertThat(new Description("ledger").codec.read(bytes("{'order':'A'}"), Charged.class))
                 .isEqualTo(new Charged("A", 0));
+    }
+
+    @Event(TYPE)
+    record Rounded(String order, @JsonSerialize(converter = InEuros.class) long cents) {}
+
+    static class InEuros extends StdConverter<Long, BigDecimal> {
+        @Override
+        public BigDecimal convert(Long cents) {
+            return BigDecimal.valueOf(cents, 2);
+        }
+    }
+
+    @Test
+    void a_test_without_a_broker_fails_where_production_would_park() {
+        var service = new DisabledService(Warren.service("ledger").on(Rounded.class, (it, transaction) -> {}));
+
+        assertThatThrownBy(() -> service.transmit(new Rounded("A", 1999))).hasMessageContaining("would lose digits");
+    }
+
+    @Test
+    void a_reply_does_not_lose_its_fraction() {
+        var formats = new Formats(new SimpleModule());
+
+        assertThatThrownBy(() -> formats.read(Format.JSON, bytes("{'order':'A','amount':19.99}"), Charged.class))
+                .isInstanceOf(Formats.UnreadableBodyException.class);
+    }
+
+    record Id<T>(String value) {}
+
+    interface Customer {}
+
+    @Event(TYPE)
+    record Billed(String order, Id<Customer> customer) {}
+
+    @Test
+    void the_argument_of_a_typed_id_need_not_be_readable() {
+        var service = new DisabledService(Warren.service("ledger").on(Billed.class, (it, transaction) -> {}));
+        var billed = new Billed("A", new Id<>("7"));
+
+        assertThat(service.transmit(billed).event()).isEqualTo(billed);
     }
 
     static class Pay {

@@ -8,6 +8,7 @@ import dev.warren.messaging.Contract;
 import dev.warren.messaging.Routes;
 import dev.warren.messaging.encoding.ForeignMessage;
 import dev.warren.messaging.encoding.MessageBody;
+import dev.warren.messaging.encoding.MessageSource;
 import dev.warren.saga.SagaDefinition;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -62,10 +63,10 @@ public final class DisabledService {
         }
         var writer = builder.contract();
         MessageBody body = ((MessageBody.Writer) writer.write()).body(event);
-        var properties =
-                new BasicProperties.Builder().headers(body.mapper().headers()).build();
+        var properties = new BasicProperties.Builder().headers(body.headers()).build();
         var marked = ForeignMessage.ifMarked(properties, body.json());
-        return new Received(type, ForeignMessage.read(writer.read(), type, body.json(), marked));
+        return MessageSource.of(properties, /* isPlain= */ false)
+                .during(() -> new Received(type, ForeignMessage.read(writer.read(), type, body.json(), marked)));
     }
 
     /** Returns whether the service publishes or consumes the event. */

@@ -52,7 +52,11 @@ public final class EventClass {
         switch (type) {
             case ParameterizedType generic -> {
                 add(generic.getRawType());
-                Stream.of(generic.getActualTypeArguments()).forEach(this::add);
+                // The argument of a typed id, such as Id<Order>, is in none of its fields.
+                List<Field> own = fields((Class<?>) generic.getRawType()).toList();
+                if (own.isEmpty() || own.stream().anyMatch(it -> !(it.getGenericType() instanceof Class))) {
+                    Stream.of(generic.getActualTypeArguments()).forEach(this::add);
+                }
             }
             case GenericArrayType array -> add(array.getGenericComponentType());
             case WildcardType wildcard -> Stream.of(wildcard.getUpperBounds()).forEach(this::add);

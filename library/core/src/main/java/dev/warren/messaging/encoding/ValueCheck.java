@@ -24,9 +24,9 @@ public final class ValueCheck {
     private static final Set<Class<?>> INTEGERS = Set.of(
             byte.class, short.class, int.class, long.class, Byte.class, Short.class, Integer.class, Long.class,
             BigInteger.class, OptionalInt.class, OptionalLong.class);
-    private static final Set<Class<?>> FLOATS = Set.of(float.class, Float.class);
-    private static final Set<Class<?>> OTHERS =
-            Set.of(double.class, Double.class, OptionalDouble.class, Object.class, boolean.class, Duration.class);
+    private static final Set<Class<?>> FLOATS =
+            Set.of(float.class, Float.class, double.class, Double.class, OptionalDouble.class);
+    private static final Set<Class<?>> OTHERS = Set.of(Object.class, boolean.class, Duration.class);
 
     /** The numbers of decimal digits that a float and a double always keep. */
     private static final int FLOAT_DIGITS = 6;
@@ -89,45 +89,52 @@ public final class ValueCheck {
                         : INTEGERS.contains(type) || FLOATS.contains(type) || OTHERS.contains(type));
     }
 
-    /** Reports a scalar, or null. Jackson reads an empty string like null. */
+    /** Reports a scalar, or null. Jackson reads an empty string like null, and a quoted number like a number. */
     public void value(Target target, boolean isNumber, String text) {
         Class<?> type = target.type();
         if (target.isRequired()) {
             received.add(target);
         }
-        if (!isNumber) {
-            if (type.isPrimitive() && (text.isBlank() || text.equals("null"))) {
-                fail(target, "is null, which its type %s cannot hold. Declare it as %s".formatted(type, boxed(type)));
-            }
-            return;
-        }
-        boolean isDecimal = text.indexOf('.') >= 0 || text.indexOf('e') >= 0 || text.indexOf('E') >= 0;
-        if (type == Duration.class) {
-            if (source.isSerde() && !isDecimal && !text.equals("0")) {
+        if (type.isPrimitive() && (text.isBlank() || text.equals("null"))) {
+            fail(target, "is null, which its type %s cannot hold. Declare it as %s".formatted(type, boxed(type)));
+        } else if (type == Duration.class) {
+            if (isNumber && source.isSerde() && !isDecimal(text) && !text.equals("0")) {
                 fail(target, """
                         has the nanoseconds of Micronaut Serde, which Jackson reads as seconds. Read it with Serde, or \
                         set warren.json=default in the publisher""");
             }
-        } else if (losesDigits(type, text, isDecimal)) {
+        } else if ((FLOATS.contains(type) || (isNumber && isDecimal(text))) && losesDigits(type, text)) {
             fail(target, "would lose digits of its number. Declare it as BigDecimal");
         }
     }
 
+    private static boolean isDecimal(String number) {
+        return number.indexOf('.') >= 0 || hasExponent(number);
+    }
+
+    private static boolean hasExponent(String number) {
+        return number.indexOf('e') >= 0 || number.indexOf('E') >= 0;
+    }
+
     /** Jackson converts a decimal to an integer through a double, and reads it as a double where no type is declared. */
-    private static boolean losesDigits(Class<?> type, String number, boolean isDecimal) {
-        boolean isFloat = FLOATS.contains(type);
+    private static boolean losesDigits(Class<?> type, String number) {
+        boolean isFloat = type == float.class || type == Float.class;
         boolean isInteger = INTEGERS.contains(type);
-        if (!isDecimal && !isFloat && type != double.class && type != Double.class && type != OptionalDouble.class) {
+        if (!isInteger && !hasExponent(number) && number.length() <= (isFloat ? FLOAT_DIGITS : DOUBLE_DIGITS)) {
             return false;
         }
-        if (!isInteger && number.length() <= (isFloat ? FLOAT_DIGITS : DOUBLE_DIGITS)) {
+        BigDecimal sent;
+        try {
+            sent = new BigDecimal(number).stripTrailingZeros();
+        } catch (NumberFormatException infinityOrNoNumber) {
             return false;
         }
-        BigDecimal sent = new BigDecimal(number).stripTrailingZeros();
         double read = isFloat ? sent.floatValue() : sent.doubleValue();
-        return (isInteger && sent.scale() > 0)
-                || Double.isInfinite(read)
-                || (read == 0 ? sent.signum() != 0 : new BigDecimal(read).subtract(sent).abs().compareTo(sent.ulp()) >= 0);
+        if (Double.isInfinite(read) || read == 0) {
+            return sent.signum() != 0;
+        }
+        BigDecimal error = new BigDecimal(read).subtract(sent).abs();
+        return isInteger ? sent.scale() > 0 || error.signum() != 0 : error.compareTo(sent.ulp()) >= 0;
     }
 
     /** Reports a parameter of a constructor for which the message has no field. */
