@@ -18,6 +18,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.StdConverter;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.PublishedEvent;
@@ -39,6 +40,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -66,6 +68,8 @@ class ChangedValuesTest {
             Method method,
             Map<String, Object> extras,
             JsonNode tree,
+            ObjectNode object,
+            OptionalInt seats,
             Duration pause) {}
 
     record Line(@JsonAlias("count") int quantity, @JsonSetter(nulls = Nulls.AS_EMPTY) int added, @JsonIgnore int hash) {}
@@ -127,6 +131,8 @@ class ChangedValuesTest {
             'rate':0,'sizes':[1,2.5]                                 | "sizes" of Many would lose digits
             'rate':0,'bean':{'serial':100000000000000010.0}          | "serial" of Bean would lose digits
             'rate':'12345678901234567.89'                            | "rate" of Many would lose digits
+            'rate':0,'seats':2.5                                     | "seats" of Many would lose digits
+            'rate':0,'object':{'b':12345678901234567.89}             | "object" of Many would lose digits
             'rate':1e999                                             | "rate" of Many would lose digits
             'rate':9007199254740993                                  | "rate" of Many would lose digits
             'rate':0,'extras':{'a':[{'b':12345678901234567.89}]}     | "extras" of Many would lose digits

@@ -4,6 +4,9 @@ import dev.warren.messaging.encoding.ValueCheck;
 import dev.warren.messaging.encoding.ValueCheck.Target;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -21,7 +24,11 @@ import tools.jackson.databind.deser.ValueDeserializerModifier;
 import tools.jackson.databind.deser.bean.BeanDeserializerBase;
 import tools.jackson.databind.deser.jackson.JsonNodeDeserializer;
 import tools.jackson.databind.deser.std.DelegatingDeserializer;
+import tools.jackson.databind.ext.jdk8.OptionalDoubleDeserializer;
+import tools.jackson.databind.ext.jdk8.OptionalIntDeserializer;
+import tools.jackson.databind.ext.jdk8.OptionalLongDeserializer;
 import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.type.ArrayType;
 import tools.jackson.databind.util.AccessPattern;
 
@@ -29,16 +36,19 @@ import tools.jackson.databind.util.AccessPattern;
 final class Jackson3Values extends ValueDeserializerModifier {
 
     static SimpleModule module() {
-        // Jackson does not pass the deserializer of trees to a modifier.
+        // Jackson does not pass these deserializers to a modifier.
         return new SimpleModule("warren-values")
                 .setDeserializerModifier(new Jackson3Values())
-                .addDeserializer(JsonNode.class, trees());
+                .addDeserializer(JsonNode.class, reporting(JsonNodeDeserializer.getDeserializer(JsonNode.class)))
+                .addDeserializer(ObjectNode.class, reporting(JsonNodeDeserializer.getDeserializer(ObjectNode.class)))
+                .addDeserializer(OptionalInt.class, reporting(new OptionalIntDeserializer()))
+                .addDeserializer(OptionalLong.class, reporting(new OptionalLongDeserializer()))
+                .addDeserializer(OptionalDouble.class, reporting(new OptionalDoubleDeserializer()));
     }
 
     @SuppressWarnings("unchecked") // it returns what the standard deserializer returns
-    private static ValueDeserializer<JsonNode> trees() {
-        ValueDeserializer<?> values = new Values(JsonNodeDeserializer.getDeserializer(JsonNode.class));
-        return (ValueDeserializer<JsonNode>) values;
+    private static <T> ValueDeserializer<T> reporting(ValueDeserializer<?> standard) {
+        return (ValueDeserializer<T>) new Values(standard);
     }
 
     @Override
@@ -97,7 +107,7 @@ final class Jackson3Values extends ValueDeserializerModifier {
         public Object deserialize(JsonParser json, DeserializationContext context) {
             if (!(context.getAttribute(ValueCheck.class) instanceof ValueCheck check)
                     || (context.isEnabled(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-                            && (target.type() == Object.class || target.type() == JsonNode.class))) {
+                            && (target.type() == Object.class || JsonNode.class.isAssignableFrom(target.type())))) {
                 return super.deserialize(json, context);
             }
             if (report(json, check).isScalarValue()) {

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -134,7 +135,8 @@ class BothJacksonsCodecTest {
                 .hasMessageContaining("@JsonDeserialize in Mixed");
     }
 
-    record Counted(int total, @JsonIgnore int hash, long[] sizes, Stock stock, Map<String, Object> extras) {}
+    record Counted(
+            int total, @JsonIgnore int hash, long[] sizes, OptionalInt seats, Stock stock, Map<String, Object> extras) {}
 
     static class Stock {
         public int units;
@@ -159,6 +161,7 @@ class BothJacksonsCodecTest {
             {'total':19.99}                                   | "total" of Counted would lose digits
             {'total':1,'sizes':[0.5]}                         | "sizes" of Counted would lose digits
             {'total':1,'extras':{'a':[12345678901234567.89]}} | "extras" of Counted would lose digits
+            {'total':1,'seats':2.5}                           | "seats" of Counted would lose digits
             {'total':null}                                    | "total" of Counted is null
             {'sum':1}                                         | "total" of Counted is missing
             {'total':1,'stock':{}}                            | "units" of Stock is missing

@@ -18,7 +18,9 @@ import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
 import com.fasterxml.jackson.databind.deser.std.JsonNodeDeserializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.type.ArrayType;
+import com.fasterxml.jackson.databind.type.ReferenceType;
 import com.fasterxml.jackson.databind.util.AccessPattern;
 import com.fasterxml.jackson.databind.util.NameTransformer;
 import dev.warren.messaging.encoding.ValueCheck.Target;
@@ -34,13 +36,14 @@ final class Jackson2Values extends BeanDeserializerModifier {
         // Jackson does not pass the deserializer of trees to a modifier.
         return new SimpleModule("warren-values")
                 .setDeserializerModifier(new Jackson2Values())
-                .addDeserializer(JsonNode.class, trees());
+                .addDeserializer(JsonNode.class, trees(JsonNode.class))
+                .addDeserializer(ObjectNode.class, trees(ObjectNode.class));
     }
 
     @SuppressWarnings("unchecked") // it returns what the standard deserializer returns
-    private static JsonDeserializer<JsonNode> trees() {
-        JsonDeserializer<?> values = new Values(JsonNodeDeserializer.getDeserializer(JsonNode.class));
-        return (JsonDeserializer<JsonNode>) values;
+    private static <T extends JsonNode> JsonDeserializer<T> trees(Class<T> type) {
+        JsonDeserializer<?> values = new Values(JsonNodeDeserializer.getDeserializer(type));
+        return (JsonDeserializer<T>) values;
     }
 
     @Override
@@ -56,6 +59,12 @@ final class Jackson2Values extends BeanDeserializerModifier {
     public JsonDeserializer<?> modifyArrayDeserializer(
             DeserializationConfig config, ArrayType array, BeanDescription type, JsonDeserializer<?> standard) {
         return ValueCheck.covers(array.getRawClass(), standard) ? new Values(standard) : standard;
+    }
+
+    @Override
+    public JsonDeserializer<?> modifyReferenceDeserializer(
+            DeserializationConfig config, ReferenceType optional, BeanDescription type, JsonDeserializer<?> standard) {
+        return ValueCheck.covers(optional.getRawClass(), standard) ? new Values(standard) : standard;
     }
 
     private static List<SettableBeanProperty> numberSetters(JsonDeserializer<?> deserializer) {
@@ -100,7 +109,7 @@ final class Jackson2Values extends BeanDeserializerModifier {
         public Object deserialize(JsonParser json, DeserializationContext context) throws IOException {
             if (!(context.getAttribute(ValueCheck.class) instanceof ValueCheck check)
                     || (context.isEnabled(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-                            && (target.type() == Object.class || target.type() == JsonNode.class))) {
+                            && (target.type() == Object.class || JsonNode.class.isAssignableFrom(target.type())))) {
                 return super.deserialize(json, context);
             }
             if (report(json, check).isScalarValue()) {
