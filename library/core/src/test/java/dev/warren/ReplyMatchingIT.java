@@ -10,6 +10,7 @@ import static dev.warren.saga.ReplyMatching.FINAL_EVENTS_BY_KEY;
 import static java.time.Duration.ofDays;
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.ReleasedPurchases.Approved;
@@ -114,6 +115,10 @@ class ReplyMatchingIT {
     @Test
     void instances_that_format_13_has_started_by_command_finish_so_without_the_option() throws Exception {
         leaveInFlight(ReleasedLibrary.LATEST, "by command");
+        // Once the saga changes, nothing shows that it had the option.
+        var changed = PURCHASE.sleep("rest", ofDays(1));
+        assertThatThrownBy(() -> workshop.start(service(List.of(PAYMENT, changed, SURCHARGE, INVOICE))))
+                .hasMessageContainingAll("Saga purchase", "Add .matchReplies(ReplyMatching.BY_COMMAND)");
         Warren warren = workshop.start(service(List.of(PAYMENT, PURCHASE, SURCHARGE, INVOICE)));
 
         publish(warren, new Approved("unpaid express"));

@@ -131,7 +131,12 @@ class SagaConstructsIT {
         var updated = new CountDownLatch(1);
         Warren warren = workshop.start(service(workshop, saga)
                 .on(Charge.class, (it, tx) -> {})
-                .effect(unpack, (it, key) -> requests.add("unpack " + it.lines))
+                .effect(unpack, (it, key) -> {
+                    requests.add("unpack " + it.lines);
+                    if (requests.size() == 3) {
+                        it.lines.add("a change that cannot be stored");
+                    }
+                })
                 .effect(pack, (it, key) -> {
                     requests.add("pack " + it.lines);
                     if (requests.size() == 1) {
@@ -149,10 +154,12 @@ class SagaConstructsIT {
         workshop.publish(new Charged("4711", "pad"));
         assertThat(workshop.awaitDeadLetters(1).getFirst().reason()).contains("what step bill has requested");
         warren.sagas().cancel("basket", "4711", "withdrawn", "operator");
+        awaitPosition(warren, "basket", "4711", "PARKED pack");
+        warren.sagas().retry("basket", "4711", "pack", "operator");
 
         assertThat(awaitPosition(warren, "basket", "4711", "COMPENSATED").data())
                 .doesNotContain("pad");
-        assertThat(requests).containsExactly("pack [pen]", "pack [pen]", "unpack [pen]");
+        assertThat(requests).containsExactly("pack [pen]", "pack [pen]", "unpack [pen]", "unpack [pen]");
     }
 
     private static SagaDefinition<Order> twoLoops(boolean paysInFirst) {

@@ -506,7 +506,12 @@ class SagasIT {
                 .hasMessageContaining("Add .deadline(…)");
         assertThatThrownBy(() -> Warren.service("calls").start(new Calling(), new Calling(), it -> it))
                 .hasMessageContaining("Implement due(…)");
-        Warren warren = workshop.start(workshop.service().saga(calling));
+        var timeless = DeciderDefinition.of("timeless", String.class, new Calling())
+                .effects(it -> it)
+                .deadline(it -> null, Job::new);
+        Warren warren = workshop.start(workshop.service().saga(calling).saga(timeless));
+        assertThatThrownBy(() -> warren.sagas().submit(timeless, new Job("a")).get())
+                .hasMessageContaining("give the new state a deadline");
         assertThatThrownBy(() -> warren.sagas().submit(calling, new Job("a")).get())
                 .hasMessageContaining("Add effects(…)");
     }

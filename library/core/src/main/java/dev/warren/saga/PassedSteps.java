@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.function.Function;
 import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the steps that a release has put before the position of an instance, which would run out of order. Thread-safe. */
 @ApiStatus.Internal
@@ -35,7 +36,7 @@ public final class PassedSteps<T> {
         for (List<Step<T>> stage : model.stages().reversed()) {
             boolean hasBegun = false;
             for (Step<T> defined : stage) {
-                Boolean runs = model.runsIfPassed().get(defined.name());
+                Boolean runs = runs(defined);
                 for (Step<T> step : occurrences.of(defined, saga.steps())) {
                     StepState state = saga.step(step.name());
                     if (state.status() != Status.PENDING) {
@@ -56,6 +57,13 @@ public final class PassedSteps<T> {
         }
         saga.steps().forEach(skipped::putIfAbsent);
         return new SagaState<>(saga.status(), data, skipped, null, false, saga.sequence());
+    }
+
+    /** A loop that runs although it was passed also runs its steps. Returns null if the definition does not say. */
+    private @Nullable Boolean runs(Step<T> step) {
+        String loop = step.flow().loop();
+        Boolean stated = model.runsIfPassed().get(step.name());
+        return stated == null && loop != null && model.runsIfPassed().getOrDefault(loop, false) ? Boolean.TRUE : stated;
     }
 
     private boolean wouldRun(Step<T> step, SagaState<T> saga, T data) {

@@ -28,10 +28,15 @@ final class Fingerprint {
 
     /** The default counts as stated, so that releases up to format 13 do not apply their own default to new instances. */
     static KnownDefinitions.Own of(SagaModel<?> saga) {
-        boolean awaitsReplies = saga.steps().stream()
-                .anyMatch(it -> it.actions().anyMatch(Step.Publish.class::isInstance)
-                        && it.replies().findAny().isPresent());
-        return of(saga, saga.replyMatching() == null && awaitsReplies ? ReplyMatching.BY_COMMAND : saga.replyMatching());
+        return of(saga, matchesByDefault(saga) ? ReplyMatching.BY_COMMAND : saga.replyMatching());
+    }
+
+    /** Returns whether the saga awaits replies to its commands, and does not say how to match them. */
+    static boolean matchesByDefault(SagaModel<?> saga) {
+        return saga.replyMatching() == null
+                && saga.steps().stream()
+                        .anyMatch(it -> it.actions().anyMatch(Step.Publish.class::isInstance)
+                                && it.replies().findAny().isPresent());
     }
 
     /** @param matching replaces that of the definition */

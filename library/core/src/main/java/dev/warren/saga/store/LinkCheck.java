@@ -21,10 +21,27 @@ final class LinkCheck {
 
     /** Completes the sentence "The instance …". What its own functions did to its data must not prevent a restart. */
     Optional<String> problem(StepsProgram<?> program, String key, InstanceStamp stamp, SagaState<?> state) {
+        if (hasUnknownRule(program, stamp)) {
+            return Optional.of("was stored by format 13 or earlier under another definition, so its way of matching"
+                    + " replies is unknown. Add .matchReplies(ReplyMatching.BY_COMMAND) if its replies name their"
+                    + " commands, or else .matchReplies(ReplyMatching.FINAL_EVENTS_BY_KEY)");
+        }
         var lost = missing.computeIfAbsent(
                 String.valueOf(stamp.definition()), it -> program.links.missing(former.getOrDefault(it, List.of())));
         return StepLinks.problemOfSteps(state, program.steps().isCommitted(state), lost)
                 .or(() -> stamp.isDetached() ? Optional.empty() : program.links.problemOfData(key, state));
+    }
+
+    /**
+     * Up to format 13, only the fingerprints of an unchanged saga show whether it called {@code matchReplies}. A release
+     * that recorded no links had no such call.
+     */
+    private boolean hasUnknownRule(StepsProgram<?> program, InstanceStamp stamp) {
+        return stamp.replyRule() == null
+                && former.containsKey(stamp.definition())
+                && !program.matchingByFingerprint.containsKey(stamp.definition())
+                && !former.containsKey(program.fingerprintWithoutMatching)
+                && Fingerprint.matchesByDefault(program.model());
     }
 
     /** Returns whether the definition of a checked instance had a link that this release lacks. */

@@ -112,14 +112,7 @@ record StepCalls(Programs programs, SagaServices services, Clock clock) {
                 ? outcome
                 : new StepsInput.Postponed(call, outcome);
         if (snapshot != null && !program.data().toJson(snapshot).equals(snapshotBefore)) {
-            log.warn(
-                    "Effect {} of saga {} has changed its request in place. That is not stored, because the saga's data"
-                            + " has changed since the step began. Return a result instead",
-                    call.effect(),
-                    program.name());
-            if (!call.isCompensation()) {
-                return call.abandoned(StepsDecision.CHANGED_TWICE);
-            }
+            return call.abandoned(StepsDecision.CHANGED_TWICE);
         }
         String before = effect.details().data();
         return before == null || after.get() == null || before.equals(after.get())

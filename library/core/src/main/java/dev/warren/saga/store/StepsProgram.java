@@ -49,6 +49,7 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
     final KeptEvents keptEvents;
     final StepLinks<T> links;
     final Map<String, ReplyMatching> matchingByFingerprint = new HashMap<>();
+    final String fingerprintWithoutMatching;
     private final SagaModel<T> model;
     private final SagaDecider<T> decider;
     private final DataFormat<T> data;
@@ -89,6 +90,7 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
         for (ReplyMatching matching : ReplyMatching.values()) {
             matchingByFingerprint.put(Fingerprint.of(model, matching).fingerprint(), matching);
         }
+        fingerprintWithoutMatching = Fingerprint.of(model, null).fingerprint();
         format = new StateFormat<>(model, data, keptEvents);
     }
 
