@@ -67,7 +67,8 @@ record DescriptionCheck(Description service) {
             }
         }
         service.sagas.requireComplete(
-                service.events(), service.handlers.stream().map(it -> it.event()).toList());
+                service.events(),
+                service.handlers.stream().map(it -> it.event()).toList());
         requireErasure(service.declaredHandlers().stream()
                 .anyMatch(it ->
                         service.privacy().endsWith(it.type()) && it.execution().transactional()));

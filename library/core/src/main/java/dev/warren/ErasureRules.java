@@ -32,7 +32,8 @@ record ErasureRules(Description service, EventDefinition erasing, List<Class<?>>
                 .collect(Collectors.toSet());
         var sagas = new TreeSet<>(service.sagas.types.keySet());
         sagas.removeIf(it -> !listed.contains(service.sagas.types.get(it)));
-        boolean isUuid = erasing.subjectProperty().filter(it -> it.type() == UUID.class).isPresent();
+        boolean isUuid =
+                erasing.subjectProperty().filter(it -> it.type() == UUID.class).isPresent();
         boolean isComputed = erasing.subjectProperty()
                 .filter(it -> !it.type().isAssignableFrom(UUID.class))
                 .isEmpty();

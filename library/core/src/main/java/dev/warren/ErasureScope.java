@@ -84,7 +84,8 @@ record ErasureScope(
             return Optional.empty();
         }
         try {
-            Object event = codec.read(json(properties, body), events.definition(type).type());
+            Object event =
+                    codec.read(json(properties, body), events.definition(type).type());
             return Optional.ofNullable(Subjects.unwrapped(subject(event))).map(Subjects::id);
         } catch (IOException | RuntimeException | StackOverflowError | LinkageError | AssertionError unreadable) {
             return Optional.empty();

@@ -71,6 +71,7 @@ public final class EventBuilder<E> {
     }
 
     EventDefinition build() {
-        return new EventDefinition(type, name, ordered, schema, aliases, subject, isSubjectNamed, plainSubject, journal);
+        return new EventDefinition(
+                type, name, ordered, schema, aliases, subject, isSubjectNamed, plainSubject, journal);
     }
 }

@@ -31,8 +31,8 @@ record EventDefinition(
 
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]*(\\.[a-z][a-z0-9-]*)+\\.v[1-9][0-9]*");
 
-    private static final Pattern EVENT_ID_OR_TENANT =
-            Pattern.compile("(event|message|msg)_?(id|uuid)|tenant_?(id|uuid|key|code|name)?", Pattern.CASE_INSENSITIVE);
+    private static final Pattern EVENT_ID_OR_TENANT = Pattern.compile(
+            "(event|message|msg)_?(id|uuid)|tenant_?(id|uuid|key|code|name)?", Pattern.CASE_INSENSITIVE);
 
     EventDefinition {
         if (!NAME.matcher(name).matches()) {
@@ -79,13 +79,19 @@ record EventDefinition(
      * @throws IllegalArgumentException if the subject identifies nothing, or the default is unlikely to be it
      */
     void requireClearSubject(String use) {
-        subjectProperty().map(Subjects.Property::type).filter(EventDefinition::hasNoText).ifPresent(it -> {
-            throw new IllegalArgumentException(
-                    "%s %s its subject, but equal values of %s have different texts. Give that class a toString()"
-                            .formatted(type.getName(), use, it.getName()));
-        });
+        subjectProperty()
+                .map(Subjects.Property::type)
+                .filter(EventDefinition::hasNoText)
+                .ifPresent(it -> {
+                    throw new IllegalArgumentException(
+                            "%s %s its subject, but equal values of %s have different texts. Give that class a toString()"
+                                    .formatted(type.getName(), use, it.getName()));
+                });
         String first = subjectProperty().map(Subjects.Property::name).orElse("");
-        var others = Subjects.fields(type).map(Field::getName).filter(it -> !it.equals(first)).toList();
+        var others = Subjects.fields(type)
+                .map(Field::getName)
+                .filter(it -> !it.equals(first))
+                .toList();
         if (!isSubjectNamed && EVENT_ID_OR_TENANT.matcher(first).matches() && !others.isEmpty()) {
             throw new IllegalArgumentException(
                     ("%s %s its subject, which is its first field \"%s\" by default. Name the field that identifies the"
@@ -101,7 +107,8 @@ record EventDefinition(
                 && (id.isArray() || !Modifier.isAbstract(id.getModifiers()))
                 && Subjects.wrapped(id).isEmpty()
                 && Stream.of(id.getMethods())
-                                .filter(it -> it.getName().equals("toString") || it.getName().equals("hashCode"))
+                                .filter(it -> it.getName().equals("toString")
+                                        || it.getName().equals("hashCode"))
                                 .filter(it -> it.getDeclaringClass() == Object.class)
                                 .count()
                         == 2;

@@ -58,7 +58,9 @@ final class EventWriter implements BiFunction<String, Object, byte[]>, MessageBo
             byte[] json = ofFramework.isPresent() ? ofFramework.get() : checked.write(event);
             // The consumers of an existing exchange have classes of their own.
             if (!isPlain) {
-                subclasses.computeIfAbsent(type, it -> new SubclassCheck(checked, it)).requireSameClasses(event, json);
+                subclasses
+                        .computeIfAbsent(type, it -> new SubclassCheck(checked, it))
+                        .requireSameClasses(event, json);
             }
             if (ofFramework.isPresent()) {
                 Mapper mapper = checked.usesSerde() ? Mapper.SERDE : Mapper.APPLICATION;

@@ -116,11 +116,12 @@ record HandlerChanges(Description service, Participant participant) {
         var lacked = without(there, List.copyOf(routes.queues()));
         return added.isEmpty() || lacked.isEmpty()
                 ? Optional.empty()
-                : Optional.of(("This instance consumes %1$s from the queue %2$s, and a running one from %3$s. They share"
-                                + " the inbox, so only one would handle a message that reaches both queues. If each needs"
-                                + " it, replace consumes(…) with @WarrenListener(queues = \"%2$s\") or the handler's"
-                                + " queues(\"%2$s\"). To move to another queue, consume both in one release, or %4$s")
-                        .formatted(type, added.getFirst(), lacked.getFirst(), STOP_FIRST));
+                : Optional.of(
+                        ("This instance consumes %1$s from the queue %2$s, and a running one from %3$s. They share"
+                                        + " the inbox, so only one would handle a message that reaches both queues. If each needs"
+                                        + " it, replace consumes(…) with @WarrenListener(queues = \"%2$s\") or the handler's"
+                                        + " queues(\"%2$s\"). To move to another queue, consume both in one release, or %4$s")
+                                .formatted(type, added.getFirst(), lacked.getFirst(), STOP_FIRST));
     }
 
     /** Leaves out the handlers with their own existing queues, which share no messages with others. */

@@ -129,13 +129,18 @@ final class JsonDefaults {
                 .distinct()
                 .flatMap(event -> {
                     boolean isPublished = service.routing.destinations.containsKey(event);
-                    return isPublished || routes.hasSource(service.definition(event).name())
-                            ? checked.disputedFields(service.genericTypes.getOrDefault(event, event), isPublished).stream()
+                    return isPublished
+                                    || routes.hasSource(
+                                            service.definition(event).name())
+                            ? checked
+                                    .disputedFields(service.genericTypes.getOrDefault(event, event), isPublished)
+                                    .stream()
                             : Stream.empty();
                 })
                 .toList();
         if (!fields.isEmpty()) {
-            throw new IllegalStateException("""
+            throw new IllegalStateException(
+                    """
                     Serde and Jackson encode %s differently. Set warren.json=default if the other publishers and \
                     consumers of these existing queues and exchanges use Jackson, or warren.json=application-for-existing \
                     if they use Serde. If this application has run before, it has used %s""".formatted(String.join(", ", fields), isFromFormat8 ? "Jackson" : "Serde"));

@@ -20,7 +20,8 @@ public record ParkedSagas(DataSource database) {
     private static final String IS_COMPENSATING = """
             (step <> '(end)' and replace(progress::text, '\\u0000', '\\u0020')::json ->> 'reason' is not null)""";
 
-    private static final String PARKED = " from /*warren.*/warren_sagas where saga = ? and status = 'PARKED' and step = ? ";
+    private static final String PARKED =
+            " from /*warren.*/warren_sagas where saga = ? and status = 'PARKED' and step = ? ";
 
     private static final String PARTS = """
             select is_compensating, count(*) as instances, min(since) as since, min(deadline) as deadline

@@ -124,9 +124,11 @@ final class SagaCatalog {
         var handled = new HashSet<Class<?>>(ofHandlers);
         sagas.forEach((name, saga) -> handled.addAll(models.containsKey(name) ? List.of() : saga.consumed()));
         ChildSagas.requireCompensations(models.values(), handled);
-        models.values().forEach(saga -> saga.consumed().stream()
-                .filter(it -> !saga.starts().containsKey(it) && !saga.correlations().containsKey(it))
-                .forEach(it -> events.definition(it).requireClearSubject("finds its saga by")));
+        models.values()
+                .forEach(saga -> saga.consumed().stream()
+                        .filter(it -> !saga.starts().containsKey(it)
+                                && !saga.correlations().containsKey(it))
+                        .forEach(it -> events.definition(it).requireClearSubject("finds its saga by")));
         sagas.forEach((name, saga) -> {
             if (removed.contains(name)) {
                 throw new IllegalArgumentException(

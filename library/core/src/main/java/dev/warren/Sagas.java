@@ -200,8 +200,7 @@ public final class Sagas {
     }
 
     private String pastPivot(StoredSaga stored) {
-        return stored.state() instanceof SagaState<?> state
-                        && state.status().isActive()
+        return stored.state() instanceof SagaState<?> state && state.status().isActive()
                 ? programs()
                         .model(stored.key().saga())
                         .flatMap(it -> Pivots.passed(it, state.steps(), state.reason()))

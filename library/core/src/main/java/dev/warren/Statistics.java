@@ -30,8 +30,7 @@ public final class Statistics {
      * @param messages ready for delivery, or null if the broker cannot be asked
      * @param held taken from the queue by this instance, and not finished
      */
-    public record Queue(String name, @Nullable Long messages, long held) {
-    }
+    public record Queue(String name, @Nullable Long messages, long held) {}
 
     /**
      * @param failures calls that counted as a failed attempt

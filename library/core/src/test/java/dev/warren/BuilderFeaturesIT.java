@@ -96,7 +96,8 @@ class BuilderFeaturesIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void an_erasure_deletes_the_dead_letters_and_delayed_events_of_its_subject(boolean isPublishedHere) throws Exception {
+    void an_erasure_deletes_the_dead_letters_and_delayed_events_of_its_subject(boolean isPublishedHere)
+            throws Exception {
         var service = workshop.service()
                 .publishes(Named.class)
                 .erasesSubjectOn(Erased.class, Named.class)

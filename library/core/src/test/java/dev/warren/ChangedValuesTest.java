@@ -72,7 +72,10 @@ class ChangedValuesTest {
             OptionalInt seats,
             Duration pause) {}
 
-    record Line(@JsonAlias("count") int quantity, @JsonSetter(nulls = Nulls.AS_EMPTY) int added, @JsonIgnore int hash) {}
+    record Line(
+            @JsonAlias("count") int quantity,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) int added,
+            @JsonIgnore int hash) {}
 
     static class Bean {
         public int quantity;
@@ -223,7 +226,8 @@ class ChangedValuesTest {
                 .on(Charged.class, (it, transaction) -> {});
         var messages = new EventMessages<>(consumer.participant(), consumer.contract());
         var properties = new BasicProperties.Builder().messageId("1").build();
-        Delivery delivery = messages.identified(PlainMessages.from("charges", Delivery.stored(properties, bytes(json))));
+        Delivery delivery =
+                messages.identified(PlainMessages.from("charges", Delivery.stored(properties, bytes(json))));
         return messages.read(delivery.properties(), delivery.body()).event();
     }
 
@@ -250,7 +254,9 @@ class ChangedValuesTest {
     }
 
     @Event(TYPE)
-    record Rounded(String order, @JsonSerialize(converter = InEuros.class) long cents) {}
+    record Rounded(
+            String order,
+            @JsonSerialize(converter = InEuros.class) long cents) {}
 
     static class InEuros extends StdConverter<Long, BigDecimal> {
         @Override

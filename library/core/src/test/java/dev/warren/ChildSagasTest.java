@@ -21,10 +21,11 @@ class ChildSagasTest {
     void a_compensation_that_only_cancels_the_child_is_refused() {
         var parent = parent(s -> s.compensate(Refund.class, it -> new Refund(it.id())));
 
-        assertThatThrownBy(service(parent)::start)
-                .hasMessageStartingWith("Step pay of saga order starts saga billing");
-        assertThatThrownBy(service(parent).saga(startedBy("refund", Refund.class))::start).hasMessageContaining("database");
-        assertThatThrownBy(service(parent).on(Refund.class, (it, transaction) -> {})::start).hasMessageContaining("database");
+        assertThatThrownBy(service(parent)::start).hasMessageStartingWith("Step pay of saga order starts saga billing");
+        assertThatThrownBy(service(parent).saga(startedBy("refund", Refund.class))::start)
+                .hasMessageContaining("database");
+        assertThatThrownBy(service(parent).on(Refund.class, (it, transaction) -> {})::start)
+                .hasMessageContaining("database");
     }
 
     @Test
@@ -38,7 +39,8 @@ class ChildSagasTest {
     }
 
     private static SagaDefinition<Orders.Order> parent(Consumer<StepBuilder<Orders.Order>> compensation) {
-        return saga("order").step("pay", s -> compensation.accept(s.publish(Charge.class, it -> new Charge(it.id(), ""))));
+        return saga("order")
+                .step("pay", s -> compensation.accept(s.publish(Charge.class, it -> new Charge(it.id(), ""))));
     }
 
     private static SagaDefinition<Orders.Order> startedBy(String name, Class<?> event) {

@@ -62,8 +62,11 @@ class DelayedErasureIT {
 
     @Test
     void earlier_delayed_events_are_deleted_and_those_in_or_after_the_erasure_stay() throws Exception {
-        Warren warren = workshop.start(service().handler("leaving", ApprenticeErased.class, handler -> handler.transactional(
-                (event, transaction) -> Workshop.store(transaction, "left"))));
+        Warren warren = workshop.start(service()
+                .handler(
+                        "leaving",
+                        ApprenticeErased.class,
+                        handler -> handler.transactional((event, transaction) -> Workshop.store(transaction, "left"))));
         warren.pause("leaving");
         UUID earlier = warren.transact(it -> warren.publishAt(LATER, it, new Reminded(ANN)));
         UUID ofAnother = warren.transact(it -> warren.publishAt(LATER, it, new Reminded(BOB)));

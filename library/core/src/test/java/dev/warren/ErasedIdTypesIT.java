@@ -125,8 +125,11 @@ class ErasedIdTypesIT {
                 send(crm, consumer, new OpenedAsValue(account));
             }
 
-            await().until(() -> workshop.texts("select id from dead_letter_audit").size() == 2);
-            assertThat(workshop.awaitDeadLetters(1).getFirst().body()).asString().contains("43");
+            await().until(() ->
+                    workshop.texts("select id from dead_letter_audit").size() == 2);
+            assertThat(workshop.awaitDeadLetters(1).getFirst().body())
+                    .asString()
+                    .contains("43");
         }
     }
 
@@ -135,7 +138,9 @@ class ErasedIdTypesIT {
     @Test
     void a_saga_may_wrap_the_persons_id_in_a_record() throws Exception {
         var visit = SagaDefinition.of("visit", Visit.class, Visit::number)
-                .step("note", s -> s.publish(Note.class, it -> new Note("hello")).noCompensation())
+                .step(
+                        "note",
+                        s -> s.publish(Note.class, it -> new Note("hello")).noCompensation())
                 .erasedWith(Visit::customer);
         try (var workshop = new Workshop()) {
             Warren warren = workshop.start(workshop.service()

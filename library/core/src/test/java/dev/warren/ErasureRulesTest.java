@@ -65,7 +65,8 @@ class ErasureRulesTest {
 
     @Test
     void an_event_id_or_a_tenant_is_no_default_subject_of_an_order_an_erasure_or_a_saga() {
-        library.publishes(SeatBooked.class, Opened.class, TenantReaderLeft.class).participant();
+        library.publishes(SeatBooked.class, Opened.class, TenantReaderLeft.class)
+                .participant();
 
         assertThatThrownBy(library.erasesSubjectOn(TenantReaderLeft.class)::start)
                 .hasMessageContaining("@Event(value = \"library.tenant-reader-left.v1\", subject = \"reader\")");

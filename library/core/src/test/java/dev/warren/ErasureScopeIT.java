@@ -92,7 +92,8 @@ class ErasureScopeIT {
             assertThat(ward.texts("select type from dead_letters")).containsExactly("ward.bed-broke.v1");
             ward.publish(new Measured(5, "bad again"), new Measured(5, "second"), new BedBroke(5, "rail"));
 
-            await().untilAsserted(() -> assertThat(ward.done()).containsExactlyInAnyOrder("own second", "named second"));
+            await().untilAsserted(
+                            () -> assertThat(ward.done()).containsExactlyInAnyOrder("own second", "named second"));
             assertThat(ward.awaitDeadLetters(2)).allMatch(it -> "ward.bed-broke.v1".equals(it.type()));
             assertThat(ward.texts("select saga || ' ' || key from warren_sagas where not erased"))
                     .containsExactlyInAnyOrder("cleaning 5", "cleaning 6", "billing 5");
@@ -186,7 +187,8 @@ class ErasureScopeIT {
 
             ward.publish(new PatientErased(5));
 
-            assertThat(ward.texts("select key from warren_sagas where not erased")).isEmpty();
+            assertThat(ward.texts("select key from warren_sagas where not erased"))
+                    .isEmpty();
         }
     }
 

@@ -179,7 +179,8 @@ class HandlerIsolationIT {
                             throw new IllegalStateException("after its own commit");
                         })));
 
-        workshop.publish(IntStream.range(0, 30).mapToObj(it -> new Job("job " + it)).toArray());
+        workshop.publish(
+                IntStream.range(0, 30).mapToObj(it -> new Job("job " + it)).toArray());
 
         assertThat(workshop.awaitDeadLetters(30)).allMatch(it -> it.reason().contains("Remove the commit"));
         assertThat(calls.values()).containsOnly(1);

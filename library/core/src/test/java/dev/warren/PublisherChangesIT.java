@@ -98,8 +98,11 @@ class PublisherChangesIT {
         assertThat(letter.reason()).contains("newer version").doesNotContain("unbind");
         old.close();
 
-        Warren upgraded = workshop.start(
-                oldConsumer().handler("new", Ordered.class, it -> it.transactional((event, t) -> Workshop.store(t, event.channel()))));
+        Warren upgraded = workshop.start(oldConsumer()
+                .handler(
+                        "new",
+                        Ordered.class,
+                        it -> it.transactional((event, t) -> Workshop.store(t, event.channel()))));
         upgraded.deadLetters().redrive(letter.id(), false, "operator");
         // The first handler's queue is still bound to this version.
         send(new Ordered("table", "phone"));
@@ -138,13 +141,17 @@ class PublisherChangesIT {
         send(new BookedV1("both", 1), new Booked("both", 1));
         await().until(() -> skipped() == 1);
         send(new Booked("new", 1));
-        await().until(() -> !workshop.texts("select type from warren_waiting_events").isEmpty());
+        await().until(() ->
+                !workshop.texts("select type from warren_waiting_events").isEmpty());
         old.close();
-        String postpone = "update outbox set said_at = said_at + interval '%1$s', claimed_at = claimed_at + interval '%1$s'";
+        String postpone =
+                "update outbox set said_at = said_at + interval '%1$s', claimed_at = claimed_at + interval '%1$s'";
         workshop.execute(postpone.formatted("1 hour"));
 
         workshop.start(workshop.service()
-                .on(Booked.class, (booked, transaction) -> Workshop.store(transaction, booked.account() + booked.number())));
+                .on(
+                        Booked.class,
+                        (booked, transaction) -> Workshop.store(transaction, booked.account() + booked.number())));
         send(new Booked("new", 2), new Booked("both", 2));
         await().until(() -> workshop.done().contains("both2"));
         workshop.execute("update outbox set said_at = now(), claimed_at = now() where said_at > now()");
@@ -174,19 +181,20 @@ class PublisherChangesIT {
 
     @Test
     void an_event_that_only_the_consumer_orders_is_parked_unless_it_is_delayed_or_older() throws Exception {
-        workshop.start(workshop.service().on(PaidInOrder.class, (paid, t) -> {})).close();
+        workshop.start(workshop.service().on(PaidInOrder.class, (paid, t) -> {}))
+                .close();
         send(new Paid("queued at the upgrade"));
         workshop.execute("update ordered_types set required_since = now()");
-        Warren warren = workshop.start(
-                workshop.service().on(PaidInOrder.class, (paid, t) -> Workshop.store(t, paid.order())));
+        Warren warren =
+                workshop.start(workshop.service().on(PaidInOrder.class, (paid, t) -> Workshop.store(t, paid.order())));
 
         sales.transact(it -> sales.publishAt(Instant.now(), it, new Paid("delayed")));
         send(new Paid("unordered"));
 
         var letter = workshop.awaitDeadLetters(1).getFirst();
         assertThat(letter.reason()).contains("Set ordered = true on the publisher's class");
-        await().untilAsserted(
-                () -> assertThat(workshop.done()).containsExactlyInAnyOrder("queued at the upgrade", "delayed"));
+        await().untilAsserted(() ->
+                assertThat(workshop.done()).containsExactlyInAnyOrder("queued at the upgrade", "delayed"));
         warren.deadLetters().redrive(letter.id(), false, "operator");
         await().until(() -> workshop.done().contains("unordered"));
     }

@@ -180,9 +180,15 @@ class SagaReleasesIT {
 
     @Test
     void a_release_that_drops_a_compensation_is_refused_for_an_instance_outside_the_sample() throws Exception {
-        var next = waiting(saga("order").step("held", s -> s.when(it -> false).completesOn(Note.class).noTimeout()), s -> {});
+        var next = waiting(
+                saga("order")
+                        .step(
+                                "held",
+                                s -> s.when(it -> false).completesOn(Note.class).noTimeout()),
+                s -> {});
         storeMany(waiting(
-                saga("order").step("held", s -> s.when(it -> false).compensate(Refund.class, it -> new Refund(it.id()))),
+                saga("order")
+                        .step("held", s -> s.when(it -> false).compensate(Refund.class, it -> new Refund(it.id()))),
                 s -> {}));
         workshop.execute("""
                 update warren_sagas set progress = replace(progress::text, '"SKIPPED"', '"COMPLETED","attempts":1')::json

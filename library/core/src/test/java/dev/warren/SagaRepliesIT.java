@@ -69,7 +69,8 @@ class SagaRepliesIT {
         awaitPosition(fixed, "order", "4711", "COMPLETED");
         fixed.awaitIdle(Await.LIMIT);
         assertThat(workshop.texts("select id from warren_saga_commands")).isEmpty();
-        assertThat(workshop.texts("select id from dead_letters")).containsOnly(letter.id().toString());
+        assertThat(workshop.texts("select id from dead_letters"))
+                .containsOnly(letter.id().toString());
     }
 
     @Test

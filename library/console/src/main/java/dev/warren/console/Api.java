@@ -100,8 +100,13 @@ final class Api {
             throw switch (e.reason()) {
                 case NO_SUCH_DEAD_LETTER, NO_SUCH_REDRIVE -> Problem.notFound(Failures.inWords(e));
                 case INVALID_EDIT -> new Problem(400, e.reason().name(), Failures.inWords(e));
-                case NOT_PARKED, CHANGED_MEANWHILE, OLDER_THAN_INBOX, INCOMPLETE, ALIKE, DUPLICATE_ID, REDRIVE_RUNNING ->
-                    new Problem(409, e.reason().name(), Failures.inWords(e));
+                case NOT_PARKED,
+                        CHANGED_MEANWHILE,
+                        OLDER_THAN_INBOX,
+                        INCOMPLETE,
+                        ALIKE,
+                        DUPLICATE_ID,
+                        REDRIVE_RUNNING -> new Problem(409, e.reason().name(), Failures.inWords(e));
             };
         } catch (SQLException e) {
             log.warn("The console's call {} failed: {}", name, Failures.reason(e));

@@ -35,7 +35,9 @@ final class BulkRoutes {
             new Route("POST dead-letters/discard", BulkRoutes::discard, "group", "reason", Selection.PARAMETER),
             new Route(
                     "GET dead-letters/redrives",
-                    call -> call.warren().deadLetters().redrives(call.parameters().limit()),
+                    call -> call.warren()
+                            .deadLetters()
+                            .redrives(call.parameters().limit()),
                     "limit"),
             new Route("POST dead-letters/redrives/{id}/stop", BulkRoutes::stop),
             new Route(

@@ -91,7 +91,8 @@ final class DeadLetterRoutes {
                 : letters(call).list(filter(call), below, limit + 1).stream()
                         .map(Member::of)
                         .toList();
-        var page = Page.of(withSubjects(call, rows), limit, last -> last.letter().id());
+        var page =
+                Page.of(withSubjects(call, rows), limit, last -> last.letter().id());
         return new Letters<>(page.indexed(isComplete), letters(call).redrives(1));
     }
 

@@ -43,7 +43,8 @@ class ActionOutcomesIT {
 
         assertThat(it.post(letter + "/forecast").get("summary").asText()).startsWith("0 of 1");
         assertThat(refusal(letter + "/redrive", "")).contains("DUPLICATE_ID", "new message id");
-        it.post(letter + "/edit?version=%s&messageId=%s".formatted(it.get(letter).get("version"), UUID.randomUUID()));
+        it.post(letter
+                + "/edit?version=%s&messageId=%s".formatted(it.get(letter).get("version"), UUID.randomUUID()));
         it.post(letter + "/redrive");
         await().until(() -> it.get(letter).get("status").asText().equals("HANDLED"));
     }

@@ -285,7 +285,8 @@ class ConsolePageIT {
         assertThat(
                         bakery.texts(
                                 "select action || ' ' || actor from warren_console_audit where action <> 'FORECAST' order by at"))
-                .containsExactly("PAUSED baker", "RESUMED baker", "CANCELLED baker", "SENT_EARLY baker", "SKIPPED baker");
+                .containsExactly(
+                        "PAUSED baker", "RESUMED baker", "CANCELLED baker", "SENT_EARLY baker", "SKIPPED baker");
     }
 
     @Test

@@ -63,7 +63,12 @@ public record Participant(
 
     /** Creates a participant that consumes all its events from {@link #queue()}. */
     public Participant(
-            String name, String noun, Set<String> consumes, Set<String> answers, boolean readsJournal, boolean catchesUp) {
+            String name,
+            String noun,
+            Set<String> consumes,
+            Set<String> answers,
+            boolean readsJournal,
+            boolean catchesUp) {
         this(name, noun, consumes, answers, readsJournal, catchesUp, Map.of(name + ".events", consumes));
     }
 

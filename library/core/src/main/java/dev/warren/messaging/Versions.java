@@ -61,7 +61,8 @@ public final class Versions {
     public static List<String> after(String type, Set<String> known) {
         BigInteger version = number(type);
         if (version.signum() == 0
-                || known.stream().anyMatch(it -> areSameEvent(it, type) && number(it).compareTo(version) > 0)) {
+                || known.stream()
+                        .anyMatch(it -> areSameEvent(it, type) && number(it).compareTo(version) > 0)) {
             return List.of();
         }
         String prefix = unversioned(type) + ".v";

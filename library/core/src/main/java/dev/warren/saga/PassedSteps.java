@@ -42,9 +42,10 @@ public final class PassedSteps<T> {
                     if (state.status() != Status.PENDING) {
                         hasBegun = true;
                     } else if (isPassed && runs == null && wouldRun(step, saga, data)) {
-                        throw refusal.apply(("is past the place of step %1$s, which it has not run. Add .skipIfPassed(\"%1$s\")"
-                                        + " to the definition, or .runIfPassed(\"%1$s\") to run it after the current step")
-                                .formatted(defined.name()));
+                        throw refusal.apply(
+                                ("is past the place of step %1$s, which it has not run. Add .skipIfPassed(\"%1$s\")"
+                                                + " to the definition, or .runIfPassed(\"%1$s\") to run it after the current step")
+                                        .formatted(defined.name()));
                     } else if (isPassed && !Boolean.TRUE.equals(runs)) {
                         skipped.put(step.name(), state.in(Status.SKIPPED));
                     }
@@ -70,7 +71,8 @@ public final class PassedSteps<T> {
         var items = step.flow().items();
         try {
             if (items != null) {
-                return items.keys().apply(data).stream().anyMatch(it -> wouldRun(occurrences.bind(step, it), saga, data));
+                return items.keys().apply(data).stream()
+                        .anyMatch(it -> wouldRun(occurrences.bind(step, it), saga, data));
             }
             if (step.flow().is(Trait.LOOP)) {
                 return Progress.iterates(step, saga.step(step.name()), data);

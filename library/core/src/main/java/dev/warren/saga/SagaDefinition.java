@@ -173,7 +173,8 @@ public final class SagaDefinition<T> {
     }
 
     private SagaDefinition<T> sleep(String name, Set<Trait> traits, BiFunction<T, Instant, Instant> wakes) {
-        return then(List.of(Step.control(name, null, new StepFlow<>(traits, null, wakes, List.of(), null, null, null))));
+        return then(
+                List.of(Step.control(name, null, new StepFlow<>(traits, null, wakes, List.of(), null, null, null))));
     }
 
     /**
@@ -393,7 +394,8 @@ public final class SagaDefinition<T> {
         runsIfPassed
                 .keySet()
                 .forEach(step -> require(
-                        steps.contains(step), "has no step %s to skip or run. Its steps are %s".formatted(step, steps)));
+                        steps.contains(step),
+                        "has no step %s to skip or run. Its steps are %s".formatted(step, steps)));
         correlations
                 .keySet()
                 .forEach(event -> require(

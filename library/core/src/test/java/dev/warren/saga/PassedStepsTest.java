@@ -79,7 +79,7 @@ class PassedStepsTest {
     @Test
     void run_if_passed_covers_the_steps_of_a_loop() {
         var loop = rental().repeat(
-                "check", it -> true, it -> it.sleep("first", ofDays(1)).sleep("second", ofDays(1)));
+                        "check", it -> true, it -> it.sleep("first", ofDays(1)).sleep("second", ofDays(1)));
         run.release(thenQuote(loop).runIfPassed("check")).receive(QUOTE);
 
         assertThat(run.restart().state.waitingIn()).singleElement().asString().startsWith("first");

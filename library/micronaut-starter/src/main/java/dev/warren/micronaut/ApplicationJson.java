@@ -26,7 +26,8 @@ record ApplicationJson(ApplicationContext context) {
                 .map(it -> new ApplicationMapper(it, context))
                 .orElse(null);
         if (mapper != null) {
-            service.checkedCodec(new ApplicationCodec(Jackson2Codec.byDefault(), mapper, !chosen.isEmpty(), forOwnEvents));
+            service.checkedCodec(
+                    new ApplicationCodec(Jackson2Codec.byDefault(), mapper, !chosen.isEmpty(), forOwnEvents));
         } else if (!chosen.isEmpty()) {
             throw new IllegalStateException(
                     PROPERTY + " is \"" + chosen + "\", but the application has no JsonMapper bean."

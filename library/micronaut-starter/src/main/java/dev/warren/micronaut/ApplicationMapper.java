@@ -82,7 +82,8 @@ final class ApplicationMapper {
     private void requireEmptyValues(Class<?> event, Class<?> part) {
         if (EventClass.fields(part).map(Field::getType).anyMatch(it -> it == String.class || SerdeCheck.canBeEmpty(it))
                 && EventClass.elements(part).noneMatch(it -> it.isAnnotationPresent(JsonInclude.class))) {
-            throw new IllegalArgumentException("""
+            throw new IllegalArgumentException(
+                    """
                     Micronaut's mapper leaves out the empty strings and collections of %s, so consumers would get null. \
                     Add @JsonInclude(ALWAYS) to %s, or set %s=ALWAYS""".formatted(event.getName(), part.getSimpleName(), inclusionProperty()));
         }
@@ -127,7 +128,9 @@ final class ApplicationMapper {
         // Jackson misjudges a class that has its own names or serializers, as the application's own JSON then shows.
         Optional<String> problem = secondReading.problem(json, type);
         if (problem.isPresent()
-                && write(event).filter(it -> secondReading.problem(it, type).isEmpty()).isPresent()) {
+                && write(event)
+                        .filter(it -> secondReading.problem(it, type).isEmpty())
+                        .isPresent()) {
             throw new IOException(problem.get());
         }
         return Optional.of(event);

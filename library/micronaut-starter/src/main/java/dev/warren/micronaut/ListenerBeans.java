@@ -56,10 +56,12 @@ final class ListenerBeans {
         }
         // A decorator injects the bean that it replaces, so the application still uses that.
         if (other.getRequiredComponents().contains(classOf(bean))
-                || other.getInjectedFields().stream().anyMatch(it -> it.getType().equals(classOf(bean)))) {
+                || other.getInjectedFields().stream()
+                        .anyMatch(it -> it.getType().equals(classOf(bean)))) {
             return Optional.of(bean);
         }
-        return replacement.filter(it -> isFromFactory(it) && methodOf(it.getBeanType(), listener.method()).isPresent());
+        return replacement.filter(it -> isFromFactory(it)
+                && methodOf(it.getBeanType(), listener.method()).isPresent());
     }
 
     private boolean takesOver(Found other, Found listener) {
@@ -89,7 +91,8 @@ final class ListenerBeans {
         if (all.isEmpty() || !hasAddedScope(bean)) {
             all.add(bean);
         }
-        var chosen = all.stream().filter(it -> all.size() == 1 || it.isPrimary()).toList();
+        var chosen =
+                all.stream().filter(it -> all.size() == 1 || it.isPrimary()).toList();
         if (chosen.size() != 1) {
             throw new IllegalArgumentException(
                     "there are %s beans of %s. Add @Primary to the one that gets the events. If all do, %s"

@@ -61,23 +61,25 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
 
     /** @throws IllegalStateException if a method cannot be a listener */
     List<Listener> all() {
-        return listeners().get(true);
+        return listeners().called();
     }
 
     void addTo(WarrenBuilder service) {
         var listeners = listeners();
-        service.listeners(listeners.get(true), listeners.get(false));
+        service.listeners(listeners.called(), listeners.replaced());
     }
 
-    /** Returns the listeners by whether they are called. The others belong to replaced beans. */
-    private Map<Boolean, List<Listener>> listeners() {
+    private record Listeners(List<Listener> called, List<Listener> replaced) {}
+
+    private Listeners listeners() {
         var beans = new ListenerBeans(context, found);
-        Map<Boolean, List<Listener>> listeners = Map.of(true, new ArrayList<>(), false, new ArrayList<>());
+        var listeners = new Listeners(new ArrayList<>(), new ArrayList<>());
         candidates().forEach(it -> {
             String name = nameOf(it.bean()) + "." + it.method().getMethodName();
             try {
                 Optional<BeanDefinition<?>> receiver = beans.receiver(it);
-                listeners.get(receiver.isPresent()).add(listener(name, it, receiver.orElse(it.bean())));
+                (receiver.isPresent() ? listeners.called() : listeners.replaced())
+                        .add(listener(name, it, receiver.orElse(it.bean())));
             } catch (IllegalArgumentException e) {
                 throw Listener.invalid(name, e);
             }

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads a message again with Jackson, because Micronaut's mappers do not report what they change or skip. */
 final class SecondReading {
-    private static final Pattern SERDE_NAMING = Pattern.compile("io\\.micronaut\\.serde\\.config\\.naming\\.(\\w+)Strategy");
+    private static final Pattern SERDE_NAMING =
+            Pattern.compile("io\\.micronaut\\.serde\\.config\\.naming\\.(\\w+)Strategy");
 
     private static final Map<String, PropertyNamingStrategy> NAMINGS = Map.of(
             "snakecase", PropertyNamingStrategies.SNAKE_CASE,

@@ -114,7 +114,11 @@ record SerdeCheck(JsonMapper serde, ApplicationContext beans) {
             throw new IllegalArgumentException("""
                     The event class %s would be sent %s, because Serde does not see the fields %s of %s. Add getters, \
                     @JsonIgnore or @Introspected(accessKind = FIELD), or set warren.json=default to use Warren's \
-                    mapper""".formatted(event.getName(), written.isEmpty() ? "as {}" : "in part", hidden, part.getBeanType().getSimpleName()));
+                    mapper""".formatted(
+                            event.getName(),
+                            written.isEmpty() ? "as {}" : "in part",
+                            hidden,
+                            part.getBeanType().getSimpleName()));
         }
     }
 

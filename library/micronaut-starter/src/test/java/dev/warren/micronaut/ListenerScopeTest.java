@@ -17,8 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ListenerScopeTest {
 
     @Test
-    void a_build_whose_processors_see_the_starter_makes_each_listener_a_bean_once_unless_a_factory_does(@TempDir Path folder)
-            throws Exception {
+    void a_build_whose_processors_see_the_starter_makes_each_listener_a_bean_once_unless_a_factory_does(
+            @TempDir Path folder) throws Exception {
         Path source = Files.writeString(folder.resolve("Sent.java"), """
                 package mail;
                 import dev.warren.micronaut.WarrenListener;

@@ -30,7 +30,8 @@ class OtherDatabaseTest {
                 "datasources.archive.url", "jdbc:h2:mem:archive");
 
         try (var application = ApplicationContext.builder(properties).build()) {
-            assertThatThrownBy(application::start).hasMessageContainingAll("Warren's database", "transactional = false");
+            assertThatThrownBy(application::start)
+                    .hasMessageContainingAll("Warren's database", "transactional = false");
         }
     }
 }

@@ -142,7 +142,7 @@ final class ApplicationConverter {
                     %s would reach its existing exchange in another form than the application's MessageConverter gives \
                     it. To keep that form, %spass the converter's mapper to json(…) in a WarrenCustomizer. If the \
                     consumers expect Warren's JSON, set warren.json=default""".formatted(
-                    event.getClass().getName(), isDefaultMapper ? "set warren.json=application, or " : ""));
+                            event.getClass().getName(), isDefaultMapper ? "set warren.json=application, or " : ""));
         }
     }
 

@@ -38,7 +38,8 @@ sealed interface Backend permits OutboxBackend, RecordingBackend {
     }
 
     static IllegalStateException notStarted() {
-        return new IllegalStateException("Warren has not started yet; it starts after all beans are initialized. "
-                + "Do not publish or use Sagas in a constructor or a @PostConstruct method, but in an ApplicationRunner");
+        return new IllegalStateException(
+                "Warren has not started yet; it starts after all beans are initialized. "
+                        + "Do not publish or use Sagas in a constructor or a @PostConstruct method, but in an ApplicationRunner");
     }
 }

@@ -148,7 +148,9 @@ final class BothJacksonsCodec implements CheckedCodec {
                 return readWithAliases(json, type);
             }
             Object event = choice.reader().read(json, type);
-            return event == null || isWrittenByTwo || MessageSource.current().sendsZeros() ? event : orAsWrittenBefore(event, json, type);
+            return event == null || isWrittenByTwo || MessageSource.current().sendsZeros()
+                    ? event
+                    : orAsWrittenBefore(event, json, type);
         } catch (IOException failure) {
             if (!isWrittenByTwo && !(failure instanceof MisnamedFieldException)) {
                 throw failure;

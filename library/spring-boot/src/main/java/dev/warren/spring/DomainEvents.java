@@ -23,8 +23,7 @@ import org.springframework.util.function.SingletonSupplier;
  */
 final class DomainEvents implements ApplicationListener<ApplicationEvent>, Ordered {
 
-    private static final String OR_NEVER =
-            "or set warren.domain-events=never and send every class with WarrenTemplate";
+    private static final String OR_NEVER = "or set warren.domain-events=never and send every class with WarrenTemplate";
 
     /** The values of {@code warren.domain-events}. */
     enum Mode {
@@ -81,7 +80,9 @@ final class DomainEvents implements ApplicationListener<ApplicationEvent>, Order
             }
         } else if (isEvent(type) && !origins.was(event, Origin.WARREN) && !earlyCalls.endedWithoutStart()) {
             throw new IllegalStateException("publishEvent cannot send %s to the broker: %s"
-                    .formatted(type.getName(), target == null ? Backend.notStarted().getMessage() : whyNot(type)));
+                    .formatted(
+                            type.getName(),
+                            target == null ? Backend.notStarted().getMessage() : whyNot(type)));
         }
     }
 

@@ -69,7 +69,8 @@ final class EventOrigins {
 
     private List<Map<Object, Origin>> scopes() {
         var scopes = new ArrayList<Map<Object, Origin>>();
-        for (Object resource : TransactionSynchronizationManager.getResourceMap().values()) {
+        for (Object resource :
+                TransactionSynchronizationManager.getResourceMap().values()) {
             if (resource instanceof ConnectionHolder holder) {
                 scopes.add(inTransaction.computeIfAbsent(holder, it -> new IdentityHashMap<>(2)));
             }

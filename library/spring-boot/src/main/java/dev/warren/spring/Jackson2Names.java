@@ -25,7 +25,11 @@ final class Jackson2Names extends AnnotationIntrospectorPair {
     private final boolean usesFormats;
     private final Predicate<String> hasKotlinName;
 
-    Jackson2Names(AnnotationIntrospector standard, CheckedCodec writer, boolean usesFormats, Predicate<String> hasKotlinName) {
+    Jackson2Names(
+            AnnotationIntrospector standard,
+            CheckedCodec writer,
+            boolean usesFormats,
+            Predicate<String> hasKotlinName) {
         super(standard, nopInstance());
         this.writer = writer;
         this.usesFormats = usesFormats;

@@ -62,7 +62,10 @@ final class Jackson3Values extends ValueDeserializerModifier {
 
     @Override
     public ValueDeserializer<?> modifyArrayDeserializer(
-            DeserializationConfig config, ArrayType array, BeanDescription.Supplier type, ValueDeserializer<?> standard) {
+            DeserializationConfig config,
+            ArrayType array,
+            BeanDescription.Supplier type,
+            ValueDeserializer<?> standard) {
         return ValueCheck.covers(array.getRawClass(), standard) ? new Values(standard) : standard;
     }
 
@@ -100,7 +103,10 @@ final class Jackson3Values extends ValueDeserializerModifier {
                     ? values
                     : new Values(
                             values._delegatee,
-                            Target.of(handledType(), property.getName(), property.getMember().getMember()));
+                            Target.of(
+                                    handledType(),
+                                    property.getName(),
+                                    property.getMember().getMember()));
         }
 
         @Override

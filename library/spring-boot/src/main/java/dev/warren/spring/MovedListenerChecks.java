@@ -31,7 +31,9 @@ final class MovedListenerChecks {
         if (listener.hasQueues()) {
             return listener.queues().stream();
         }
-        return listener.signature().events().stream().map(ListenerMethod::nameOf).flatMap(routes::sharedQueues);
+        return listener.signature().events().stream()
+                .map(ListenerMethod::nameOf)
+                .flatMap(routes::sharedQueues);
     }
 
     /**

@@ -58,9 +58,10 @@ final class SpringListeners {
             if (ApplicationListener.class.isAssignableFrom(type)) {
                 // The event of a lambda is known only from its @Bean method.
                 var ofClass = eventOf(ResolvableType.forClass(type));
-                var event = ofClass.toClass().isAssignableFrom(ApplicationEvent.class) && beans.containsBeanDefinition(bean)
-                        ? eventOf(beans.getMergedBeanDefinition(bean).getResolvableType())
-                        : ofClass;
+                var event =
+                        ofClass.toClass().isAssignableFrom(ApplicationEvent.class) && beans.containsBeanDefinition(bean)
+                                ? eventOf(beans.getMergedBeanDefinition(bean).getResolvableType())
+                                : ofClass;
                 var listener = new Found(name, it -> event.resolve() == null || event.isAssignableFrom(it));
                 if (!listener.takesAll()
                         || packages.stream().anyMatch(it -> type.getName().startsWith(it + "."))) {

@@ -61,7 +61,8 @@ record TemplateHeaders(@Nullable RabbitTemplate template) implements FrameworkHe
                     A post-processor of the RabbitTemplate changes the %s of %s, but Warren can send only its headers. \
                     If the consumers need that change, keep sending this class with the RabbitTemplate. Otherwise, add \
                     a @Primary RabbitTemplate without that post-processor""".formatted(
-                    hasSameBody ? "message properties" : "body", event.getClass().getName()));
+                            hasSameBody ? "message properties" : "body",
+                            event.getClass().getName()));
         }
         return headers(sent.getMessageProperties());
     }

@@ -32,8 +32,8 @@ import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.validation.Validator;
-import tools.jackson.databind.json.JsonMapper;
 import org.springframework.validation.beanvalidation.LocalValidatorFactoryBean;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Habits of Spring applications that need neither a broker nor PostgreSQL. */
 class AmqpHabitsTest {

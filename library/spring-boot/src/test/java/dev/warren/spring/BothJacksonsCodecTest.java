@@ -136,7 +136,12 @@ class BothJacksonsCodecTest {
     }
 
     record Counted(
-            int total, @JsonIgnore int hash, long[] sizes, OptionalInt seats, Stock stock, Map<String, Object> extras) {}
+            int total,
+            @JsonIgnore int hash,
+            long[] sizes,
+            OptionalInt seats,
+            Stock stock,
+            Map<String, Object> extras) {}
 
     static class Stock {
         public int units;

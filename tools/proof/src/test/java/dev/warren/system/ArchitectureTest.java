@@ -225,8 +225,7 @@ class ArchitectureTest {
         }
 
         private static boolean isEntrance(JavaClass type) {
-            return type.isEquivalentTo(Messaging.class)
-                    || type.getName().startsWith(Messaging.class.getName() + "$");
+            return type.isEquivalentTo(Messaging.class) || type.getName().startsWith(Messaging.class.getName() + "$");
         }
 
         /** By Micronaut, beside each bean. */

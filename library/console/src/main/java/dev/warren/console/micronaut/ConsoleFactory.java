@@ -70,7 +70,8 @@ class ConsoleFactory {
         @SuppressWarnings("rawtypes") // as Condition declares it
         public boolean matches(ConditionContext context) {
             return context.containsProperty("warren.console.port")
-                    || context.getProperty("warren.console.enabled", String.class, "").equals("local");
+                    || context.getProperty("warren.console.enabled", String.class, "")
+                            .equals("local");
         }
     }
 }

@@ -137,10 +137,14 @@ class MicronautConsoleIT {
     @CsvSource({"true, false", "false, true"})
     void the_console_is_off_while_it_or_warren_is_disabled(boolean console, boolean warren) throws IOException {
         try (var application = start(Map.of(
-                "warren.console.enabled", console,
-                "warren.enabled", warren,
-                "warren.console.port", 0,
-                "micronaut.security.enabled", false))) {
+                "warren.console.enabled",
+                console,
+                "warren.enabled",
+                warren,
+                "warren.console.port",
+                0,
+                "micronaut.security.enabled",
+                false))) {
             assertThat(client(application).get("/warren/").status()).isEqualTo(404);
             assertThat(application.containsBean(ConsoleServer.class)).isFalse();
         }

@@ -51,8 +51,11 @@ public final class DeploymentCheck {
                 "the stored sagas",
                 timeout,
                 it -> RolledBack.run(deployment.database(), sagas).forEach(problem -> it.add("STORED_SAGAS", problem)));
-        findings.run("the listeners' names", timeout, it -> RolledBack.run(deployment.database(), listeners)
-                .forEach(problem -> it.add("RENAMED_LISTENER", problem)));
+        findings.run(
+                "the listeners' names",
+                timeout,
+                it -> RolledBack.run(deployment.database(), listeners)
+                        .forEach(problem -> it.add("RENAMED_LISTENER", problem)));
         for (StoredEvents events : StoredEvents.all(deployment)) {
             findings.run("the " + events.name(), timeout, it -> events.check(deployment, samplingTime(), it));
         }

@@ -96,7 +96,9 @@ final class TableCheck {
         try {
             RolledBack.run(deployment.database(), it -> {
                 SchemaCheck.requireNoOtherTables(
-                        it, Schema.of(deployment.database()), deployment.service().name());
+                        it,
+                        Schema.of(deployment.database()),
+                        deployment.service().name());
                 return true;
             });
         } catch (NameClashException e) {

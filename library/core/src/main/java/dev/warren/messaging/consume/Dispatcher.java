@@ -125,9 +125,10 @@ record Dispatcher(
         if (!order.isMissing(route.recipient(), event, delivery.properties()) || messages.isForeign(delivery)) {
             return new Action.Handle(delivery, event, route);
         }
-        String reason = ("%s is ordered in %s, but its publisher has sent it without an order. Set ordered = true on the"
-                        + " publisher's class, or remove it here. A redrive handles this event in no particular order")
-                .formatted(event.type(), service.name());
+        String reason =
+                ("%s is ordered in %s, but its publisher has sent it without an order. Set ordered = true on the"
+                                + " publisher's class, or remove it here. A redrive handles this event in no particular order")
+                        .formatted(event.type(), service.name());
         return new Action.Fail(delivery, new Outcome.Failed(reason, null, Retries.NONE, false));
     }
 

@@ -133,10 +133,7 @@ final class DeadLetterActions {
                                 .formatted(id, letter.status()));
             }
             rows.set(transaction, id, Status.PARKED);
-            Audit.write(
-                    transaction,
-                    letter,
-                    new Audit.Entry(Action.EDITED, actor, Audit.RESTORE_NOTE, store.now()));
+            Audit.write(transaction, letter, new Audit.Entry(Action.EDITED, actor, Audit.RESTORE_NOTE, store.now()));
             return letter;
         });
         store.settle();

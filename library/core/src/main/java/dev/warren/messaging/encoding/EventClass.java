@@ -109,7 +109,8 @@ public final class EventClass {
 
     /** Returns whether a member is the field of this name, or its getter, setter or builder method. */
     static boolean isAccessor(Member member, String field) {
-        return Stream.of("", "get", "is", "set", "with").anyMatch(it -> member.getName().equalsIgnoreCase(it + field));
+        return Stream.of("", "get", "is", "set", "with")
+                .anyMatch(it -> member.getName().equalsIgnoreCase(it + field));
     }
 
     /** Returns whether the annotations of a class keep a property from being read. */

@@ -1,6 +1,5 @@
 package dev.warren.messaging.encoding;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Member;
@@ -40,7 +39,8 @@ public final class EventClassCheck {
      * @throws IllegalArgumentException if the codec would misread the event
      */
     public static void consumed(CheckedCodec codec, Class<?> event, Type type) {
-        var shape = new EventClass(type, it -> codec.readFields(event, it.getDeclaringClass()).converts(it));
+        var shape = new EventClass(
+                type, it -> codec.readFields(event, it.getDeclaringClass()).converts(it));
         ignoredAnnotations(codec, event, type).findFirst().ifPresent(it -> refuse(event, "read", it));
         codec.cannotCreate(event, event).ifPresent(reason -> refuse(event, "read", reason + ". " + CREATE));
         if (isEveryField(event, codec.unreadFields(event, event))) {
@@ -50,7 +50,8 @@ public final class EventClassCheck {
             requireNoneHidden(event, "read", part, codec.unreadFields(event, part));
             if (EventClass.whyConstantIsNoEvent(part).isEmpty()) {
                 codec.cannotCreate(event, part)
-                        .ifPresent(it -> refuse(event, "read", "it contains a %s: %s. %s".formatted(part.getName(), it, CREATE)));
+                        .ifPresent(it -> refuse(
+                                event, "read", "it contains a %s: %s. %s".formatted(part.getName(), it, CREATE)));
             }
         }
     }
@@ -62,7 +63,8 @@ public final class EventClassCheck {
                     "The event class %s would be sent as {}, because Jackson sees none of its fields. %s"
                             .formatted(event.getName(), SHOW));
         }
-        var shape = new EventClass(event, it -> codec.writtenFields(event, it.getDeclaringClass()).converts(it));
+        var shape = new EventClass(
+                event, it -> codec.writtenFields(event, it.getDeclaringClass()).converts(it));
         for (Class<?> part : shape.parts()) {
             requireNoneHidden(event, "sent", part, codec.unwrittenFields(event, part));
         }
@@ -115,8 +117,9 @@ public final class EventClassCheck {
         }
         return shape.parts().stream()
                 .flatMap(EventClassCheck::renamings)
-                .map(it -> "Jackson does not understand %s. Add @JsonProperty or @JsonNaming with the names that its messages have. %s"
-                        .formatted(it, OTHER_MAPPER));
+                .map(it ->
+                        "Jackson does not understand %s. Add @JsonProperty or @JsonNaming with the names that its messages have. %s"
+                                .formatted(it, OTHER_MAPPER));
     }
 
     private static Stream<String> renamings(Class<?> part) {

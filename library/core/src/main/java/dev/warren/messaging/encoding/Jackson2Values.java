@@ -102,7 +102,10 @@ final class Jackson2Values extends BeanDeserializerModifier {
                     ? values
                     : new Values(
                             values._delegatee,
-                            Target.of(handledType(), property.getName(), property.getMember().getMember()));
+                            Target.of(
+                                    handledType(),
+                                    property.getName(),
+                                    property.getMember().getMember()));
         }
 
         @Override

@@ -34,7 +34,8 @@ public record JsonFields(Class<?> owner, boolean knowsKotlin, boolean isBean, Li
                                 ? EventClass.isAccessor(member, field.getName())
                                 : it instanceof Parameter parameter && parameter.getType() == field.getType())
                         .flatMap(it -> Stream.of(it.getDeclaredAnnotations()))
-                        .noneMatch(it -> CUSTOMIZING.contains(it.annotationType().getSimpleName()));
+                        .noneMatch(
+                                it -> CUSTOMIZING.contains(it.annotationType().getSimpleName()));
     }
 
     /**
@@ -48,7 +49,8 @@ public record JsonFields(Class<?> owner, boolean knowsKotlin, boolean isBean, Li
         return EventClass.fields(owner)
                 .map(Field::getName)
                 .filter(it -> nameOf(it).isEmpty() && !it.contains("$") && !EventClass.ignores(owner, it))
-                .filter(it -> ignored.stream().noneMatch(name -> MisnamedFields.areAlike(name, it) || MisnamedFields.differInIs(name, it)))
+                .filter(it -> ignored.stream()
+                        .noneMatch(name -> MisnamedFields.areAlike(name, it) || MisnamedFields.differInIs(name, it)))
                 .toList();
     }
 

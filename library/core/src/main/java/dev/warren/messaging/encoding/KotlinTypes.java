@@ -43,7 +43,8 @@ public final class KotlinTypes {
                         .filter(Parameter.class::isInstance)
                         .flatMap(it -> Stream.ofNullable(it.getAnnotation(JsonProperty.class)))
                         .map(JsonProperty::value)
-                        .filter(name -> written.stream().noneMatch(it -> it.name().equals(name)))
+                        .filter(name ->
+                                written.stream().noneMatch(it -> it.name().equals(name)))
                         .forEach(names::add);
             }
         }

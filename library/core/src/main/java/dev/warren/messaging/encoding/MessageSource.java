@@ -47,7 +47,9 @@ public record MessageSource(boolean isChecked, boolean sendsZeros, boolean isSer
                         true,
                         SENT.equals(String.valueOf(zeros)),
                         MessageBody.Mapper.of(properties) == MessageBody.Mapper.SERDE,
-                        names == null ? Set.of() : Set.copyOf(List.of(names.toString().split(","))));
+                        names == null
+                                ? Set.of()
+                                : Set.copyOf(List.of(names.toString().split(","))));
     }
 
     /** Returns whether Warren has written this CloudEvent, as a publisher or from the data of a saga. */

@@ -54,7 +54,8 @@ public final class SubclassCheck {
         }
         for (Place place : places) {
             if (!read.contains(place)) {
-                throw new IllegalArgumentException("""
+                throw new IllegalArgumentException(
+                        """
                         %s contains a %s, which would be read as its superclass. Add @JsonTypeInfo and @JsonSubTypes \
                         to the superclass, or publish an instance of it""".formatted(event.getName(), place.subclass().getName()));
             }
@@ -77,7 +78,8 @@ public final class SubclassCheck {
             case Optional<?> optional -> collect(field, optional.orElse(null), found, visited);
             default -> {
                 Class<?> type = value.getClass();
-                if (!type.isAnonymousClass() && extensible.stream().anyMatch(it -> it != type && it.isInstance(value))) {
+                if (!type.isAnonymousClass()
+                        && extensible.stream().anyMatch(it -> it != type && it.isInstance(value))) {
                     found.add(new Place(field, type));
                 }
                 if (visited.add(value)) {

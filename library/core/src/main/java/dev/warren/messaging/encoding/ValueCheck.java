@@ -22,8 +22,17 @@ import org.jspecify.annotations.Nullable;
 @ApiStatus.Internal
 public final class ValueCheck {
     private static final Set<Class<?>> INTEGERS = Set.of(
-            byte.class, short.class, int.class, long.class, Byte.class, Short.class, Integer.class, Long.class,
-            BigInteger.class, OptionalInt.class, OptionalLong.class);
+            byte.class,
+            short.class,
+            int.class,
+            long.class,
+            Byte.class,
+            Short.class,
+            Integer.class,
+            Long.class,
+            BigInteger.class,
+            OptionalInt.class,
+            OptionalLong.class);
     private static final Set<Class<?>> FLOATS =
             Set.of(float.class, Float.class, double.class, Double.class, OptionalDouble.class);
     private static final Set<Class<?>> OTHERS = Set.of(Object.class, boolean.class, Duration.class);
@@ -179,7 +188,8 @@ public final class ValueCheck {
         if (problem == null) {
             problem = target.name().isEmpty()
                     ? "a value " + what
-                    : "the field \"%s\" of %s %s".formatted(target.name(), target.owner().getSimpleName(), what);
+                    : "the field \"%s\" of %s %s"
+                            .formatted(target.name(), target.owner().getSimpleName(), what);
         }
     }
 

@@ -77,7 +77,8 @@ record ErasedWaitingEvents(Erasures erasures) {
         byte[] lower = person.toString().getBytes(UTF_8);
         byte[] upper = person.toString().toUpperCase(Locale.ROOT).getBytes(UTF_8);
         Sql.Reader<Optional<Found>> reader = row -> ofPerson(row, person, publishedAt);
-        return Sql.selectBytes(transaction, query, ROWS_AT_ONCE, reader, lower, upper, lower, Subjects.isDerived(person))
+        return Sql.selectBytes(
+                        transaction, query, ROWS_AT_ONCE, reader, lower, upper, lower, Subjects.isDerived(person))
                 .stream()
                 .flatMap(Optional::stream)
                 .toList();
@@ -97,7 +98,8 @@ record ErasedWaitingEvents(Erasures erasures) {
 
     /** As {@code WireProperties} does, whose package uses this one. A content header begins with ten other bytes. */
     private static BasicProperties decode(byte[] properties) {
-        byte[] header = ByteBuffer.allocate(10 + properties.length).put(10, properties).array();
+        byte[] header =
+                ByteBuffer.allocate(10 + properties.length).put(10, properties).array();
         try {
             return new BasicProperties(new DataInputStream(new ByteArrayInputStream(header)));
         } catch (IOException e) {

@@ -35,8 +35,8 @@ public final class VersionsHeader {
             return messages;
         }
         var types = new HashMap<String, Set<String>>();
-        messages.forEach(it ->
-                types.computeIfAbsent(key(it.properties()), key -> new TreeSet<>()).add(it.properties().getType()));
+        messages.forEach(it -> types.computeIfAbsent(key(it.properties()), key -> new TreeSet<>())
+                .add(it.properties().getType()));
         return messages.stream()
                 .map(message -> {
                     var sent = types.getOrDefault(key(message.properties()), Set.of());

@@ -144,8 +144,9 @@ public final class Signature {
     /** @throws IllegalArgumentException if the method returns what a {@code @RabbitListener} would send as a reply */
     public void requireNoReply() {
         if (returnsValue) {
-            throw new IllegalArgumentException("it consumes an existing queue, but its result would not be sent as a reply."
-                    + " Return void, or keep @RabbitListener until the callers use Warren's requests");
+            throw new IllegalArgumentException(
+                    "it consumes an existing queue, but its result would not be sent as a reply."
+                            + " Return void, or keep @RabbitListener until the callers use Warren's requests");
         }
     }
 

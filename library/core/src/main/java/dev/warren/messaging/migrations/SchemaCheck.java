@@ -46,7 +46,8 @@ public final class SchemaCheck {
             if (!Sql.select(connection, "select " + registration + "?", row -> true, service)
                     .isEmpty()) {
                 String wanted = schema.name() == null ? "the default schema" : "the schema " + schema.name();
-                throw new NameClashException("TABLES_IN_ANOTHER_SCHEMA", """
+                throw new NameClashException(
+                        "TABLES_IN_ANOTHER_SCHEMA", """
                         %1$s has its tables in the schema %2$s, so new ones in %3$s would lack its unsent events, \
                         sagas and inbox. Set messaging.schema=%2$s, or move the tables as the manual shows. To give \
                         them up, run: delete %4$s'%1$s'""".formatted(service, other.getKey(), wanted, registration));

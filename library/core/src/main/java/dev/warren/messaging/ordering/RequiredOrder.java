@@ -21,8 +21,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class RequiredOrder {
 
-    private static final String SINCE =
-            "select type, required_since from /*warren.*/ordered_types where type = any(?)";
+    private static final String SINCE = "select type, required_since from /*warren.*/ordered_types where type = any(?)";
 
     private final Participant service;
     private final Map<String, Instant> since = new ConcurrentHashMap<>();

@@ -152,7 +152,8 @@ public class Outbox {
      */
     public List<Message> claim(Connection transaction, Instant now, Duration age, int limit, long large)
             throws SQLException {
-        String claim = sendable(OutboxTable.CLAIM) + TransactionLease.of(transaction).column();
+        String claim =
+                sendable(OutboxTable.CLAIM) + TransactionLease.of(transaction).column();
         Sql.Reader<Map.Entry<Instant, Message>> reader = row -> Map.entry(row.time("said_at"), claimed(row, now));
         var rows = Sql.selectBytes(transaction, claim, 0, reader, lowestClaim(), now.minus(age), limit, large, now);
         return rows.stream()

@@ -281,7 +281,9 @@ public final class GapWatch implements RestoreStatus {
     public void requireNoHold() {
         // The stored gap, because this instance may not have seen the caller's decision yet.
         try {
-            OpenGap open = holdReason() == null ? null : context.row().map(MarkerRow::gap).orElse(null);
+            OpenGap open = holdReason() == null
+                    ? null
+                    : context.row().map(MarkerRow::gap).orElse(null);
             if (open != null && open.awaitsOperator()) {
                 throw new IllegalStateException("%s cannot become idle, because %s. %s"
                         .formatted(context.service().name(), open.cause().description(), nextStep()));

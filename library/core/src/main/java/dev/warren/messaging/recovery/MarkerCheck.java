@@ -42,7 +42,8 @@ public record MarkerCheck(Participant service, DataSource database) {
             boolean hasTable = !Sql.select(transaction, exists, row -> true).isEmpty();
             boolean isDisposable = !Sql.select(transaction, "select where " + MarkerTable.IS_DISPOSABLE, it -> true)
                     .isEmpty();
-            var empty = new MarkerRow(List.of(), null, List.of(), null, false, false, isDisposable, Instant.EPOCH, null, null);
+            var empty = new MarkerRow(
+                    List.of(), null, List.of(), null, false, false, isDisposable, Instant.EPOCH, null, null);
             MarkerRow row =
                     hasTable ? new MarkerTable(service.name()).find(transaction).orElse(empty) : empty;
             boolean hasLostQueue = hasTable

@@ -110,7 +110,8 @@ public record RecoveryContext(
 
     /** Returns whether any queue that the marker lists has a consumer. */
     boolean isConsumed(Marker found) throws IOException {
-        for (String queue : found.consumed().stream().map(Marker.Consumed::queue).collect(Collectors.toSet())) {
+        for (String queue :
+                found.consumed().stream().map(Marker.Consumed::queue).collect(Collectors.toSet())) {
             Channel channel = Link.channel(broker());
             try {
                 if (channel.consumerCount(queue) > 0) {

@@ -30,7 +30,8 @@ record Takeover(@Nullable Finding finding, boolean holds, boolean isAllowed) {
             boolean isConsumed,
             Duration interval) {
         if (row.foreignMarker() != null && !row.isDismissed()) {
-            Cause undecided = row.gap() != null && row.gap().awaitsOperator() ? row.gap().cause() : null;
+            Cause undecided =
+                    row.gap() != null && row.gap().awaitsOperator() ? row.gap().cause() : null;
             if (found.id().equals(row.foreignMarker())) {
                 return new Takeover(null, false, undecided == null && !isConsumed);
             }

@@ -145,7 +145,9 @@ public final class Engine {
         lifecycle.start(Phase.MAINTENANCE, parts.indexes::start, parts.indexes::close);
         lifecycle.start(Phase.MAINTENANCE, () -> parts.retryQueues.start(gaps::mayConsume), parts.retryQueues::close);
         lifecycle.start(
-                Phase.MAINTENANCE, () -> parts.deadLetters.start(link, isIdle, gaps::holdsQueues), parts.deadLetters::close);
+                Phase.MAINTENANCE,
+                () -> parts.deadLetters.start(link, isIdle, gaps::holdsQueues),
+                parts.deadLetters::close);
         lifecycle.start(Phase.MAINTENANCE, parts.strandedRetries::start, parts.strandedRetries::close);
         lifecycle.start(Phase.MONITORING, progress::start, progress::close);
         lifecycle.start(Phase.MONITORING, parts.unconsumedQueues::start, parts.unconsumedQueues::close);

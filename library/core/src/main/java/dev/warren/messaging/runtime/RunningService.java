@@ -121,10 +121,11 @@ public final class RunningService {
                 clock,
                 declarer);
         // A second database must not change the bindings of the first.
-        bindings.keepBound(type -> !mayConsume() || instances
-                .peers()
-                .otherHandlers(Declared.Kind.HANDLER)
-                .anyMatch(it -> it.name().isEmpty() && it.type().equals(type)));
+        bindings.keepBound(type -> !mayConsume()
+                || instances
+                        .peers()
+                        .otherHandlers(Declared.Kind.HANDLER)
+                        .anyMatch(it -> it.name().isEmpty() && it.type().equals(type)));
         journalBindings = new JournalBindings(participant, contract, bindings.management());
         bindings.alsoCheck(connection -> {
             if (hasJournal && declaration.filter(Declaration::maintainsBindings).isEmpty()) {

@@ -46,7 +46,10 @@ record DataFormat<T>(JsonCodec codec, Class<T> type, NavigableMap<Integer, Consu
     /** In a database that is not UTF8, the stored JSON can have escapes that the codec does not write. */
     static boolean isSame(@Nullable String json, @Nullable String stored) {
         return Objects.equals(json, stored)
-                || (json != null && stored != null && stored.contains("\\u") && parse(json).equals(parse(stored)));
+                || (json != null
+                        && stored != null
+                        && stored.contains("\\u")
+                        && parse(json).equals(parse(stored)));
     }
 
     int version() {

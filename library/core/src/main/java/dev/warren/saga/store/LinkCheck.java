@@ -66,7 +66,8 @@ final class LinkCheck {
                             program.keptEvents.requireNoLoss(row.text("progress"));
                         }
                     } catch (UnreadableStateException e) {
-                        counts.merge(Map.entry(row.text("saga"), "has not started and " + e.getMessage()), 1L, Long::sum);
+                        counts.merge(
+                                Map.entry(row.text("saga"), "has not started and " + e.getMessage()), 1L, Long::sum);
                     }
                     return true;
                 },

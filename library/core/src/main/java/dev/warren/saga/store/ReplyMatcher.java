@@ -64,7 +64,8 @@ record ReplyMatcher(
                 Arrays.asList(isOwnCause ? cause : null, isOtherKey(origin.answeredKey()) ? null : answered())) {
             Step<?> step = unsent.stepOf(command, type());
             if (step != null) {
-                boolean keepsEarlyReplies = rule != ReplyRule.BY_COMMAND && !step.flow().recurs();
+                boolean keepsEarlyReplies =
+                        rule != ReplyRule.BY_COMMAND && !step.flow().recurs();
                 return match instanceof Apply && keepsEarlyReplies && !isConfirmation(step) ? null : command;
             }
         }

@@ -91,9 +91,12 @@ final class SagaChange {
             when !it.effects().isEmpty()
                     && program instanceof DeciderProgram<?, ?, ?> own
                     && (own.model().effects() == null || program.deadline(it.state()) == null) ->
-                Decision.reject(("Saga %s requested the effect %s, which would be lost. Add effects(…) to its definition,"
-                                + " and give the new state a deadline that requests the effect again after a crash")
-                        .formatted(program.name(), program.describeEffect(it.effects().getFirst())));
+                Decision.reject(
+                        ("Saga %s requested the effect %s, which would be lost. Add effects(…) to its definition,"
+                                        + " and give the new state a deadline that requests the effect again after a crash")
+                                .formatted(
+                                        program.name(),
+                                        program.describeEffect(it.effects().getFirst())));
             case Decision.Decided<Object, Object> it -> {
                 var entry = new SagaInstance.HistoryEntry(
                         now,

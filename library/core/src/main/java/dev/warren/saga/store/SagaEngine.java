@@ -109,7 +109,10 @@ public record SagaEngine(Programs programs, Clock clock, SagaServices services)
         return new Command.SagaCommand(
                 command(saga, start).key(),
                 new StepsInput.Start(
-                        start, headers, origin, event == null ? null : event.event().getClass()));
+                        start,
+                        headers,
+                        origin,
+                        event == null ? null : event.event().getClass()));
     }
 
     /** Addresses an input of a saga's decider to its instance. */

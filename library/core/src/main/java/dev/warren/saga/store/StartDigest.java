@@ -21,7 +21,9 @@ record StartDigest(String event, String content) {
 
     /** Two classes of starting events are meant to give different data, of which the first counts. */
     boolean contradicts(@Nullable String stored) {
-        return stored != null && !stored.endsWith(content) && (stored.startsWith(" ") || stored.startsWith(event + " "));
+        return stored != null
+                && !stored.endsWith(content)
+                && (stored.startsWith(" ") || stored.startsWith(event + " "));
     }
 
     String text() {

@@ -109,9 +109,10 @@ record StepLinks<T>(SagaModel<T> model, EventTypes types) {
                         ? problem(link.role(), step.getValue(), isCommitted)
                         : null;
                 if (problem != null) {
-                    return Optional.of((problem + " until such instances have ended, or give the step a new name and add"
-                                    + " removedStep(\"%1$s\")")
-                            .formatted(link.step(), link.name()));
+                    return Optional.of(
+                            (problem + " until such instances have ended, or give the step a new name and add"
+                                            + " removedStep(\"%1$s\")")
+                                    .formatted(link.step(), link.name()));
                 }
             }
         }

@@ -233,21 +233,22 @@ final class StepsDecision<T> implements Execution<T> {
     private Decision<SagaState<T>, SagaCall> start(StepsInput.Start start, Instant now) {
         origin = start.origin();
         Class<?> event = start.event();
-        StartDigest digest =
-                start.start() instanceof SagaInput.Start it && !program.model().starts().isEmpty()
-                        ? StartDigest.of(
-                                event == null ? "" : EventTypes.withoutVersion(program.eventName(event)),
-                                program.data().toJson(it.data()),
-                                start.headers())
-                        : null;
+        StartDigest digest = start.start() instanceof SagaInput.Start it
+                        && !program.model().starts().isEmpty()
+                ? StartDigest.of(
+                        event == null ? "" : EventTypes.withoutVersion(program.eventName(event)),
+                        program.data().toJson(it.data()),
+                        start.headers())
+                : null;
         if (!hasStarted()) {
             headers = start.headers();
             startDigest = digest == null ? null : digest.text();
         } else if (event != null && digest != null && digest.contradicts(startDigest)) {
-            return Decision.reject(("Saga %s already has an instance with the key of this %s, which has started with other data or"
-                            + " headers. Make the key unique, for example with the tenant or the number of the run, and"
-                            + " redrive the event. If it only repeats the start, discard it")
-                    .formatted(program.name(), event.getSimpleName()));
+            return Decision.reject(
+                    ("Saga %s already has an instance with the key of this %s, which has started with other data or"
+                                    + " headers. Make the key unique, for example with the tenant or the number of the run, and"
+                                    + " redrive the event. If it only repeats the start, discard it")
+                            .formatted(program.name(), event.getSimpleName()));
         }
         return decide(start.start(), now);
     }

@@ -19,8 +19,7 @@ sealed interface StepsInput {
             SagaInput start,
             Map<String, String> headers,
             @Nullable SagaOrigin origin,
-            @Nullable Class<?> event)
-            implements StepsInput {}
+            @Nullable Class<?> event) implements StepsInput {}
 
     /** @param cause the id of the saga command whose handler published the event */
     record Reply(SagaInput.Received received, UUID cause) implements StepsInput {}

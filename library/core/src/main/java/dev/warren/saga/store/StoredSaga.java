@@ -41,7 +41,8 @@ public record StoredSaga(
     /** Stands for an instance that has no row. */
     static StoredSaga absent(SagaKey key, Instant now) {
         var state = new SagaState<>(SagaStatus.NOT_STARTED, null, Map.of(), null, false, 0);
-        return new StoredSaga(key, state, Map.of(), SagaStatus.NOT_STARTED, null, now, null, List.of(), RowDetails.NONE);
+        return new StoredSaga(
+                key, state, Map.of(), SagaStatus.NOT_STARTED, null, now, null, List.of(), RowDetails.NONE);
     }
 
     /** Returns a copy with the same {@link #details}, of which only the history needs to be stored. */

@@ -100,10 +100,11 @@ record UnansweredCommands(Programs programs) {
 
     private static void requireSameKey(Reply reply, Sent command) {
         if (reply.key().saga().equals(command.saga()) && reply.key().key().hashCode() != command.keyHash()) {
-            String problem = ("The reply %1$s answers a command of saga %2$s, but does not have the key of the instance that"
-                            + " sent it. Add correlate(%1$s.class, …) with a function that returns the saga's key."
-                            + " If it is for another instance, answer that one's command with reply(…)")
-                    .formatted(reply.type().getSimpleName(), command.saga());
+            String problem =
+                    ("The reply %1$s answers a command of saga %2$s, but does not have the key of the instance that"
+                                    + " sent it. Add correlate(%1$s.class, …) with a function that returns the saga's key."
+                                    + " If it is for another instance, answer that one's command with reply(…)")
+                            .formatted(reply.type().getSimpleName(), command.saga());
             throw reply.attempt() < LAST_ATTEMPT
                     ? new IllegalStateException(problem)
                     : new NonRetryableException(problem);

@@ -86,7 +86,8 @@ class GapRulesTest {
         boolean isUndone = cause != Cause.NEW_BROKER && cause != Cause.QUEUE_REPLACED;
         long offset =
                 state == State.NOTICED ? OpenGap.NOT_STARTED : state == State.WAITING ? OpenGap.NEEDS_APPROVAL : 7;
-        return new OpenGap(new UUID(0, 1), cause, Instant.EPOCH, isUndone, null, Set.of(queues), null, offset, Hold.NONE);
+        return new OpenGap(
+                new UUID(0, 1), cause, Instant.EPOCH, isUndone, null, Set.of(queues), null, offset, Hold.NONE);
     }
 
     private static GapRules.Input input(String... words) {

@@ -24,7 +24,8 @@ class MarkerRowTest {
     private static final UUID FOREIGN = new UUID(0, 3);
 
     private static MarkerRow row(boolean hasMoved) {
-        return new MarkerRow(List.of(UNSENT), CONFIRMED, List.of(), null, hasMoved, false, false, Instant.EPOCH, null, null);
+        return new MarkerRow(
+                List.of(UNSENT), CONFIRMED, List.of(), null, hasMoved, false, false, Instant.EPOCH, null, null);
     }
 
     @Test
@@ -101,7 +102,13 @@ class MarkerRowTest {
             has used another virtual host so far  | 5      | false       | false | false | false    | holds
             """)
     void a_foreign_marker_holds_work_unless_less_than_a_minute_is_lost(
-            String name, int seconds, boolean isSame, boolean hasMoved, boolean isOwner, boolean isUsed, String result) {
+            String name,
+            int seconds,
+            boolean isSame,
+            boolean hasMoved,
+            boolean isOwner,
+            boolean isUsed,
+            String result) {
         var broker = new UUID(0, 7);
         var row = new MarkerRow(
                 List.of(at(0)), at(0), List.of(broker), null, hasMoved, false, false, Instant.EPOCH, null, null);

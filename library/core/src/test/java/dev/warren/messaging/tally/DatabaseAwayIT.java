@@ -64,8 +64,8 @@ class DatabaseAwayIT {
         door.shut();
         try (var service = aService()) {
             world.ask(tally, 3);
-            await().untilAsserted(() ->
-                    assertThat(service.path.databaseTrouble()).contains("migrations cannot be applied"));
+            await().untilAsserted(
+                            () -> assertThat(service.path.databaseTrouble()).contains("migrations cannot be applied"));
             assertRefused(service);
             door.open();
             world.awaitAccountsInOrder();

@@ -96,8 +96,8 @@ class FailOverIT {
             primary.kill();
             pooler.switchTo(standby.server().port());
             world.askTimes(20, tally);
-            await().untilAsserted(() ->
-                    assertThat(service.path.databaseTrouble()).startsWith("the database is read-only"));
+            await().untilAsserted(
+                            () -> assertThat(service.path.databaseTrouble()).startsWith("the database is read-only"));
             standby.promote();
 
             await().until(() -> world.totals(tally).contains(21L) && service.works());

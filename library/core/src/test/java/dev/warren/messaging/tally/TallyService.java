@@ -98,7 +98,11 @@ final class TallyService implements AutoCloseable {
         database = surroundings.database();
         links = new Links(surroundings.link("publishes"), surroundings.link("consumes"));
         var service = new Service<>(
-                setup.participant(), TallyEvent.CONTRACT, new TallyDecider(), new Tallies(), Optional.of(setup.effects()));
+                setup.participant(),
+                TallyEvent.CONTRACT,
+                new TallyDecider(),
+                new Tallies(),
+                Optional.of(setup.effects()));
         var resources = new Resources(
                 configuration,
                 database,
@@ -107,7 +111,8 @@ final class TallyService implements AutoCloseable {
                 surroundings.bindings(setup.participant(), configuration.bindingsInterval()),
                 meters,
                 new Machine.Real(setup.clock(), Tracing.none()));
-        path = new MessagePath(setup.participant(), TallyEvent.CONTRACT, Optional.of(service), resources, type -> false);
+        path = new MessagePath(
+                setup.participant(), TallyEvent.CONTRACT, Optional.of(service), resources, type -> false);
         consumers = new Consumers(path, Optional.empty());
     }
 

@@ -217,7 +217,13 @@ class DeadLettersController {
                 case NO_SUCH_DEAD_LETTER, NO_SUCH_REDRIVE ->
                     new ProblemException(HttpStatus.NOT_FOUND, "NOT_FOUND", said);
                 case INVALID_EDIT -> new ProblemException(HttpStatus.BAD_REQUEST, "INVALID_EDIT", said);
-                case NOT_PARKED, CHANGED_MEANWHILE, OLDER_THAN_INBOX, INCOMPLETE, ALIKE, DUPLICATE_ID, REDRIVE_RUNNING ->
+                case NOT_PARKED,
+                        CHANGED_MEANWHILE,
+                        OLDER_THAN_INBOX,
+                        INCOMPLETE,
+                        ALIKE,
+                        DUPLICATE_ID,
+                        REDRIVE_RUNNING ->
                     new ProblemException(HttpStatus.CONFLICT, refused.reason().name(), said);
             };
         }

@@ -24,10 +24,9 @@ final class MessagingHealth implements HealthIndicator {
 
     @Override
     public Publisher<HealthResult> getResult() {
-        Object details =
-                messaging.engine().started().isPresent()
-                        ? messaging.health()
-                        : "the messaging service has not been started";
+        Object details = messaging.engine().started().isPresent()
+                ? messaging.health()
+                : "the messaging service has not been started";
         return Publishers.just(
                 HealthResult.builder("messaging", messaging.isReady() ? HealthStatus.UP : HealthStatus.DOWN)
                         .details(details)

@@ -24,7 +24,8 @@ final class MessagingLiveness implements HealthIndicator {
 
     @Override
     public Publisher<HealthResult> getResult() {
-        boolean isAlive = messaging.engine().started().map(it -> it.path.isAlive()).orElse(true);
+        boolean isAlive =
+                messaging.engine().started().map(it -> it.path.isAlive()).orElse(true);
         return Publishers.just(HealthResult.builder("batches", isAlive ? HealthStatus.UP : HealthStatus.DOWN)
                 .details(isAlive ? "running" : "a background job cannot run; see the log, and restart the service")
                 .build());

@@ -80,7 +80,8 @@ class ConsoleAutoConfiguration {
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata bean) {
             Environment environment = context.getEnvironment();
-            boolean hasPort = !environment.getProperty("warren.console.port", "").isEmpty();
+            boolean hasPort =
+                    !environment.getProperty("warren.console.port", "").isEmpty();
             boolean hasServlet = context.getRegistry().containsBeanDefinition("warrenConsoleServlet");
             String enabled = environment.getProperty(ENABLED);
             return "local".equalsIgnoreCase(enabled) || ("true".equalsIgnoreCase(enabled) && (hasPort || !hasServlet));
