@@ -10,6 +10,7 @@ import dev.warren.local.Await;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.recovery.Gap;
 import dev.warren.messaging.recovery.Gap.Cause;
+import dev.warren.messaging.recovery.MarkerQueue;
 import dev.warren.messaging.recovery.RecoveryPeriod;
 import dev.warren.messaging.recovery.StoredGap;
 import dev.warren.saga.SagaDefinition;
@@ -224,6 +225,58 @@ class HeldWorkIT {
         warehouse.start(warehouse.stock().database(staging));
         warehouse.publish(new Arrived("on its own virtual host"));
         await().until(() -> Sql.select(staging, "table done", row -> true).size() == 1);
+    }
+
+    @Test
+    void an_unreadable_marker_lets_production_start_but_not_a_second_database() throws Exception {
+        Warren first = warehouse.start(warehouse.stock());
+        warehouse.awaitExchanges(1);
+        var staging = warehouse.newLiveDatabase();
+        try (var stalled = new BrokerSetup(warehouse.vhost)) {
+            var channel = stalled.channel();
+            var hasMarker = new AtomicBoolean();
+            channel.basicConsume(MarkerQueue.name("stock"), (tag, it) -> hasMarker.set(true), tag -> {});
+            await().untilTrue(hasMarker);
+            warehouse.add(warehouse.stock().database(staging).start());
+            await().until(() -> Sql.select(staging, "table warren_markers", row -> true), it -> !it.isEmpty());
+
+            // This instance gives up on the marker after the second database would have.
+            warehouse.start(warehouse.stock().set("messaging.recovery.interval", Duration.ofSeconds(2)));
+            warehouse.publish(pallets("next", 6));
+
+            warehouse.awaitDone(6);
+            assertThat(Sql.select(staging, "table done", row -> true)).isEmpty();
+        }
+        assertThat(first.recovery().gap()).isEmpty();
+    }
+
+    @Test
+    void the_procedure_for_a_lost_broker_holds_delayed_events_until_the_dismissal() throws Exception {
+        payments.release();
+        Warren before = warehouse.start(stock());
+        warehouse.awaitExchanges(2);
+        before.transact(it -> before.publishAt(began.plus(Duration.ofDays(1)), it, new Overdue("overdue")));
+        before.close();
+        warehouse.execute("update outbox set said_at = now(), claimed_at = now() - interval '1 minute'");
+        var hold = Pattern.compile("(?s)Hold the delayed events.*?```sql\n(.*?)```")
+                .matcher(Files.readString(Path.of("../../docs/library/recovery.md")));
+        assertThat(hold.find()).isTrue();
+        warehouse.execute(hold.group(1));
+        warehouse.moveToNewBroker();
+        warehouse.publish(new Arrived("missed"));
+
+        Warren moved = warehouse.start(stock());
+        await().until(() -> !warehouse
+                .texts("select gap_id from warren_markers where gap_offset >= 0 and gap_approved_by is null")
+                .isEmpty());
+        warehouse.awaitExchanges(2);
+        awaitSweep(moved);
+        warehouse.publish(new Arrived("repaired"));
+        warehouse.awaitDone(2);
+        assertThat(warehouse.done()).containsExactly("missed", "repaired");
+
+        moved.recovery().dismiss(awaitGap(moved, Cause.NEW_BROKER).id(), "alice");
+        warehouse.awaitDone(3);
     }
 
     @Test

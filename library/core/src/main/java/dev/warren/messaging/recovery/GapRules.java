@@ -60,7 +60,8 @@ final class GapRules {
             case Queued it -> gap.hold() == Hold.ALL ? gap.with(Hold.DELAYED_EVENTS) : gap;
             case Separated it -> gap.awaitsOperator() ? null : gap;
             case Delivered it when !it.actor().equals(gap.approvedBy()) -> gap;
-            case Delivered it when !it.actor().equals(AUTOMATIC) && it.coverage() == Coverage.NO_KNOWN_LIMIT -> null;
+            case Delivered it when it.actor().equals(AUTOMATIC) -> gap.with(null, Math.max(0, gap.offset()));
+            case Delivered it when it.coverage() == Coverage.NO_KNOWN_LIMIT -> null;
             case Delivered it -> gap.with(null, Math.max(0, gap.offset())).with(Hold.NONE);
             case Compared it when isDelivering -> gap;
             case Compared it when !it.isLacking() && isDisproved(gap, it.coverage()) -> null;

@@ -207,7 +207,7 @@ public final class GapWatch implements RestoreStatus {
         OpenGap open = gap;
         String held = switch (open == null ? OpenGap.Hold.NONE : open.hold()) {
             case NONE -> "";
-            case DELAYED_EVENTS -> "Delayed events and deadlines are held until the recovery ends. ";
+            case DELAYED_EVENTS -> "Delayed events and deadlines are held until the gap ends. ";
             case ALL -> """
                     WORK IS HELD: the service takes no message from its queues and sends no delayed event. A second \
                     database, such as that of staging, needs its own virtual host. For one that is new at each run, \
@@ -244,12 +244,11 @@ public final class GapWatch implements RestoreStatus {
     @Override
     public boolean mayConsume() {
         try {
-            hold.readIfNeeded();
+            return hold.readIfNeeded() && !hold.holdsQueues();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         }
-        return !hold.holdsQueues();
     }
 
     /** Unlike {@link #mayConsume}, this never blocks. */

@@ -5,6 +5,7 @@ import dev.warren.messaging.broker.Headers;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jetbrains.annotations.ApiStatus;
@@ -26,6 +27,10 @@ public record Marker(UUID id, UUID broker, Instant journalSince, List<Consumed> 
     /** Returns when the id of a marker or a broker was created, or the epoch for the random ids of earlier releases. */
     static Instant timeOf(UUID id) {
         return id.version() == 7 ? Instant.ofEpochMilli(id.getMostSignificantBits() >>> 16) : Instant.EPOCH;
+    }
+
+    Set<String> queues() {
+        return consumed.stream().map(Consumed::queue).collect(Collectors.toSet());
     }
 
     byte[] body() {

@@ -168,7 +168,7 @@ final class MarkerExchange {
 
     private Result record(@Nullable Marker found, Set<String> watched, boolean isSameJournal, boolean isHeld)
             throws IOException, SQLException {
-        boolean isConsumed = found != null && !isOwner && context.isConsumed(found);
+        boolean isConsumed = found != null && !isOwner && context.isConsumed(found.queues());
         boolean isDrained = isDrained();
         UUID next =
                 Generators.timeBasedEpochGenerator().construct(context.clock().millis());

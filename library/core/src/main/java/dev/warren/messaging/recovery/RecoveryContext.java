@@ -108,10 +108,9 @@ public record RecoveryContext(
         return links.consuming().current().orElseThrow(() -> new IOException("there is no connection to the broker"));
     }
 
-    /** Returns whether any queue that the marker lists has a consumer. */
-    boolean isConsumed(Marker found) throws IOException {
-        for (String queue :
-                found.consumed().stream().map(Marker.Consumed::queue).collect(Collectors.toSet())) {
+    /** Returns whether any of the queues has a consumer. */
+    boolean isConsumed(Set<String> queues) throws IOException {
+        for (String queue : queues) {
             Channel channel = Link.channel(broker());
             try {
                 if (channel.consumerCount(queue) > 0) {

@@ -6,6 +6,8 @@ import dev.warren.messaging.recovery.OpenGap.Hold;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -21,9 +23,6 @@ final class WorkHold {
 
     private static final Logger log = LoggerFactory.getLogger(Recovery.class);
 
-    /** A marker that cannot be read proves nothing, so the service starts without it after this time. */
-    private static final Duration FIRST_READ = Duration.ofSeconds(30);
-
     private final RecoveryContext context;
     private final Runnable requestExchange;
     private final CountDownLatch firstExchange = new CountDownLatch(1);
@@ -31,7 +30,7 @@ final class WorkHold {
     private volatile boolean needsRead = true;
     private volatile boolean isForeign;
     private volatile Hold stored = Hold.NONE;
-    private @Nullable Long failingSince;
+    private volatile @Nullable Long failingSince;
 
     WorkHold(RecoveryContext context, Runnable requestExchange) {
         this.context = context;
@@ -58,22 +57,25 @@ final class WorkHold {
     }
 
     void requestRead() {
+        failingSince = null;
         needsRead = true;
     }
 
-    /** Blocks for a few seconds at most. The tables must exist. */
-    void readIfNeeded() throws InterruptedException {
+    /** Returns false if the read has to be repeated. Blocks for a few seconds at most. The tables must exist. */
+    boolean readIfNeeded() throws InterruptedException {
         if (needsRead) {
             read();
         }
+        return !needsRead;
     }
 
     private synchronized void read() throws InterruptedException {
         if (!needsRead || context.links().consuming().current().isEmpty()) {
             return;
         }
+        MarkerRow row = null;
         try {
-            MarkerRow row = context.row().orElse(null);
+            row = context.row().orElse(null);
             row = row != null ? row : Sql.transact(context.database(), context.table()::lock);
             observe(row);
             Marker found = needsRead
@@ -86,16 +88,33 @@ final class WorkHold {
             endRead();
         } catch (IOException | SQLException | RuntimeException e) {
             log.debug("The marker cannot be read: {}", e.toString());
-            failingSince = failingSince == null ? System.nanoTime() : failingSince;
-            if (hasRead || BrokerTrouble.isMissingRight(e) || System.nanoTime() - failingSince > FIRST_READ.toNanos()) {
+            if (BrokerTrouble.isMissingRight(e) || (hasRead && row != null) || (hasWaited() && !mayBeSecond(row))) {
                 endRead();
             }
         }
     }
 
+    /** A marker that cannot be read proves nothing, so it must not stop the service for long. */
+    private boolean hasWaited() {
+        long since = Objects.requireNonNullElseGet(failingSince, System::nanoTime);
+        failingSince = since;
+        return System.nanoTime() - since > 2 * context.settings().interval().toNanos();
+    }
+
+    /** A new or moved database can wait for the marker without harm while other instances consume. */
+    private boolean mayBeSecond(@Nullable MarkerRow row) {
+        try {
+            return row != null
+                    && (row.written().isEmpty() || row.hasMoved())
+                    && context.isConsumed(Set.of(context.service().queue()));
+        } catch (IOException | RuntimeException brokerIsLost) {
+            return true;
+        }
+    }
+
     private boolean isInDoubt(MarkerRow row, Marker found) throws IOException {
         if (row.knows(found.id())) {
-            return !hasRead && row.hasMoved() && context.isConsumed(found);
+            return !hasRead && row.hasMoved() && context.isConsumed(found.queues());
         }
         return !hasRead || !row.isLessThanMinuteBehind(found, context.settings().interval());
     }
@@ -115,11 +134,14 @@ final class WorkHold {
         return needsRead || isForeign || stored != Hold.NONE;
     }
 
-    /** Returns why the queues are held, or null if they are not, or only until the marker is read. */
+    /** Returns why the queues are held, or null if they are not, or only until the first read. */
     @Nullable
     String reason() {
         if (stored == Hold.ALL) {
             return "the queues, delayed events and deadlines are held until an operator recovers or dismisses the gap";
+        }
+        if (!hasRead && failingSince != null) {
+            return "the queues, delayed events and deadlines are held until the broker's marker can be read";
         }
         return isForeign
                 ? "the queues, delayed events and deadlines are held while another database may be using the queues"

@@ -105,6 +105,9 @@ public final class Startup {
                 .forEach(it -> parts.services().stopForRestart(it, state));
         if (failures.instances().isEmpty()) {
             steps.step("registry", this::acquainted);
+            parts.services().held(state).forEach(it -> steps.note("""
+                    %s holds its work, because its database was restored or replaced. \
+                    ./warren status shows what to do""".formatted(it.label())));
         }
         return state;
     }
