@@ -14,6 +14,7 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
@@ -24,6 +25,7 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
+import dev.warren.messaging.encoding.Jackson2Codec;
 import dev.warren.messaging.encoding.MessageSource;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Message;
@@ -37,6 +39,9 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +75,13 @@ class ChangedValuesTest {
             JsonNode tree,
             ObjectNode object,
             OptionalInt seats,
-            Duration pause) {}
+            Duration pause,
+            Instant at,
+            OffsetDateTime offset,
+            ZonedDateTime zoned,
+            LocalDate day,
+            Number number,
+            Byte level) {}
 
     record Line(
             @JsonAlias("count") int quantity,
@@ -141,6 +152,12 @@ class ChangedValuesTest {
             'rate':0,'extras':{'a':[{'b':12345678901234567.89}]}     | "extras" of Many would lose digits
             'rate':0,'tree':{'b':12345678901234567.89}               | "tree" of Many would lose digits
             'rate':0,'method':{'fee':0.5,'kind':'card'}              | "fee" of Card would lose digits
+            'rate':0,'at':1700000000000                              | "at" of Many has milliseconds
+            'rate':0,'offset':'1700000000000'                        | "offset" of Many has milliseconds
+            'rate':0,'zoned':1700000000000                           | "zoned" of Many has milliseconds
+            'rate':0,'day':'2027-01-01T00:30:00'                     | "day" of Many would lose its time
+            'rate':0,'number':12345678901234567.89                   | "number" of Many would lose digits
+            'rate':0,'level':200                                     | "level" of Many is above 127
             'rate':null                                              | "rate" of Many is null
             'rate':''                                                | "rate" of Many is null
             'rate':0,'isPaid':null                                   | "isPaid" of Many is null
@@ -170,6 +187,8 @@ class ChangedValuesTest {
             strings = {
                 "'rate':'19.99'",
                 "'rate':'-Infinity'",
+                "'rate':0,'at':1700000000.123456789,'offset':1700000000,'day':'2027-01-01T00:00:00.000Z','level':-56",
+                "'rate':0,'at':31556889864403199.999999999,'day':[2027,1,1],'number':19.99,'zoned':''",
                 "'rate':0,'added':{'rate':null}",
                 "'rate':0.10000000000000001,'count':20.00,'sizes':[1e2]",
                 "'rate':19.990000000000000000,'count':null,'pause':90",
@@ -195,6 +214,21 @@ class ChangedValuesTest {
 
         assertThat(read(Charged.class, whole)).isEqualTo(new Charged("A", 20));
         assertThatThrownBy(() -> read(Charged.class, fraction)).hasMessageContaining("would lose digits");
+    }
+
+    @Test
+    void a_mapper_that_reads_milliseconds_keeps_its_times_and_its_long_decimals() {
+        var mapper = Jackson2Codec.defaultMapper()
+                .disable(DeserializationFeature.READ_DATE_TIMESTAMPS_AS_NANOSECONDS)
+                .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+        var consumer = Warren.service("ledger").json(mapper).on(Many.class, (it, transaction) -> {});
+        byte[] body = bytes("{'order':'A','rate':0,'at':1700000000000,'number':12345678901234567.89}");
+
+        assertThat(new EventMessages<>(consumer.participant(), consumer.contract())
+                        .read(published(), body)
+                        .event())
+                .hasFieldOrPropertyWithValue("at", Instant.ofEpochMilli(1700000000000L))
+                .hasFieldOrPropertyWithValue("number", new BigDecimal("12345678901234567.89"));
     }
 
     @Test

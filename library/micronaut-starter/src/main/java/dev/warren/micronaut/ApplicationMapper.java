@@ -44,7 +44,8 @@ final class ApplicationMapper {
         this.mapper = mapper;
         this.beans = beans;
         String prefix = isSerde() ? "micronaut.serde" : "jackson";
-        secondReading = new SecondReading(beans.getProperty(prefix + ".property-naming-strategy", String.class, ""));
+        secondReading =
+                new SecondReading(beans.getProperty(prefix + ".property-naming-strategy", String.class, ""), mapper);
     }
 
     boolean isSerde() {

@@ -1,5 +1,6 @@
 package dev.warren.micronaut;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.PropertyNamingStrategy;
 import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
@@ -8,8 +9,10 @@ import dev.warren.messaging.encoding.ChangedValueException;
 import dev.warren.messaging.encoding.Jackson2Codec;
 import dev.warren.messaging.encoding.MessageSource;
 import dev.warren.messaging.encoding.MisnamedFieldException;
+import io.micronaut.json.JsonMapper;
 import java.io.IOException;
 import java.lang.reflect.Type;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -35,11 +38,20 @@ final class SecondReading {
     private final boolean hasNaming;
 
     /** @param naming the application's global naming strategy, such as {@code SNAKE_CASE}, or an empty string */
-    SecondReading(String naming) {
+    SecondReading(String naming, JsonMapper application) {
         var mapper = Jackson2Codec.withParameterNames().setPropertyNamingStrategy(strategy(naming));
         mapper.setConfig(mapper.getDeserializationConfig().withAppendedAnnotationIntrospector(new SerdeNaming()));
+        mapper.configure(DeserializationFeature.READ_DATE_TIMESTAMPS_AS_NANOSECONDS, readsSeconds(application));
         jackson = new Jackson2Codec(mapper);
         hasNaming = strategy(naming) != null;
+    }
+
+    private static boolean readsSeconds(JsonMapper application) {
+        try {
+            return Instant.ofEpochSecond(1).equals(application.readValue("1", Instant.class));
+        } catch (IOException | RuntimeException readsNoNumbers) {
+            return false;
+        }
     }
 
     private static @Nullable PropertyNamingStrategy strategy(String name) {

@@ -13,6 +13,9 @@ import dev.warren.messaging.encoding.MessageSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
@@ -141,7 +144,13 @@ class BothJacksonsCodecTest {
             long[] sizes,
             OptionalInt seats,
             Stock stock,
-            Map<String, Object> extras) {}
+            Map<String, Object> extras,
+            Instant at,
+            OffsetDateTime offset,
+            ZonedDateTime zoned,
+            LocalDate day,
+            Number number,
+            Byte level) {}
 
     static class Stock {
         public int units;
@@ -167,6 +176,12 @@ class BothJacksonsCodecTest {
             {'total':1,'sizes':[0.5]}                         | "sizes" of Counted would lose digits
             {'total':1,'extras':{'a':[12345678901234567.89]}} | "extras" of Counted would lose digits
             {'total':1,'seats':2.5}                           | "seats" of Counted would lose digits
+            {'total':1,'at':1700000000000}                    | "at" of Counted has milliseconds
+            {'total':1,'offset':'1700000000000'}              | "offset" of Counted has milliseconds
+            {'total':1,'zoned':1700000000000}                 | "zoned" of Counted has milliseconds
+            {'total':1,'day':'2027-01-01T00:30:00'}           | "day" of Counted would lose its time
+            {'total':1,'number':12345678901234567.89}         | "number" of Counted would lose digits
+            {'total':1,'level':200}                           | "level" of Counted is above 127
             {'total':null}                                    | "total" of Counted is null
             {'sum':1}                                         | "total" of Counted is missing
             {'total':1,'stock':{}}                            | "units" of Stock is missing
@@ -179,6 +194,8 @@ class BothJacksonsCodecTest {
     void jackson_3_reads_a_value_that_fits() {
         assertThat(readWithJackson3("{'total':20.0,'stock':{'units':0},'extras':{'a':0.1}}"))
                 .hasFieldOrPropertyWithValue("total", 20);
+        assertThat(readWithJackson3("{'total':1,'at':1700000000.123456789,'day':'2027-01-01T00:00','level':-56}"))
+                .hasFieldOrPropertyWithValue("at", Instant.ofEpochSecond(1700000000, 123456789));
     }
 
     static class Fluent {

@@ -112,11 +112,11 @@ final class Jackson2Values extends BeanDeserializerModifier {
         public Object deserialize(JsonParser json, DeserializationContext context) throws IOException {
             if (!(context.getAttribute(ValueCheck.class) instanceof ValueCheck check)
                     || (context.isEnabled(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-                            && (target.type() == Object.class || JsonNode.class.isAssignableFrom(target.type())))) {
+                            && (target.type().isAssignableFrom(Number.class) || JsonNode.class.isAssignableFrom(target.type())))) {
                 return super.deserialize(json, context);
             }
             if (report(json, check).isScalarValue()) {
-                return super.deserialize(json, context);
+                return check.result(target, String.valueOf(json.getText()), super.deserialize(json, context));
             }
             var reporting = new JsonParserDelegate(json) {
                 @Override

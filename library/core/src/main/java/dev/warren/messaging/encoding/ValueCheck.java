@@ -6,12 +6,18 @@ import java.lang.reflect.Member;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
+import java.time.temporal.Temporal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +41,13 @@ public final class ValueCheck {
             OptionalLong.class);
     private static final Set<Class<?>> FLOATS =
             Set.of(float.class, Float.class, double.class, Double.class, OptionalDouble.class);
-    private static final Set<Class<?>> OTHERS = Set.of(Object.class, boolean.class, Duration.class);
+    private static final Set<Class<?>> OTHERS = Set.of(
+            Object.class, Number.class, boolean.class, Duration.class, LocalDate.class, Instant.class,
+            OffsetDateTime.class, ZonedDateTime.class);
+    private static final Pattern AFTER_MIDNIGHT = Pattern.compile("\\d{4}-\\d\\d-\\d\\d[T ][0:.]*[1-9]");
+
+    /** As seconds, such a number is after the year 5000. With nine decimals, Jackson has written it as seconds. */
+    private static final Pattern MILLISECONDS = Pattern.compile("(-?\\d{12,18})(\\.\\d{1,8})?");
 
     /** The numbers of decimal digits that a float and a double always keep. */
     private static final int FLOAT_DIGITS = 6;
@@ -112,9 +124,28 @@ public final class ValueCheck {
                         has the nanoseconds of Micronaut Serde, which Jackson reads as seconds. Read it with Serde, or \
                         set warren.json=default in the publisher""");
             }
-        } else if ((FLOATS.contains(type) || (isNumber && isDecimal(text))) && losesDigits(type, text)) {
+        } else if (!Temporal.class.isAssignableFrom(type)
+                && (FLOATS.contains(type) || ((isNumber || type == Number.class) && isDecimal(text)))
+                && losesDigits(type, text)) {
             fail(target, "would lose digits of its number. Declare it as BigDecimal");
         }
+    }
+
+    /** Reports what a scalar was read as, and returns it. The unit of a time depends on the mapper and the field. */
+    public Object result(Target target, String text, Object read) {
+        if (read instanceof Byte number && number < 0 && !text.contains("-")) {
+            fail(target, "is above 127, and would become negative. Declare it as int");
+        } else if (read instanceof LocalDate && AFTER_MIDNIGHT.matcher(text).find()) {
+            fail(target, "would lose its time of day. Declare it as LocalDateTime, or as Instant if it ends with Z");
+        } else if (read instanceof Temporal time && !(time instanceof LocalDate)) {
+            var number = MILLISECONDS.matcher(text.strip());
+            if (number.matches() && Instant.from(time).getEpochSecond() == Long.parseLong(number.group(1))) {
+                fail(target, """
+                        has milliseconds, which would be read as seconds. Declare it as long, or disable \
+                        READ_DATE_TIMESTAMPS_AS_NANOSECONDS in the mapper""");
+            }
+        }
+        return read;
     }
 
     private static boolean isDecimal(String number) {
