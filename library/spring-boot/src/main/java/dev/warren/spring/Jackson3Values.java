@@ -113,7 +113,8 @@ final class Jackson3Values extends ValueDeserializerModifier {
         public Object deserialize(JsonParser json, DeserializationContext context) {
             if (!(context.getAttribute(ValueCheck.class) instanceof ValueCheck check)
                     || (context.isEnabled(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-                            && (target.type().isAssignableFrom(Number.class) || JsonNode.class.isAssignableFrom(target.type())))) {
+                            && (target.type().isAssignableFrom(Number.class)
+                                    || JsonNode.class.isAssignableFrom(target.type())))) {
                 return super.deserialize(json, context);
             }
             if (report(json, check).isScalarValue()) {

@@ -112,7 +112,8 @@ final class Jackson2Values extends BeanDeserializerModifier {
         public Object deserialize(JsonParser json, DeserializationContext context) throws IOException {
             if (!(context.getAttribute(ValueCheck.class) instanceof ValueCheck check)
                     || (context.isEnabled(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-                            && (target.type().isAssignableFrom(Number.class) || JsonNode.class.isAssignableFrom(target.type())))) {
+                            && (target.type().isAssignableFrom(Number.class)
+                                    || JsonNode.class.isAssignableFrom(target.type())))) {
                 return super.deserialize(json, context);
             }
             if (report(json, check).isScalarValue()) {

@@ -42,8 +42,14 @@ public final class ValueCheck {
     private static final Set<Class<?>> FLOATS =
             Set.of(float.class, Float.class, double.class, Double.class, OptionalDouble.class);
     private static final Set<Class<?>> OTHERS = Set.of(
-            Object.class, Number.class, boolean.class, Duration.class, LocalDate.class, Instant.class,
-            OffsetDateTime.class, ZonedDateTime.class);
+            Object.class,
+            Number.class,
+            boolean.class,
+            Duration.class,
+            LocalDate.class,
+            Instant.class,
+            OffsetDateTime.class,
+            ZonedDateTime.class);
     private static final Pattern AFTER_MIDNIGHT = Pattern.compile("\\d{4}-\\d\\d-\\d\\d[T ][0:.]*[1-9]");
 
     /** As seconds, such a number is after the year 5000. With nine decimals, Jackson has written it as seconds. */

@@ -254,7 +254,8 @@ public final class ServicePart {
     /** Returns the instances that are ready, but take no events until an operator decides about a gap. */
     Stream<Instance> held(State state) {
         return launched(state)
-                .filter(it -> it.service().described().isOfEngine() && state.run(it).debugger() == null)
+                .filter(it ->
+                        it.service().described().isOfEngine() && state.run(it).debugger() == null)
                 .filter(it -> edge(state.run(it).port(), state).troubles().stream()
                         .anyMatch(trouble -> trouble.contains("WORK IS HELD")));
     }
