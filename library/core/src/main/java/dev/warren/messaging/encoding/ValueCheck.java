@@ -148,7 +148,8 @@ public final class ValueCheck {
             if (number.matches() && Instant.from(time).getEpochSecond() == Long.parseLong(number.group(1))) {
                 fail(target, """
                         has milliseconds, which would be read as seconds. Declare it as long, or disable \
-                        READ_DATE_TIMESTAMPS_AS_NANOSECONDS in the mapper""");
+                        READ_DATE_TIMESTAMPS_AS_NANOSECONDS in Jackson, or set \
+                        micronaut.serde.numeric-time-unit=MILLISECONDS""");
             }
         }
         return read;
