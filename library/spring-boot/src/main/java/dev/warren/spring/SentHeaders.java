@@ -4,6 +4,7 @@ import com.rabbitmq.client.Envelope;
 import dev.warren.messaging.encoding.ForeignMessage;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.springframework.amqp.core.MessageProperties;
 import org.springframework.amqp.rabbit.support.DefaultMessagePropertiesConverter;
@@ -23,6 +24,8 @@ final class SentHeaders {
     static MessageProperties properties(ForeignMessage message) {
         var envelope = new Envelope(0, false, "", message.routingKey());
         MessageProperties properties = PROPERTIES.toMessageProperties(message.properties(), envelope, "UTF-8");
+        // Without a priority, Spring AMQP 4.0.0 maps no header.
+        properties.setPriority(Objects.requireNonNullElse(properties.getPriority(), 0));
         properties.setConsumerQueue(message.queue());
         return properties;
     }
