@@ -125,6 +125,46 @@ class PublisherChangesIT {
     }
 
     @Test
+    void an_older_version_is_parked_even_if_the_newer_one_was_sent_too() throws Exception {
+        workshop.start(workshop.service().on(OrderedV1.class, (old, t) -> {})).close();
+        send(new OrderedV1("chair"), new Ordered("chair", "web"));
+        workshop.start(workshop.service().on(Ordered.class, (event, t) -> {}));
+
+        await().until(() -> {
+            workshop.execute("update warren_instances set removed_before = now()");
+            return endPostponements();
+        });
+
+        assertThat(workshop.texts("select type from dead_letters")).containsExactly("sales.ordered.v1");
+    }
+
+    @Test
+    void an_upcast_does_not_double_an_event_that_is_sent_in_both_versions() throws Exception {
+        workshop.start(billsNewVersion().upcast(OrderedV1.class, Ordered.class, old -> new Ordered(old.order(), "")));
+
+        assertHandledOnceIfSentInBothVersions();
+    }
+
+    @Test
+    void two_releases_do_not_each_handle_their_version_of_one_event() throws Exception {
+        workshop.start(workshop.service().on(OrderedV1.class, (old, t) -> Workshop.store(t, old.order())));
+        workshop.start(billsNewVersion());
+
+        assertHandledOnceIfSentInBothVersions();
+    }
+
+    private WarrenBuilder billsNewVersion() {
+        return workshop.service().on(Ordered.class, (event, t) -> Workshop.store(t, event.order()));
+    }
+
+    private void assertHandledOnceIfSentInBothVersions() throws Exception {
+        send(new OrderedV1("chair"), new Ordered("chair", "web"));
+
+        assertThat(workshop.awaitDeadLetters(1).getFirst().reason()).contains("also sent as sales.ordered.v1");
+        await().untilAsserted(() -> assertThat(workshop.done()).containsExactly("chair"));
+    }
+
+    @Test
     void a_service_that_converts_an_event_skips_its_own_result() throws Exception {
         workshop.start(workshop.service()
                 .publishes(Ordered.class)

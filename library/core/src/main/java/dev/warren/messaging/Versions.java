@@ -74,6 +74,10 @@ public final class Versions {
         return versioned.matches() ? new BigInteger(versioned.group(2)) : BigInteger.ZERO;
     }
 
+    public static boolean isOlder(String version, String other) {
+        return number(version).compareTo(number(other)) < 0;
+    }
+
     public static boolean areSameEvent(String one, String other) {
         return unversioned(one).equals(unversioned(other));
     }

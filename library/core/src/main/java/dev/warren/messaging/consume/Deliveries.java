@@ -13,6 +13,7 @@ import dev.warren.messaging.replay.CatchUp;
 import dev.warren.messaging.retry.UnknownTypes;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jetbrains.annotations.ApiStatus;
@@ -92,6 +93,11 @@ public final class Deliveries {
 
     public void add(String type, Route route) {
         router.table.add(type, route);
+    }
+
+    /** @param newestTypes the type that each old version has after all upcasts */
+    public void addUpcasts(Map<String, String> newestTypes) {
+        router.table.addUpcasts(newestTypes);
     }
 
     /** Adds the decider of a service that has no handlers. */

@@ -65,12 +65,13 @@ record Dispatcher(
     }
 
     /**
-     * An ordered event is postponed first, until the other instances are known. One that has just begun to consume the
-     * type would wait for it.
+     * An older version is never skipped, because an earlier release may have skipped the newer one in its favour. An
+     * ordered event is postponed first, until the other instances are known. One that has just begun to consume the type
+     * would wait for it.
      */
     private boolean isSentInConsumedVersion(String queue, Delivery delivery) {
         var properties = delivery.properties();
-        return VersionsHeader.read(properties).stream().anyMatch(service.consumes()::contains)
+        return VersionsHeader.older(properties).stream().anyMatch(service.consumes()::contains)
                 && !Headers.of(properties).containsKey(FailedMessages.REDRIVEN)
                 && (table.isCopy(delivery) || !Predecessors.areNamed(properties))
                 && !peers.mayHandle(table.recipient(queue, delivery), delivery);
@@ -122,6 +123,15 @@ record Dispatcher(
     }
 
     private Action handle(Delivery delivery, Heard event, Route route) {
+        for (String older : VersionsHeader.older(delivery.properties())) {
+            if (getsToo(route.recipient(), older, event.type(), delivery)) {
+                String reason = ("This event was also sent as %s, which the same handler gets through an upcast or in"
+                                + " another running instance, so it would take effect twice. Consume or publish only one"
+                                + " version. Discard this copy if the other one was handled")
+                        .formatted(older);
+                return new Action.Fail(delivery, new Outcome.Failed(reason, null, Retries.NONE, false));
+            }
+        }
         if (!order.isMissing(route.recipient(), event, delivery.properties()) || messages.isForeign(delivery)) {
             return new Action.Handle(delivery, event, route);
         }
@@ -130,6 +140,17 @@ record Dispatcher(
                                 + " publisher's class, or remove it here. A redrive handles this event in no particular order")
                         .formatted(event.type(), service.name());
         return new Action.Fail(delivery, new Outcome.Failed(reason, null, Retries.NONE, false));
+    }
+
+    /** The service's own event can be a conversion, which one instance makes for another. */
+    private boolean getsToo(Recipient handler, String older, String type, Delivery delivery) {
+        var properties = delivery.properties();
+        if (Headers.of(properties).containsKey(FailedMessages.REDRIVEN)) {
+            return false;
+        }
+        return table.named(handler.name(), older).isPresent()
+                ? table.afterUpcasts(older).equals(table.afterUpcasts(type))
+                : peers.runsElsewhere(handler, older) && !service.name().equals(properties.getAppId());
     }
 
     private Action withoutHandler(String queue, Delivery delivery, Heard event, boolean isReplay) {

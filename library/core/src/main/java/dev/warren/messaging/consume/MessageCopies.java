@@ -92,7 +92,7 @@ final class MessageCopies {
         boolean isOrdered = Predecessors.areNamed(properties)
                 && Predecessors.isId(id)
                 && (consumed.contains(String.valueOf(properties.getType()))
-                        || VersionsHeader.read(properties).stream().noneMatch(consumed::contains));
+                        || VersionsHeader.older(properties).stream().noneMatch(consumed::contains));
         Instant due = outages.transact(delivery, transaction -> {
             Instant now = context.machine().now();
             if (isOrdered && FailedMessages.postponements(Headers.of(properties)) == 0) {

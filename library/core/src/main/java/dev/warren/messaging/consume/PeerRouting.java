@@ -89,6 +89,11 @@ final class PeerRouting {
                         : it.name().equals(recipient.name()));
     }
 
+    boolean runsElsewhere(Recipient handler, String type) {
+        return handlers(Kind.HANDLER, handler, type)
+                .anyMatch(it -> it.name().equals(Objects.requireNonNullElse(handler.name(), "")) && mayBeRunning(it));
+    }
+
     /** Returns whether only other instances know the alias or the source of a message that this one cannot read. */
     boolean mayRead(Delivery delivery) {
         Peers peers = peers();

@@ -19,6 +19,7 @@ final class RouteTable {
     private final Participant service;
     private final Map<String, List<Route>> routesByType = new HashMap<>();
     private final Map<String, Route> namedByQueue = new HashMap<>();
+    private final Map<String, String> upcasts = new HashMap<>();
     private List<Route> ofOtherTypes = List.of();
 
     RouteTable(Participant service) {
@@ -30,6 +31,14 @@ final class RouteTable {
         if (route.recipient().name() != null) {
             namedByQueue.put(route.queue(), route);
         }
+    }
+
+    void addUpcasts(Map<String, String> newestTypes) {
+        upcasts.putAll(newestTypes);
+    }
+
+    String afterUpcasts(String type) {
+        return upcasts.getOrDefault(type, type);
     }
 
     List<Route> routes(String type) {

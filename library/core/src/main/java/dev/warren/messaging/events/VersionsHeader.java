@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jetbrains.annotations.ApiStatus;
 
-/** The header that lists the versions in which an event was sent. A consumer of one of them skips the others. */
+/** The header that lists the versions in which an event was sent. A consumer of one of them skips the newer ones. */
 @ApiStatus.Internal
 public final class VersionsHeader {
 
@@ -21,6 +21,13 @@ public final class VersionsHeader {
         return Headers.of(properties).get(NAME) instanceof List<?> types
                 ? types.stream().map(it -> String.valueOf(Headers.text(it))).toList()
                 : List.of();
+    }
+
+    /** Returns the versions of this event that were sent too, and are older than this message's. */
+    public static List<String> older(BasicProperties properties) {
+        return read(properties).stream()
+                .filter(it -> Versions.isOlder(it, String.valueOf(properties.getType())))
+                .toList();
     }
 
     /** The message keeps the list itself, and not a copy. */

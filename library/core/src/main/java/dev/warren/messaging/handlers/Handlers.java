@@ -143,6 +143,7 @@ public final class Handlers implements QueueConsumer {
                             ? sagas.of(handler.recipient(service), handler.queue(service))
                             : new HandlerRoute(environment, handler, workers.of(handler), invoker));
         }
+        deliveries.addUpcasts(application.upcasts());
         health = new HandlerHealth(application.handlers(), queues, monitor, guards);
         health.measure(meters);
         shutdown = new HandlerShutdown(workers, invoker, settings.shutdownTimeout(), this::stopConsuming);
