@@ -128,12 +128,10 @@ class PublisherChangesIT {
     void an_older_version_is_parked_even_if_the_newer_one_was_sent_too() throws Exception {
         workshop.start(workshop.service().on(OrderedV1.class, (old, t) -> {})).close();
         send(new OrderedV1("chair"), new Ordered("chair", "web"));
+        workshop.execute("update warren_instances set removed_before = now()");
         workshop.start(workshop.service().on(Ordered.class, (event, t) -> {}));
 
-        await().until(() -> {
-            workshop.execute("update warren_instances set removed_before = now()");
-            return endPostponements();
-        });
+        await().until(this::endPostponements);
 
         assertThat(workshop.texts("select type from dead_letters")).containsExactly("sales.ordered.v1");
     }
@@ -153,6 +151,16 @@ class PublisherChangesIT {
         assertHandledOnceIfSentInBothVersions();
     }
 
+    @Test
+    void a_backlog_of_the_newer_version_is_parked_if_the_stopped_release_handled_the_older() throws Exception {
+        workshop.start(workshop.service().on(OrderedV1.class, (old, t) -> {})).close();
+        send(new OrderedV1("chair"), new Ordered("chair", "web"));
+
+        workshop.start(billsNewVersion());
+
+        assertThat(workshop.awaitDeadLetters(1).getFirst().reason()).contains("also sent as sales.ordered.v1");
+    }
+
     private WarrenBuilder billsNewVersion() {
         return workshop.service().on(Ordered.class, (event, t) -> Workshop.store(t, event.order()));
     }
@@ -165,14 +173,20 @@ class PublisherChangesIT {
     }
 
     @Test
-    void a_service_that_converts_an_event_skips_its_own_result() throws Exception {
+    void a_follow_up_is_not_taken_for_a_version_of_its_cause() throws Exception {
         workshop.start(workshop.service()
                 .publishes(Ordered.class)
-                .on(OrderedV1.class, (old, transaction) -> transaction.publish(new Ordered(old.order(), "web"))));
+                .upcast(OrderedV1.class, Ordered.class, old -> new Ordered(old.order(), "first"))
+                .on(Ordered.class, (event, transaction) -> {
+                    Workshop.store(transaction, event.channel());
+                    if (event.channel().equals("first")) {
+                        transaction.publish(new Ordered(event.order(), "second"));
+                    }
+                }));
 
         send(new OrderedV1("chair"));
 
-        await().until(() -> skipped() == 1);
+        await().untilAsserted(() -> assertThat(workshop.done()).containsExactlyInAnyOrder("first", "second"));
     }
 
     @Test

@@ -95,6 +95,12 @@ public class WarrenTemplate implements SmartLifecycle {
 
     /** Like {@link #publishAt(Instant, Object)}, with headers. */
     public UUID publishAt(Instant due, Object event, Map<String, String> headers) {
+        if (domainEvents.hasPublished(event, Map.of())) {
+            throw new IllegalStateException(
+                    ("publishEvent has already sent this %s without a delay. Remove that call, or"
+                                    + " create a new object for a second event")
+                            .formatted(event.getClass().getName()));
+        }
         UUID id = started().publishAt(due, event, headers);
         domainEvents.exclude(event);
         return id;

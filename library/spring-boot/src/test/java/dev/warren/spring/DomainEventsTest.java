@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.warren.Event;
 import dev.warren.spring.contracts.Billing.InvoiceSent;
 import dev.warren.spring.contracts.Billing.PaymentReceived;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -189,12 +190,14 @@ class DomainEventsTest {
     }
 
     @Test
-    void headers_for_an_object_that_is_already_stored_are_refused() {
+    void headers_or_a_delay_for_an_object_that_is_already_stored_are_refused() {
         onH2().run(context -> context.getBean(TransactionTemplate.class).executeWithoutResult(status -> {
             context.publishEvent(invoice);
 
             assertThatThrownBy(() -> context.getBean(WarrenTemplate.class).publish(invoice, Map.of("tenant", "north")))
                     .hasMessageContainingAll("InvoiceSent", "[tenant]");
+            assertThatThrownBy(() -> context.getBean(WarrenTemplate.class).publishAt(Instant.EPOCH, invoice))
+                    .hasMessageContainingAll("InvoiceSent", "without a delay");
         }));
     }
 

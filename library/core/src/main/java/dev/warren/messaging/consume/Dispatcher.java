@@ -124,9 +124,9 @@ record Dispatcher(
 
     private Action handle(Delivery delivery, Heard event, Route route) {
         for (String older : VersionsHeader.older(delivery.properties())) {
-            if (getsToo(route.recipient(), older, event.type(), delivery)) {
+            if (getsToo(route.recipient(), older, event.type())) {
                 String reason = ("This event was also sent as %s, which the same handler gets through an upcast or in"
-                                + " another running instance, so it would take effect twice. Consume or publish only one"
+                                + " another release, so it would take effect twice. Consume or publish only one"
                                 + " version. Discard this copy if the other one was handled")
                         .formatted(older);
                 return new Action.Fail(delivery, new Outcome.Failed(reason, null, Retries.NONE, false));
@@ -142,15 +142,10 @@ record Dispatcher(
         return new Action.Fail(delivery, new Outcome.Failed(reason, null, Retries.NONE, false));
     }
 
-    /** The service's own event can be a conversion, which one instance makes for another. */
-    private boolean getsToo(Recipient handler, String older, String type, Delivery delivery) {
-        var properties = delivery.properties();
-        if (Headers.of(properties).containsKey(FailedMessages.REDRIVEN)) {
-            return false;
-        }
+    private boolean getsToo(Recipient handler, String older, String type) {
         return table.named(handler.name(), older).isPresent()
                 ? table.afterUpcasts(older).equals(table.afterUpcasts(type))
-                : peers.runsElsewhere(handler, older) && !service.name().equals(properties.getAppId());
+                : peers.declare(handler, older);
     }
 
     private Action withoutHandler(String queue, Delivery delivery, Heard event, boolean isReplay) {

@@ -89,9 +89,10 @@ final class PeerRouting {
                         : it.name().equals(recipient.name()));
     }
 
-    boolean runsElsewhere(Recipient handler, String type) {
+    /** Includes a stopped instance, which may have handled a message just before. */
+    boolean declare(Recipient handler, String type) {
         return handlers(Kind.HANDLER, handler, type)
-                .anyMatch(it -> it.name().equals(Objects.requireNonNullElse(handler.name(), "")) && mayBeRunning(it));
+                .anyMatch(it -> it.name().equals(Objects.requireNonNullElse(handler.name(), "")));
     }
 
     /** Returns whether only other instances know the alias or the source of a message that this one cannot read. */

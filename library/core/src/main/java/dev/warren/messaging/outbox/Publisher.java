@@ -187,7 +187,7 @@ public final class Publisher {
     @SuppressWarnings("ReferenceEquality") // a pool's proxies need not implement equals
     private void store(Connection transaction, Message written, PublishedEvent event, @Nullable Cause cause)
             throws SQLException {
-        var message = versions.add(schema.on(transaction), written, cause);
+        var message = versions.add(schema.on(transaction), written);
         var erased = messages.erasedIds(message.properties().getType(), event.event());
         if (!erased.isEmpty()) {
             TransactionLease.begin(transaction);
@@ -275,7 +275,7 @@ public final class Publisher {
                             .formatted(type));
         }
         Connection tables = schema.on(transaction);
-        outbox.insertUntil(tables, versions.add(tables, message, origin.cause()), time, claimAge);
+        outbox.insertUntil(tables, versions.add(tables, message), time, claimAge);
         // Nothing goes out yet, but a service at rest would look too late.
         relay.accept(List.of());
         return id;

@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the {@link VersionsHeader} of the events that one transaction publishes in several versions. That a service
@@ -45,14 +44,10 @@ final class SentVersions {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns the message to store. A handler that converts an event publishes a version of its cause. */
-    Message add(Connection transaction, Message message, @Nullable Cause cause) throws SQLException {
+    /** Returns the message to store. */
+    Message add(Connection transaction, Message message) throws SQLException {
         String type = message.properties().getType();
         String event = VersionsHeader.key(message.properties());
-        var handled = cause == null ? null : cause.delivery().properties();
-        if (handled != null && !type.equals(handled.getType()) && event.equals(VersionsHeader.key(handled))) {
-            return VersionsHeader.add(message, List.of(handled.getType(), type));
-        }
         if (!withOtherVersions.contains(type) || !type.equals(message.routingKey())) {
             return message;
         }
