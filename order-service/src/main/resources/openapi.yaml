@@ -3666,17 +3666,16 @@ components:
         - RESTORED
     Audit.Entry:
       required:
-        - byWhom
         - action
+        - byWhom
         - note
         - at
       type: object
       properties:
-        byWhom:
-          type: string
-          deprecated: true
         action:
           $ref: "#/components/schemas/Audit.Action"
+        byWhom:
+          type: string
         note:
           type:
             - string
@@ -5348,8 +5347,8 @@ components:
           instance: /orders
     Redrive:
       required:
-        - byWhom
         - id
+        - byWhom
         - matching
         - sent
         - handled
@@ -5359,13 +5358,12 @@ components:
         - updatedAt
       type: object
       properties:
-        byWhom:
-          type: string
-          deprecated: true
         id:
           type: string
           format: uuid
           pattern: "^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$"
+        byWhom:
+          type: string
         matching:
           type: integer
           format: int64

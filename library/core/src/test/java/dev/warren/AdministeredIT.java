@@ -120,8 +120,8 @@ class AdministeredIT {
 
         failing = false;
         assertThat(books.deadLetters().forecast(Filter.PARKED)).hasToString("1 of 1 would be handled");
-        publish(attributes, invoice);
         books.deadLetters().redrive(letter.id(), false, "somebody");
+        publish(attributes, invoice);
         await().until(() -> books.deadLetters().find(letter.id()).status() == DeadLetter.Status.HANDLED);
         publish(attributes, invoice);
         publish("\"type\": \"com.example.InvoicePaid\", \"id\": \"after %s\"".formatted(invoice), "after " + invoice);

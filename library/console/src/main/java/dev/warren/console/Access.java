@@ -47,8 +47,8 @@ record Access(
             if (token.isSentWith(request)) {
                 return new Operator("developer", !readOnly);
             }
-            remedy = "Under ./warren up, follow the link to the console under Services on the shop's page, or open the"
-                    + " console's page with ?token= and the content of .warren/secrets/console.token";
+            remedy = "Follow the link to the console under Services on the live page, or open the console's page with"
+                    + " ?token= and the content of .warren/secrets/console.token";
         } else {
             remedy = "For development, set warren.console.enabled=local and open http://localhost:8000/, or in plain"
                     + " Java call listen(8000)";

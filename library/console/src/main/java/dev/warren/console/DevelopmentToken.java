@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The login that an unsecured {@code ./warren up} gives to its page and its commands, for its added services. */
+/** The login that an unsecured local shop gives to its page and its commands, for its added services. */
 final class DevelopmentToken {
 
     private static final String COOKIE = "warren-console=";

@@ -23,7 +23,7 @@ public final class Addresses {
     private final String scheme;
     private final String consoleToken;
 
-    /** @param consoleToken the login for the consoles of added services, which only an unsecured ./warren up sets */
+    /** @param consoleToken the login for the consoles of added services, which only an unsecured local shop sets */
     Addresses(
             @Value("${micronaut.server.ssl.enabled:false}") boolean encrypted,
             @Value("${WARREN_DEV_CONSOLE_TOKEN:}") String consoleToken) {
