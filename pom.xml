@@ -847,6 +847,7 @@
                     <plugin>
                         <artifactId>maven-javadoc-plugin</artifactId>
                         <configuration>
+                            <additionalOptions>-sourcepath '${project.build.sourceDirectory}'</additionalOptions>
                             <show>${api.visibility}</show>
                         </configuration>
                         <executions>
@@ -914,6 +915,7 @@
                         <inherited>false</inherited>
                         <configuration>
                             <outputDirectory>${project.basedir}/tools/site/target</outputDirectory>
+                            <additionalOptions>-sourcepath '${api.sourcepath}'</additionalOptions>
                             <doctitle>Warren ${project.version}: the stable API</doctitle>
                             <windowtitle>Warren API</windowtitle>
                             <header><![CDATA[<a style="color: inherit" href="{@docRoot}/../index.html">Warren manual</a>]]></header>
