@@ -30,6 +30,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.TimeoutException;
 
 /** Creates the dead letters of the guided tour, because a browser cannot publish to the broker. */
@@ -57,7 +58,7 @@ class TourController {
 
     /**
      * Sends this service a copy of an order's credit release in which the amount is a number instead of a string. The
-     * copy has the id of the original, so the inbox drops it after it has been fixed and redriven.
+     * copy has its own id, because the redrive of a handled id is refused. A second release changes nothing in the order.
      */
     @Post("/malformed-message")
     @Consumes(MediaType.ALL)
@@ -83,8 +84,9 @@ class TourController {
     private static BasicProperties properties(OrderEvents.Line release) {
         var event = release.event();
         String order = event.key().toString();
+        String id = UUID.randomUUID().toString();
         return new BasicProperties.Builder()
-                .messageId(event.eventId().toString())
+                .messageId(id)
                 .type(TYPE)
                 .contentType(MediaType.APPLICATION_JSON)
                 .correlationId(order)
@@ -93,7 +95,7 @@ class TourController {
                         "cloudEvents:specversion",
                         "1.0",
                         "cloudEvents:id",
-                        event.eventId().toString(),
+                        id,
                         "cloudEvents:source",
                         "/tour",
                         "cloudEvents:type",

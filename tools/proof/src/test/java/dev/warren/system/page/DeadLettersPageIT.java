@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.AriaRole;
+import dev.warren.system.check.Limits;
+import dev.warren.system.check.collect.Shares;
 import dev.warren.system.load.Edge;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.tour.Damage;
+import java.util.ArrayList;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -133,6 +136,13 @@ class DeadLettersPageIT {
         visit.screenshot("tour");
         visit.button("End the tour").click();
         assertThat(visit.button("Start the tour")).isVisible();
+
+        var copies = door.read("/dead-letters?status=HANDLED&type=user.credit-released.v1")
+                .findValuesAsText("messageId");
+        var violations = new ArrayList<String>();
+        Shares.check(system.live(), Limits.DEFAULT, it -> violations.add(it.toString()));
+        assertThat(copies).isNotEmpty();
+        assertThat(violations).noneMatch(it -> copies.stream().anyMatch(it::contains));
 
         var parked = door.read("/dead-letters?status=PARKED&type=user.credit-released.v1");
         assertThat(parked.findValuesAsText("correlationId")).containsExactly(other);

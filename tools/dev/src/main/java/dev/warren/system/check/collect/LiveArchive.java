@@ -83,7 +83,7 @@ final class LiveArchive implements Archive {
 
     /** The tour's copies are in no journal. What they did to the books is checked like everything else. */
     private static final String NOT_OF_THE_TOUR = """
-            where message_id::text not in (
+            where %s::text not in (
                 select message_id from dead_letters where status = 'HANDLED' and position('/tour'::bytea in properties) > 0)""";
 
     /** Where the rows of a kind are, and in which order they are told. */
@@ -101,7 +101,10 @@ final class LiveArchive implements Archive {
                         outstanding, sequence, deadline, awaiting, refused_by, refusal_code, confirmed_at
                     from orders""", "id"),
             Line.class,
-            new Table("order-service", "select order_id, event_id, said from order_events", "order_id, position"),
+            new Table(
+                    "order-service",
+                    "select order_id, event_id, said from order_events " + NOT_OF_THE_TOUR.formatted("event_id"),
+                    "order_id, position"),
             Account.class,
             new Table("user-service", """
                     select user_id, limit_minor, currency, reserved_minor, currency, name is null, sequence
@@ -312,7 +315,10 @@ final class LiveArchive implements Archive {
                 .each(
                         UUID.class,
                         "select message_id from inbox %s order by right(message_id::text, 17) collate \"C\""
-                                .formatted(service.equals("user-service") ? NOT_OF_THE_TOUR : ""));
+                                .formatted(
+                                        Set.of("order-service", "user-service").contains(service)
+                                                ? NOT_OF_THE_TOUR.formatted("message_id")
+                                                : ""));
     }
 
     @Override
