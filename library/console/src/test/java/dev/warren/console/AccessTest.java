@@ -47,7 +47,7 @@ class AccessTest {
                         client.get("/warren/?token=other"),
                         client.with("Cookie", "warren-console=t0ke").post(REDRIVE, "{}")))
                 .allSatisfy(it -> assertThat(it.body())
-                        .contains("LOGIN_REQUIRED", "./warren up")
+                        .contains("LOGIN_REQUIRED", "console.token")
                         .doesNotContain("t0ken"));
     }
 

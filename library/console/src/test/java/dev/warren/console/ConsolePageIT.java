@@ -245,12 +245,12 @@ class ConsolePageIT {
         open("sagas");
         see("ol[aria-label^=Steps] .node:has-text('1 parked')");
         see(".node:has-text('undo pay'):has-text('1 parked')");
-        click("tbody a:text-is('pay')");
+        click("tbody a[href*=PARKED]:text-is('pay')");
         see("td:has-text('no price')");
         act("Cancel all");
         see("dialog strong:text('Applied to 1 of 1 instance')");
         open("sagas");
-        click("tbody a:text-is('undo pay')");
+        click("tbody a[href*=PARKED]:text-is('undo pay')");
         see("td:has-text('the till refuses')");
         assertThat(page.locator("main button").allTextContents()).containsExactly("Mark all compensated", "Retry all");
         click("main button:text('Retry all')");

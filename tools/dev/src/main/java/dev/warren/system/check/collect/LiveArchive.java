@@ -103,7 +103,8 @@ final class LiveArchive implements Archive {
             Line.class,
             new Table(
                     "order-service",
-                    "select order_id, event_id, said from order_events " + NOT_OF_THE_TOUR.formatted("event_id"),
+                    "select order_id, event_id, said from (select * from order_events %s) as order_events"
+                            .formatted(NOT_OF_THE_TOUR.formatted("event_id")),
                     "order_id, position"),
             Account.class,
             new Table("user-service", """
