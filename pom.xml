@@ -83,14 +83,12 @@
         <testcontainers.version>2.0.5</testcontainers.version>
 
         <!-- Other libraries of the published artifacts and the services. -->
-        <apiguardian.version>1.1.2</apiguardian.version>
         <bucket4j.version>8.21.0</bucket4j.version>
         <!-- 4.0.2 refuses an empty subject, which released programs can publish. -->
         <cloudevents.version>4.0.1</cloudevents.version>
         <commons-pool.version>2.13.1</commons-pool.version>
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
         <icu4j.version>78.3</icu4j.version>
-        <jetbrains-annotations.version>26.1.0</jetbrains-annotations.version>
         <joda-money.version>2.0.3</joda-money.version>
         <!-- 5.x needs Jackson 3. -->
         <jsonschema-generator.version>4.38.0</jsonschema-generator.version>
@@ -209,12 +207,10 @@
             <dependency><groupId>net.logstash.logback</groupId><artifactId>logstash-logback-encoder</artifactId><version>${logstash-logback-encoder.version}</version></dependency>
             <dependency><groupId>org.apache.commons</groupId><artifactId>commons-csv</artifactId><version>${commons-csv.version}</version></dependency>
             <dependency><groupId>org.apache.commons</groupId><artifactId>commons-pool2</artifactId><version>${commons-pool.version}</version></dependency>
-            <dependency><groupId>org.apiguardian</groupId><artifactId>apiguardian-api</artifactId><version>${apiguardian.version}</version></dependency>
             <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>
             <dependency><groupId>org.dhatim</groupId><artifactId>fastexcel-reader</artifactId><version>${fastexcel.version}</version></dependency>
             <dependency><groupId>org.dhatim</groupId><artifactId>fastexcel</artifactId><version>${fastexcel.version}</version></dependency>
             <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>${hdrhistogram.version}</version></dependency>
-            <dependency><groupId>org.jetbrains</groupId><artifactId>annotations</artifactId><version>${jetbrains-annotations.version}</version></dependency>
             <dependency><groupId>org.joda</groupId><artifactId>joda-money</artifactId><version>${joda-money.version}</version></dependency>
             <dependency><groupId>org.knowm.xchart</groupId><artifactId>xchart</artifactId><version>${xchart.version}</version></dependency>
             <dependency><groupId>org.webjars</groupId><artifactId>swagger-ui</artifactId><version>${swagger-ui.version}</version></dependency>

@@ -28,12 +28,6 @@
             <optional>true</optional>
         </dependency>
 
-        <dependency>
-            <groupId>org.jetbrains</groupId>
-            <artifactId>annotations</artifactId>
-            <scope>provided</scope>
-        </dependency>
-
         <!-- The Micronaut adapter is active only in an application that has the starter. The Spring Boot starter has its own adapter. -->
         <dependency>
             <groupId>dev.warren</groupId>

@@ -141,11 +141,6 @@
         </dependency>
 
         <dependency>
-            <groupId>org.jetbrains</groupId>
-            <artifactId>annotations</artifactId>
-            <scope>provided</scope>
-        </dependency>
-        <dependency>
             <groupId>dev.warren</groupId>
             <artifactId>warren-testkit</artifactId>
             <scope>test</scope>

@@ -57,11 +57,6 @@
             <artifactId>micronaut-inject-java</artifactId>
             <scope>provided</scope>
         </dependency>
-        <dependency>
-            <groupId>org.jetbrains</groupId>
-            <artifactId>annotations</artifactId>
-            <scope>provided</scope>
-        </dependency>
 
         <dependency>
             <groupId>dev.warren</groupId>

@@ -7,7 +7,6 @@ module dev.warren.minimal {
     requires transitive dev.warren.messaging;
     requires transitive java.sql;
     requires transitive com.fasterxml.jackson.databind;
-    requires transitive org.apiguardian.api;
     requires com.fasterxml.jackson.dataformat.cbor;
     requires com.fasterxml.jackson.datatype.jdk8;
     requires com.fasterxml.jackson.datatype.jsr310;

@@ -1,9 +1,7 @@
 package dev.warren.events;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.util.List;
-import org.apiguardian.api.API;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public interface ApprovalEvent {
 
     String REQUESTED = "order.approval-requested.v1";

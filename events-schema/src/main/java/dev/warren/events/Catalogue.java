@@ -1,6 +1,5 @@
 package dev.warren.events;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.events.NotificationEvent.NotificationFailed;
 import dev.warren.events.NotificationEvent.NotificationSent;
@@ -27,7 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +34,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class Catalogue {
 
     static final EventTypes<Event> EVENTS = new EventTypes<>(List.of(

@@ -1,16 +1,13 @@
 package dev.warren.events;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.util.Locale;
-import org.apiguardian.api.API;
 
 /**
  * How a notification is delivered. {@link #toString()} returns the name that is used in JSON.
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public enum Channel {
     EMAIL,
     /** The notification is only recorded in the database and is not sent. */

@@ -1,6 +1,5 @@
 package dev.warren.events;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
@@ -16,7 +15,6 @@ import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.function.Function;
-import org.apiguardian.api.API;
 import org.joda.money.Money;
 
 /**
@@ -27,7 +25,6 @@ import org.joda.money.Money;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class ContractModule extends SimpleModule {
 
     private ContractModule(String name, boolean isForEvents) {

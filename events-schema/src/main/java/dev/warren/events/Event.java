@@ -1,10 +1,8 @@
 package dev.warren.events;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.util.Optional;
 import java.util.UUID;
-import org.apiguardian.api.API;
 
 /**
  * An event that one of the shop's services publishes. Events are immutable and thread-safe. Each record validates its
@@ -13,7 +11,6 @@ import org.apiguardian.api.API;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public sealed interface Event permits UserEvent, OrderEvent, PaymentEvent, NotificationEvent {
 
     /** Returns the ID of the aggregate that published the event. The events of a subject are numbered without gaps. */

@@ -1,13 +1,11 @@
 package dev.warren.events;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Privacy;
 import dev.warren.messaging.requests.Request;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import org.apiguardian.api.API;
 
 /**
  * Provides the shop's events as a {@link Contract} for the messaging library. To use this class, add that library to
@@ -15,7 +13,6 @@ import org.apiguardian.api.API;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class EventContract {
 
     /** The contract for a service that neither consumes nor publishes personal data. */

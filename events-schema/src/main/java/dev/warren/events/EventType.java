@@ -1,9 +1,7 @@
 package dev.warren.events;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.net.URI;
-import org.apiguardian.api.API;
 
 /**
  * One version of an event type in the {@link Catalogue}.
@@ -17,7 +15,6 @@ import org.apiguardian.api.API;
  *     that retains published events
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record EventType(String name, Class<?> eventClass, String exchange, URI dataSchema, boolean personal) {
 
     static EventType of(String name, Class<?> eventClass) {

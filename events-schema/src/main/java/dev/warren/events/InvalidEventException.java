@@ -1,8 +1,6 @@
 package dev.warren.events;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
-import org.apiguardian.api.API;
 
 /**
  * Thrown when the data of an event is not valid JSON or fails validation. Retrying cannot help, so the consumer
@@ -11,7 +9,6 @@ import org.apiguardian.api.API;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class InvalidEventException extends RuntimeException {
 
     private final String type;

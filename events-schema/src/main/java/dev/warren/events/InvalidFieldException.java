@@ -1,8 +1,6 @@
 package dev.warren.events;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
-import org.apiguardian.api.API;
 
 /**
  * Thrown when an event or one of its parts is created with an invalid value. The message states the field, the rule
@@ -13,7 +11,6 @@ import org.apiguardian.api.API;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class InvalidFieldException extends IllegalArgumentException {
 
     private final String field;

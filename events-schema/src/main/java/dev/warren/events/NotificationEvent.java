@@ -1,17 +1,14 @@
 package dev.warren.events;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.util.Optional;
 import java.util.UUID;
-import org.apiguardian.api.API;
 
 /**
  * The events that notification-service publishes.
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public sealed interface NotificationEvent extends Event {
 
     NotificationId notificationId();

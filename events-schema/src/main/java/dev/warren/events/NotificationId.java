@@ -1,9 +1,7 @@
 package dev.warren.events;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.util.UUID;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +9,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record NotificationId(UUID value) implements Comparable<NotificationId> {
 
     // UUIDv7 (RFC 9562, 5.7): 48 bits of time, the version, 12 random bits; the variant, 62 random bits.

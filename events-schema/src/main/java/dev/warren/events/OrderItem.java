@@ -1,9 +1,7 @@
 package dev.warren.events;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.util.List;
-import org.apiguardian.api.API;
 import org.joda.money.CurrencyUnit;
 import org.joda.money.Money;
 
@@ -15,7 +13,6 @@ import org.joda.money.Money;
  * @param taxRate for information only; it is not used to calculate prices or totals
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record OrderItem(String sku, int quantity, Money unitPrice, TaxRate taxRate) {
 
     public OrderItem {

@@ -1,13 +1,10 @@
 package dev.warren.events;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.util.List;
 import java.util.UUID;
-import org.apiguardian.api.API;
 
 /** Asks which of these orders must not be shipped, because their money has gone back or is contested. */
-@API(status = INTERNAL)
 public record PaymentHolds(List<UUID> orderIds) {
 
     public static final int MOST_ORDERS = 500;

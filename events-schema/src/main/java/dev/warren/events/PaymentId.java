@@ -1,9 +1,7 @@
 package dev.warren.events;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.util.UUID;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +9,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record PaymentId(UUID value) implements Comparable<PaymentId> {
 
     public PaymentId {

@@ -1,9 +1,7 @@
 package dev.warren.events;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.util.Locale;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * @param returnUrl the page to which the customer returns after authenticating, or null for the shop's default
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record PaymentMethod(
         Kind kind,
         String token,

@@ -1,11 +1,9 @@
 package dev.warren.events;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.math.BigDecimal;
 import java.util.Map;
 import java.util.Optional;
-import org.apiguardian.api.API;
 import org.joda.money.Money;
 
 /**
@@ -14,7 +12,6 @@ import org.joda.money.Money;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public enum Provider {
     SIMULATED,
     STRIPE;

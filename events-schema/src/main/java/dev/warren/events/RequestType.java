@@ -1,9 +1,7 @@
 package dev.warren.events;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.net.URI;
-import org.apiguardian.api.API;
 
 /**
  * A type of request that one service sends to another, which must reply before a deadline.
@@ -13,7 +11,6 @@ import org.apiguardian.api.API;
  * @param answer the record of the reply body
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record RequestType<Q, A>(String name, Class<Q> question, Class<A> answer) {
 
     /**

@@ -1,13 +1,10 @@
 package dev.warren.events;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.util.List;
 import java.util.UUID;
-import org.apiguardian.api.API;
 
 /** What somebody in support has typed. It may be personal data, which the text form leaves out. */
-@API(status = INTERNAL)
 public record Search(String text) {
     /** As long as an address may be. */
     public static final int LONGEST = 254;

@@ -1,8 +1,6 @@
 package dev.warren.events;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +9,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class UnknownEventTypeException extends RuntimeException {
 
     private final @Nullable String type;

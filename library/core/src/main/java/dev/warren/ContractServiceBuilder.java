@@ -1,6 +1,5 @@
 package dev.warren;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Decider;
@@ -8,12 +7,11 @@ import dev.warren.messaging.Effects;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.States;
-import dev.warren.messaging.batch.ServiceRuntime.Service;
+import dev.warren.internal.decider.ServiceRuntime.Service;
 import dev.warren.messaging.requests.Answer;
 import dev.warren.messaging.requests.Formats;
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * Starts a service whose events are described by a hand-written {@link Contract}, on an engine that a framework has
@@ -21,7 +19,6 @@ import org.apiguardian.api.API;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class ContractServiceBuilder {
 
     private final Description service;

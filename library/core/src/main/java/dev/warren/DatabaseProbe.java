@@ -1,8 +1,8 @@
 package dev.warren;
 
-import dev.warren.messaging.database.Failures;
+import dev.warren.internal.jdbc.Failures;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.supervision.Supervisor;
+import dev.warren.internal.support.Supervisor;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

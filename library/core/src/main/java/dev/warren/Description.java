@@ -8,15 +8,15 @@ import dev.warren.messaging.Participant;
 import dev.warren.messaging.Privacy;
 import dev.warren.messaging.PublishInterceptor;
 import dev.warren.messaging.Retries;
-import dev.warren.messaging.Routes;
-import dev.warren.messaging.database.Schema;
-import dev.warren.messaging.encoding.EventTypes;
-import dev.warren.messaging.encoding.Jackson2Codec;
-import dev.warren.messaging.erasure.Erasures;
-import dev.warren.messaging.handlers.HandlerDefinition;
-import dev.warren.messaging.handlers.Invocation;
-import dev.warren.messaging.limit.Limits;
-import dev.warren.messaging.recurring.Repeat;
+import dev.warren.internal.support.Routes;
+import dev.warren.internal.jdbc.Schema;
+import dev.warren.internal.codec.EventTypes;
+import dev.warren.internal.codec.Jackson2Codec;
+import dev.warren.internal.events.Erasures;
+import dev.warren.internal.handlers.HandlerDefinition;
+import dev.warren.internal.handlers.Invocation;
+import dev.warren.internal.consume.Limits;
+import dev.warren.internal.publish.RecurringEvent;
 import dev.warren.messaging.requests.Answer;
 import dev.warren.messaging.requests.Formats;
 import java.lang.reflect.Type;
@@ -56,7 +56,7 @@ final class Description {
     /** The events of listeners whose beans a framework has replaced. Their settings may be left without a handler. */
     final Set<Class<?>> ofReplacedListeners = new HashSet<>();
 
-    final List<Repeat> repeats = new ArrayList<>();
+    final List<RecurringEvent> repeats = new ArrayList<>();
     final List<Answer<?, ?>> answers = new ArrayList<>();
     boolean catchesUp;
     boolean managesTransactions;

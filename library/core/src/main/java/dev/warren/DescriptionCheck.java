@@ -1,7 +1,7 @@
 package dev.warren;
 
-import dev.warren.messaging.encoding.CheckedCodec;
-import dev.warren.messaging.encoding.EventClassCheck;
+import dev.warren.internal.codec.CheckedCodec;
+import dev.warren.internal.codec.EventClassCheck;
 import java.lang.reflect.Type;
 import java.util.HashSet;
 import java.util.function.Predicate;

@@ -1,15 +1,13 @@
 package dev.warren;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
-import dev.warren.messaging.Routes;
-import dev.warren.messaging.events.ApplicationHeaders;
-import dev.warren.messaging.topology.BrokerNames;
+import dev.warren.internal.support.Routes;
+import dev.warren.internal.events.ApplicationHeaders;
+import dev.warren.internal.amqp.BrokerNames;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class DestinationBuilder<E> {
 
     private final Class<E> event;

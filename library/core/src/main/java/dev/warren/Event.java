@@ -1,13 +1,11 @@
 package dev.warren;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import org.apiguardian.api.API;
 
 /**
  * Marks a class as an event and sets the name under which it is published and consumed. Messages carry this name instead
@@ -19,7 +17,6 @@ import org.apiguardian.api.API;
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
-@API(status = STABLE)
 public @interface Event {
 
     /** The event's name, in the form {@code <prefix>.<what-happened>.v<major>}, such as {@code order.placed.v1}. */

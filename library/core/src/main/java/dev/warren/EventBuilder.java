@@ -1,11 +1,9 @@
 package dev.warren;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
-import dev.warren.messaging.events.Subjects;
+import dev.warren.internal.events.Subjects;
 import java.util.List;
 import java.util.function.Function;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class EventBuilder<E> {
 
     private final Class<E> type;

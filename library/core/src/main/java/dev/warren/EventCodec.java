@@ -1,9 +1,7 @@
 package dev.warren;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.io.IOException;
-import org.apiguardian.api.API;
 
 /**
  * Converts events to JSON and back, for applications that do not use Jackson 2. Pass it to {@link WarrenBuilder#codec}.
@@ -11,7 +9,6 @@ import org.apiguardian.api.API;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public interface EventCodec {
 
     /** Returns the event as JSON in UTF-8. An exception fails the call that publishes the event. */

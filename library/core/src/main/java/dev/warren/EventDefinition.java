@@ -1,6 +1,6 @@
 package dev.warren;
 
-import dev.warren.messaging.events.Subjects;
+import dev.warren.internal.events.Subjects;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.List;

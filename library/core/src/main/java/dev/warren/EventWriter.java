@@ -1,13 +1,13 @@
 package dev.warren;
 
-import dev.warren.messaging.encoding.CheckedCodec;
-import dev.warren.messaging.encoding.FrameworkHeaders;
-import dev.warren.messaging.encoding.KotlinTypes;
-import dev.warren.messaging.encoding.MessageBody;
-import dev.warren.messaging.encoding.MessageBody.Mapper;
-import dev.warren.messaging.encoding.MessageSource;
-import dev.warren.messaging.encoding.SubclassCheck;
-import dev.warren.messaging.encoding.Zeros;
+import dev.warren.internal.codec.CheckedCodec;
+import dev.warren.internal.codec.FrameworkHeaders;
+import dev.warren.internal.codec.KotlinTypes;
+import dev.warren.internal.codec.MessageBody;
+import dev.warren.internal.codec.MessageBody.Mapper;
+import dev.warren.internal.codec.MessageSource;
+import dev.warren.internal.codec.SubclassCheck;
+import dev.warren.internal.codec.Zeros;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Set;

@@ -3,11 +3,11 @@ package dev.warren;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Privacy;
-import dev.warren.messaging.encoding.ChangedValueException;
-import dev.warren.messaging.encoding.CheckedCodec;
-import dev.warren.messaging.encoding.EventClass;
-import dev.warren.messaging.encoding.ForeignMessage;
-import dev.warren.saga.store.EventTypes;
+import dev.warren.internal.codec.ChangedValueException;
+import dev.warren.internal.codec.CheckedCodec;
+import dev.warren.internal.codec.EventClass;
+import dev.warren.internal.codec.ForeignMessage;
+import dev.warren.internal.saga.SagaEventTypes;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.net.URI;
@@ -129,7 +129,7 @@ final class Events {
         return upcast(type, deserialize(name, body, foreign, type));
     }
 
-    EventTypes forSagas() {
+    SagaEventTypes forSagas() {
         var names = new HashMap<Class<?>, String>();
         var classes = new HashMap<String, Class<?>>();
         var newer = new HashMap<Class<?>, Class<?>>();
@@ -137,7 +137,7 @@ final class Events {
         aliases.forEach((alias, name) -> classes.put(alias, definition(name).type()));
         byName.forEach((name, event) -> classes.put(name, event.type()));
         upcasts.forEach((type, upcast) -> newer.put(type, upcast.to()));
-        return new EventTypes(names, classes, newer, event -> upcast(event.getClass(), event));
+        return new SagaEventTypes(names, classes, newer, event -> upcast(event.getClass(), event));
     }
 
     private Object upcast(Class<?> type, Object old) {

@@ -1,16 +1,14 @@
 package dev.warren;
 
-import dev.warren.messaging.encoding.FrameworkHeaders;
+import dev.warren.internal.codec.FrameworkHeaders;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.apiguardian.api.API;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** The methods of {@link WarrenBuilder} that only the starters call. They are inherited, because they are released there. */
-abstract sealed class FrameworkHooks permits WarrenBuilder {
+public abstract sealed class FrameworkHooks permits WarrenBuilder {
     final Description service;
     final EngineOptions engineOptions;
     final JsonDefaults jsonDefaults;
@@ -26,7 +24,6 @@ abstract sealed class FrameworkHooks permits WarrenBuilder {
      *
      * @hidden
      */
-    @ApiStatus.Internal
     public void watchQueues(List<String> queues) {
         service.routing.watchedQueues.addAll(queues);
     }
@@ -36,7 +33,6 @@ abstract sealed class FrameworkHooks permits WarrenBuilder {
      *
      * @hidden
      */
-    @ApiStatus.Internal
     public void healthDetail(String key, Supplier<Optional<String>> problem) {
         service.healthDetails.put(key, problem);
     }
@@ -47,7 +43,6 @@ abstract sealed class FrameworkHooks permits WarrenBuilder {
      * @param types the class for each name that a received message may state as its type
      * @hidden
      */
-    @ApiStatus.Internal
     public void frameworkHeaders(Map<String, Class<?>> types, FrameworkHeaders sent) {
         service.routing.typeNames = new TypeNames(Map.copyOf(types));
         service.routing.frameworkHeaders = sent;
@@ -59,7 +54,6 @@ abstract sealed class FrameworkHooks permits WarrenBuilder {
      * @param advisedValue the value of {@code warren.json} that has the same effect, or null if the property is set
      * @hidden
      */
-    @ApiStatus.Internal
     public void keepEarlierJson(@Nullable String advisedValue) {
         jsonDefaults.followOrigin(advisedValue);
     }
@@ -69,7 +63,6 @@ abstract sealed class FrameworkHooks permits WarrenBuilder {
      *
      * @hidden
      */
-    @ApiStatus.Internal
     public void useJsonOfFormat8() {
         jsonDefaults.useFormat8();
     }
@@ -79,7 +72,6 @@ abstract sealed class FrameworkHooks permits WarrenBuilder {
      *
      * @hidden
      */
-    @ApiStatus.Internal
     public List<Class<?>> plainJsonEvents() {
         var routes = service.participant().routes();
         return service.events().definitions().stream()
@@ -94,7 +86,6 @@ abstract sealed class FrameworkHooks permits WarrenBuilder {
      *
      * @hidden
      */
-    @ApiStatus.Internal
     public boolean hasBroker() {
         return engineOptions.broker != null;
     }
@@ -104,7 +95,6 @@ abstract sealed class FrameworkHooks permits WarrenBuilder {
      *
      * @hidden
      */
-    @ApiStatus.Internal
     public void beforeAwaitIdle(Runnable check) {
         service.beforeAwaitIdle = check;
     }
@@ -114,7 +104,6 @@ abstract sealed class FrameworkHooks permits WarrenBuilder {
      *
      * @hidden
      */
-    @API(status = API.Status.INTERNAL)
     public void checkEventClasses() {
         jsonDefaults.requireChoice();
         service.check().requireReadableEvents();

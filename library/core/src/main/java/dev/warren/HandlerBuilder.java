@@ -1,24 +1,22 @@
 package dev.warren;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.Retries;
-import dev.warren.messaging.Settings;
+import dev.warren.internal.support.Settings;
 import dev.warren.messaging.database.Transactions;
-import dev.warren.messaging.handlers.HandlerDefinition;
-import dev.warren.messaging.handlers.HandlerDefinition.Execution;
-import dev.warren.messaging.handlers.Invocation;
-import dev.warren.messaging.handlers.Listener;
-import dev.warren.messaging.limit.Limits;
-import dev.warren.messaging.topology.BrokerNames;
+import dev.warren.internal.handlers.HandlerDefinition;
+import dev.warren.internal.handlers.HandlerDefinition.Execution;
+import dev.warren.internal.handlers.Invocation;
+import dev.warren.internal.handlers.ListenerDeclaration;
+import dev.warren.internal.consume.Limits;
+import dev.warren.internal.amqp.BrokerNames;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +31,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class HandlerBuilder<E> {
 
     static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,119}");
@@ -81,7 +78,7 @@ public final class HandlerBuilder<E> {
 
     /** Null for a plain handler, and for a listener with its own existing queues. */
     @Nullable
-    Listener listener;
+    ListenerDeclaration listener;
 
     boolean hasImplicitName;
 

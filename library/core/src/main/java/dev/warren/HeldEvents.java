@@ -1,18 +1,17 @@
 package dev.warren;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.events.Message;
-import dev.warren.messaging.inbox.Inbox;
-import dev.warren.messaging.inbox.Recipient;
-import dev.warren.messaging.ordering.Predecessors;
-import dev.warren.messaging.ordering.Turns;
-import dev.warren.messaging.ordering.WaitingEvents;
-import dev.warren.messaging.outbox.Outbox;
-import dev.warren.messaging.outbox.WireProperties;
+import dev.warren.internal.events.Message;
+import dev.warren.internal.consume.Inbox;
+import dev.warren.internal.consume.Recipient;
+import dev.warren.internal.consume.Predecessors;
+import dev.warren.internal.consume.Resequencer;
+import dev.warren.internal.consume.WaitingEvents;
+import dev.warren.internal.publish.Outbox;
+import dev.warren.internal.publish.WireProperties;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Instant;
@@ -21,7 +20,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
-import org.apiguardian.api.API;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +29,6 @@ import org.slf4j.LoggerFactory;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class HeldEvents {
 
     /**
@@ -119,7 +116,7 @@ public final class HeldEvents {
                 Sql.update(transaction, PARK_REDRIVEN, event.toString(), recipient.label());
             }
             new WaitingEvents(recipient).bypass(transaction, event, clock.instant());
-            var successors = new Turns(participant, recipient.name()).release(transaction, List.of(event));
+            var successors = new Resequencer(participant, recipient.name()).release(transaction, List.of(event));
             new Outbox().insert(transaction, successors, clock.instant());
             return successors;
         }));

@@ -1,6 +1,6 @@
 package dev.warren;
 
-import dev.warren.messaging.events.Subjects;
+import dev.warren.internal.events.Subjects;
 import java.math.BigInteger;
 import java.util.Collection;
 import java.util.HashSet;

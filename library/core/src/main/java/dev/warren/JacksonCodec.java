@@ -1,6 +1,6 @@
 package dev.warren;
 
-import dev.warren.messaging.encoding.CheckedCodec;
+import dev.warren.internal.codec.CheckedCodec;
 import java.io.IOException;
 
 /** Converts events with one of the codecs that Warren can check. */

@@ -1,8 +1,8 @@
 package dev.warren;
 
-import dev.warren.messaging.handlers.Listener;
-import dev.warren.messaging.handlers.ListenerAttributes;
-import dev.warren.messaging.instances.Declared;
+import dev.warren.internal.handlers.ListenerDeclaration;
+import dev.warren.internal.handlers.ListenerAttributes;
+import dev.warren.internal.health.Declared;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 record ListenerHandlers(WarrenBuilder builder, Description service) {
 
     /** @param replaced these get no handler, but count for the names of the others, which are stored */
-    void addAll(List<Listener> listeners, List<Listener> replaced) {
+    void addAll(List<ListenerDeclaration> listeners, List<ListenerDeclaration> replaced) {
         replaced.forEach(it -> service.ofReplacedListeners.addAll(it.signature().events()));
         for (var listener : listeners) {
             for (Class<?> event : listener.signature().events()) {
@@ -25,13 +25,13 @@ record ListenerHandlers(WarrenBuilder builder, Description service) {
                 try {
                     add(listener, event, unnamed);
                 } catch (IllegalArgumentException e) {
-                    throw Listener.invalid(listener.name(), e);
+                    throw ListenerDeclaration.invalid(listener.name(), e);
                 }
             }
         }
     }
 
-    private <E> void add(Listener listener, Class<E> event, long unnamed) {
+    private <E> void add(ListenerDeclaration listener, Class<E> event, long unnamed) {
         service.listeners.put(event, listener.name());
         listener.signature().genericEvent().ifPresent(this::readAs);
         Consumer<HandlerBuilder<E>> configure = handler -> {
@@ -64,7 +64,7 @@ record ListenerHandlers(WarrenBuilder builder, Description service) {
     }
 
     /** Returns the given name, or one that follows from the listener's queues. It is stored, so it must never change. */
-    private static String nameOf(Listener listener) {
+    private static String nameOf(ListenerDeclaration listener) {
         var queues = listener.options().queues().declared();
         if (!listener.options().name().isEmpty() || queues.isEmpty()) {
             return listener.options().name();
@@ -95,7 +95,7 @@ record ListenerHandlers(WarrenBuilder builder, Description service) {
         return name.replaceAll("[^A-Za-z0-9._-]", "_");
     }
 
-    private static void configure(Listener listener, HandlerBuilder<?> handler) {
+    private static void configure(ListenerDeclaration listener, HandlerBuilder<?> handler) {
         ListenerAttributes options = listener.options();
         if (options.transactional()) {
             handler.transactional((event, current) ->

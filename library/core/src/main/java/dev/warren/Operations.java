@@ -1,39 +1,35 @@
 package dev.warren;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.Contract;
-import dev.warren.messaging.MessagingConfiguration;
-import dev.warren.messaging.consume.ServicePauses;
+import dev.warren.internal.jdbc.MessagingConfiguration;
+import dev.warren.internal.consume.ServicePauses;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.deadletters.DeadLetterGroups;
+import dev.warren.internal.deadletters.DeadLetterGroups;
 import dev.warren.messaging.deadletters.DeadLetters;
-import dev.warren.messaging.encoding.Encodings;
-import dev.warren.messaging.encoding.ForeignMessage;
-import dev.warren.messaging.events.EventMessages;
-import dev.warren.messaging.events.PlainMessages;
-import dev.warren.messaging.handlers.Handlers;
-import dev.warren.messaging.instances.Declared;
-import dev.warren.messaging.instances.InstanceDeclarations;
-import dev.warren.messaging.migrations.BackgroundIndex;
-import dev.warren.messaging.runtime.Consumers;
-import dev.warren.messaging.runtime.Dependencies;
-import dev.warren.messaging.search.MessageKeys;
-import dev.warren.messaging.search.Search;
-import dev.warren.messaging.search.SearchIndex;
-import dev.warren.messaging.search.StoredMessages;
+import dev.warren.internal.codec.Encodings;
+import dev.warren.internal.codec.ForeignMessage;
+import dev.warren.internal.events.EventMessages;
+import dev.warren.internal.events.PlainMessages;
+import dev.warren.internal.handlers.Handlers;
+import dev.warren.internal.health.Declared;
+import dev.warren.internal.health.InstanceDeclarations;
+import dev.warren.internal.jdbc.BackgroundIndex;
+import dev.warren.internal.runtime.Consumers;
+import dev.warren.internal.runtime.Dependencies;
+import dev.warren.internal.runtime.MessageKeys;
+import dev.warren.internal.runtime.Search;
+import dev.warren.internal.runtime.SearchIndex;
+import dev.warren.internal.runtime.StoredMessages;
 import dev.warren.saga.SagaModel;
-import dev.warren.saga.store.Programs;
+import dev.warren.internal.saga.Programs;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
-import org.apiguardian.api.API;
-import org.jetbrains.annotations.ApiStatus;
 
 /** What the console reads and changes beyond the stable API of {@link Warren}. Thread-safe. */
-@API(status = INTERNAL)
 public final class Operations {
 
     private final String service;
@@ -120,24 +116,20 @@ public final class Operations {
     }
 
     /** Returns the name under which the decider is paused, or empty for a service with handlers. */
-    @ApiStatus.Internal
     public Optional<String> decider() {
         return targets.consumers().deciderPauses().map(it -> service);
     }
 
     /** Returns why the decider must not be paused. */
-    @ApiStatus.Internal
     public Optional<String> pauseRefusal() {
         return targets.consumers().pauseRefusal();
     }
 
-    @ApiStatus.Internal
     public Optional<ServicePauses> pauses() {
         return handlers().map(Handlers::pauses).or(targets.consumers()::deciderPauses);
     }
 
     /** Returns the names of the handlers that only other instances have. */
-    @ApiStatus.Internal
     public List<String> otherHandlers() throws SQLException {
         return Sql.transact(database, targets.instances()::read)
                 .otherHandlers(Declared.Kind.HANDLER)

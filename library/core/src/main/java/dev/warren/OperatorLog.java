@@ -1,13 +1,12 @@
 package dev.warren;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.Privacy;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.Audit;
-import dev.warren.messaging.ordering.Predecessors;
-import dev.warren.messaging.search.StoredMessages;
-import dev.warren.messaging.search.WaitingMessage;
+import dev.warren.internal.consume.Predecessors;
+import dev.warren.internal.runtime.StoredMessages;
+import dev.warren.internal.runtime.WaitingMessage;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Instant;
@@ -16,11 +15,9 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** Audits the actions that have no audit table of their own, and reads all audit tables. Blocks. Thread-safe. */
-@API(status = INTERNAL)
 public final class OperatorLog {
 
     private static final String INSERT =

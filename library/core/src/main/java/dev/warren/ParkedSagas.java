@@ -9,11 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** Tells the instances that are parked in a step from those that are parked in its compensation. Blocks. */
-@ApiStatus.Internal
 public record ParkedSagas(DataSource database) {
 
     /** Only an instance that has failed has a reason. PostgreSQL's JSON operators refuse an escaped NUL in any text. */

@@ -1,15 +1,12 @@
 package dev.warren;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
-import dev.warren.messaging.outbox.TransactionEvents;
-import org.apiguardian.api.API;
+import dev.warren.internal.publish.TransactionEvents;
 
 /**
  * A transaction whose owner reports its commit, so that its events go to the relay without polling the outbox. Use it
  * only on the thread that runs the transaction.
  */
-@API(status = INTERNAL)
 public final class ReportedTransaction implements AutoCloseable {
 
     private final TransactionEvents events;

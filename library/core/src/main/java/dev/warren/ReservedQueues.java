@@ -1,8 +1,8 @@
 package dev.warren;
 
 import dev.warren.messaging.Participant;
-import dev.warren.messaging.Routes;
-import dev.warren.messaging.handlers.HandlerDefinition;
+import dev.warren.internal.support.Routes;
+import dev.warren.internal.handlers.HandlerDefinition;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.warren;
 
-import dev.warren.messaging.Routes;
-import dev.warren.messaging.encoding.FrameworkHeaders;
-import dev.warren.messaging.handlers.HandlerDefinition;
-import dev.warren.messaging.handlers.Listener;
+import dev.warren.internal.support.Routes;
+import dev.warren.internal.codec.FrameworkHeaders;
+import dev.warren.internal.handlers.HandlerDefinition;
+import dev.warren.internal.handlers.ListenerDeclaration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -75,12 +75,12 @@ final class Routing {
         return publications;
     }
 
-    private static void requireNoReply(@Nullable Listener listener, EventDefinition event, Routes routes) {
+    private static void requireNoReply(@Nullable ListenerDeclaration listener, EventDefinition event, Routes routes) {
         if (listener != null && routes.sharedQueues(event.name()).findAny().isPresent()) {
             try {
                 listener.signature().requireNoReply();
             } catch (IllegalArgumentException e) {
-                throw Listener.invalid(listener.name(), e);
+                throw ListenerDeclaration.invalid(listener.name(), e);
             }
         }
     }

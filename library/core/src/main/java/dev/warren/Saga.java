@@ -1,9 +1,7 @@
 package dev.warren;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.Commands;
-import org.apiguardian.api.API;
 
 /**
  * A running service whose logic is a {@link dev.warren.messaging.Decider}. Thread-safe.
@@ -12,7 +10,6 @@ import org.apiguardian.api.API;
  * @param commands submits inputs that do not come from events, for example from an HTTP request
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record Saga<I, S>(Warren warren, Commands<I, S> commands) implements AutoCloseable {
 
     /** Stops the service; see {@link Warren#close()}. */

@@ -1,12 +1,12 @@
 package dev.warren;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.messaging.broker.Delivery;
-import dev.warren.messaging.inbox.Recipient;
-import dev.warren.messaging.outbox.Outbox;
-import dev.warren.messaging.retry.FailedMessages;
-import dev.warren.saga.store.FailedEvent;
-import dev.warren.saga.store.Programs;
+import dev.warren.internal.amqp.Delivery;
+import dev.warren.internal.consume.Recipient;
+import dev.warren.internal.publish.Outbox;
+import dev.warren.internal.consume.FailedMessages;
+import dev.warren.internal.saga.FailedEvent;
+import dev.warren.internal.saga.Programs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.sql.Connection;

@@ -1,14 +1,12 @@
 package dev.warren;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.NonRetryableException;
-import dev.warren.messaging.Settings;
-import dev.warren.messaging.consume.SagaOrigin;
-import dev.warren.messaging.database.Schema;
+import dev.warren.internal.support.Settings;
+import dev.warren.internal.consume.SagaOrigin;
+import dev.warren.internal.jdbc.Schema;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.handlers.Invocation;
+import dev.warren.internal.handlers.Invocation;
 import dev.warren.saga.DeciderDefinition;
 import dev.warren.saga.Pivots;
 import dev.warren.saga.SagaDefinition;
@@ -18,12 +16,12 @@ import dev.warren.saga.SagaInstance;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.WaitingSagas;
-import dev.warren.saga.store.Command;
-import dev.warren.saga.store.Programs;
-import dev.warren.saga.store.SagaKey;
-import dev.warren.saga.store.SagaQueries;
-import dev.warren.saga.store.SagaTransactions;
-import dev.warren.saga.store.StoredSaga;
+import dev.warren.internal.saga.Command;
+import dev.warren.internal.saga.Programs;
+import dev.warren.internal.saga.SagaKey;
+import dev.warren.internal.saga.SagaQueries;
+import dev.warren.internal.saga.SagaTransactions;
+import dev.warren.internal.saga.StoredSaga;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -35,7 +33,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +45,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class Sagas {
 
     private static final int MOST_LISTED = 1_000;
@@ -86,7 +82,6 @@ public final class Sagas {
      *
      * @hidden
      */
-    @API(status = INTERNAL)
     public static Sagas of(Supplier<Warren> running) {
         return new Sagas(() -> running.get().sagas().parts.get());
     }

@@ -1,15 +1,14 @@
 package dev.warren;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.fasterxml.uuid.Generators;
 import dev.warren.messaging.Participant;
-import dev.warren.messaging.broker.Headers;
+import dev.warren.internal.amqp.Headers;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.outbox.OutboxTable;
-import dev.warren.messaging.outbox.WireProperties;
-import dev.warren.messaging.retry.FailedMessages;
+import dev.warren.internal.publish.OutboxTable;
+import dev.warren.internal.publish.WireProperties;
+import dev.warren.internal.consume.FailedMessages;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -23,11 +22,9 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the messages in the outbox. All methods block on the database. Thread-safe. */
-@API(status = INTERNAL)
 public final class ScheduledEvents {
 
     /** A message that the broker has refused is claimed ahead by less than this. */

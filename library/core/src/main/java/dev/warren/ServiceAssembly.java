@@ -2,26 +2,26 @@ package dev.warren;
 
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.Messaging;
-import dev.warren.messaging.MessagingConfiguration;
-import dev.warren.messaging.check.StartupCheck;
-import dev.warren.messaging.database.Schema;
-import dev.warren.messaging.events.EventMessages;
-import dev.warren.messaging.handlers.CurrentInvocation;
-import dev.warren.messaging.instances.InstanceDeclarations;
-import dev.warren.messaging.limit.Guard;
-import dev.warren.messaging.ordering.Predecessors;
-import dev.warren.messaging.outbox.CallersTransaction;
-import dev.warren.messaging.outbox.CommitWatcher;
-import dev.warren.messaging.outbox.Publisher;
-import dev.warren.messaging.recurring.Repeats;
-import dev.warren.messaging.runtime.Dependencies;
-import dev.warren.messaging.runtime.Engine;
-import dev.warren.messaging.runtime.KeepAlive;
-import dev.warren.messaging.runtime.MessagePath;
-import dev.warren.messaging.runtime.PendingWork;
-import dev.warren.messaging.runtime.RunningService;
-import dev.warren.messaging.supervision.Lifecycle;
-import dev.warren.saga.store.CommandIds;
+import dev.warren.internal.jdbc.MessagingConfiguration;
+import dev.warren.internal.runtime.StartupCheck;
+import dev.warren.internal.jdbc.Schema;
+import dev.warren.internal.events.EventMessages;
+import dev.warren.internal.handlers.CurrentInvocation;
+import dev.warren.internal.health.InstanceDeclarations;
+import dev.warren.internal.consume.Guard;
+import dev.warren.internal.consume.Predecessors;
+import dev.warren.internal.publish.CallersTransaction;
+import dev.warren.internal.publish.CommitWatcher;
+import dev.warren.internal.publish.Publisher;
+import dev.warren.internal.publish.RecurringEvents;
+import dev.warren.internal.runtime.Dependencies;
+import dev.warren.internal.runtime.Engine;
+import dev.warren.internal.runtime.KeepAlive;
+import dev.warren.internal.runtime.MessagePath;
+import dev.warren.internal.runtime.PendingWork;
+import dev.warren.internal.runtime.RunningService;
+import dev.warren.internal.support.Lifecycle;
+import dev.warren.internal.saga.CommandIds;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class ServiceAssembly {
     final Warren warren;
     final CommitWatcher commits;
-    final Repeats repeats;
+    final RecurringEvents repeats;
     final OnDemandParts onDemand;
     final KeepAlive keepAlive = new KeepAlive();
 
@@ -62,7 +62,7 @@ final class ServiceAssembly {
                 infrastructure.clock(),
                 configuration.outbox().claimAge(),
                 path::relay);
-        repeats = new Repeats(
+        repeats = new RecurringEvents(
                 service.name,
                 service.repeats,
                 publisher::requirePublishable,

@@ -2,20 +2,20 @@ package dev.warren;
 
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ShutdownSignalException;
-import dev.warren.messaging.broker.BrokerTrouble;
-import dev.warren.messaging.broker.Connections;
-import dev.warren.messaging.check.Deployment;
-import dev.warren.messaging.check.DeploymentCheck;
+import dev.warren.internal.amqp.BrokerFailures;
+import dev.warren.internal.amqp.Connections;
+import dev.warren.internal.runtime.Deployment;
+import dev.warren.internal.runtime.DeploymentCheck;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.instances.InstanceDeclarations;
-import dev.warren.messaging.recovery.QueueInspection;
+import dev.warren.internal.health.InstanceDeclarations;
+import dev.warren.internal.recovery.QueueInspection;
 import dev.warren.messaging.recovery.QueueReport;
-import dev.warren.messaging.retention.RetentionSettings;
-import dev.warren.messaging.topology.Definitions;
-import dev.warren.messaging.topology.TopologySettings;
+import dev.warren.internal.jdbc.RetentionSettings;
+import dev.warren.internal.amqp.Definitions;
+import dev.warren.internal.amqp.TopologySettings;
 import dev.warren.saga.SagaReport;
-import dev.warren.saga.store.ReleaseCheck;
-import dev.warren.saga.store.SagaInspection;
+import dev.warren.internal.saga.ReleaseCheck;
+import dev.warren.internal.saga.SagaInspection;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -71,7 +71,7 @@ record ServiceInspector(Description service, EngineOptions options) {
         try (var connection = connect()) {
             return inspection.run(connection);
         } catch (TimeoutException | ShutdownSignalException e) {
-            throw new IOException("The broker is unavailable: " + BrokerTrouble.inWords(e), e);
+            throw new IOException("The broker is unavailable: " + BrokerFailures.inWords(e), e);
         }
     }
 
@@ -84,7 +84,7 @@ record ServiceInspector(Description service, EngineOptions options) {
         try (var connection = connect()) {
             return inspection.run(connection, options.tables());
         } catch (TimeoutException | ShutdownSignalException e) {
-            throw new IOException("The broker is unavailable: " + BrokerTrouble.inWords(e), e);
+            throw new IOException("The broker is unavailable: " + BrokerFailures.inWords(e), e);
         }
     }
 

@@ -1,9 +1,9 @@
 package dev.warren;
 
-import dev.warren.messaging.runtime.Consumers;
-import dev.warren.messaging.runtime.KeepAlive;
-import dev.warren.messaging.runtime.PendingWork;
-import dev.warren.saga.store.PendingCalls;
+import dev.warren.internal.runtime.Consumers;
+import dev.warren.internal.runtime.KeepAlive;
+import dev.warren.internal.runtime.PendingWork;
+import dev.warren.internal.saga.PendingCalls;
 import java.time.Duration;
 
 /**

@@ -1,14 +1,12 @@
 package dev.warren;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.Participant;
-import dev.warren.messaging.Routes;
-import dev.warren.messaging.topology.BrokerNames;
+import dev.warren.internal.support.Routes;
+import dev.warren.internal.amqp.BrokerNames;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class SourceBuilder {
 
     private final Class<?> event;

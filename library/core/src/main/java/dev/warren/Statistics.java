@@ -1,10 +1,9 @@
 package dev.warren;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.Participant;
-import dev.warren.messaging.handlers.HandlerDefinition;
+import dev.warren.internal.handlers.HandlerDefinition;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -16,11 +15,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the meters of this instance. Never blocks on the database or the broker. Thread-safe. */
-@API(status = INTERNAL)
 public final class Statistics {
 
     /** The counts of messages only grow, so that a reader can compute rates from two readings. */

@@ -1,6 +1,5 @@
 package dev.warren;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -9,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * Prints the SQL that creates the library's tables. Use it if services are not allowed to create tables in your
@@ -17,7 +15,6 @@ import org.apiguardian.api.API;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class Tables {
 
     /** As Flyway's own baseline: it finds nothing left to do, and goes on from there if it is allowed to one day. */

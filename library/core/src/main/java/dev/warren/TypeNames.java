@@ -1,6 +1,6 @@
 package dev.warren;
 
-import dev.warren.messaging.Routes;
+import dev.warren.internal.support.Routes;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;

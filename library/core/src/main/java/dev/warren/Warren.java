@@ -1,24 +1,22 @@
 package dev.warren;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.Contract;
-import dev.warren.messaging.FailPoint;
+import dev.warren.internal.support.FailPoint;
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetters;
-import dev.warren.messaging.handlers.CurrentInvocation;
-import dev.warren.messaging.handlers.Handlers;
-import dev.warren.messaging.handlers.Invocation;
-import dev.warren.messaging.outbox.Publisher;
+import dev.warren.internal.handlers.CurrentInvocation;
+import dev.warren.internal.handlers.Handlers;
+import dev.warren.internal.handlers.Invocation;
+import dev.warren.internal.publish.Publisher;
 import dev.warren.messaging.recovery.Recovery;
 import dev.warren.messaging.registry.Registry;
 import dev.warren.messaging.requests.Request;
 import dev.warren.messaging.requests.Requests;
-import dev.warren.messaging.supervision.Lifecycle;
+import dev.warren.internal.support.Lifecycle;
 import dev.warren.saga.SagaDefinition;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -31,8 +29,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
-import org.apiguardian.api.API;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Publishes and consumes events through RabbitMQ, with a transactional outbox and inbox in the service's PostgreSQL
@@ -56,7 +52,6 @@ import org.jetbrains.annotations.ApiStatus;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class Warren implements AutoCloseable {
 
     private final Publisher publisher;
@@ -183,7 +178,6 @@ public final class Warren implements AutoCloseable {
      * @throws IllegalStateException if the engine runs no service
      * @hidden
      */
-    @ApiStatus.Internal
     public static Warren runningOn(Messaging messaging) {
         return ServiceAssembly.attachTo(messaging);
     }
@@ -252,7 +246,6 @@ public final class Warren implements AutoCloseable {
      * @return empty if the transaction is already being reported
      * @hidden
      */
-    @API(status = INTERNAL)
     public Optional<ReportedTransaction> reportCommit(Connection transaction) {
         return publisher.reportCommit(transaction).map(ReportedTransaction::new);
     }
@@ -444,7 +437,6 @@ public final class Warren implements AutoCloseable {
      *
      * @hidden
      */
-    @API(status = INTERNAL)
     public Operations operations() {
         return administration.onDemand().operations();
     }
@@ -527,7 +519,6 @@ public final class Warren implements AutoCloseable {
      *
      * @hidden
      */
-    @API(status = API.Status.INTERNAL)
     public void stopWithContext() {
         if (invocation.get() == null) {
             stop();

@@ -1,6 +1,5 @@
 package dev.warren;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rabbitmq.client.Address;
@@ -14,17 +13,17 @@ import dev.warren.messaging.Participant;
 import dev.warren.messaging.PublishInterceptor;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.States;
-import dev.warren.messaging.batch.ServiceRuntime.Service;
-import dev.warren.messaging.broker.Tls;
+import dev.warren.internal.decider.ServiceRuntime.Service;
+import dev.warren.internal.amqp.Tls;
 import dev.warren.messaging.database.Transactions;
-import dev.warren.messaging.encoding.CheckedCodec;
-import dev.warren.messaging.encoding.Jackson2Codec;
-import dev.warren.messaging.handlers.Listener;
+import dev.warren.internal.codec.CheckedCodec;
+import dev.warren.internal.codec.Jackson2Codec;
+import dev.warren.internal.handlers.ListenerDeclaration;
 import dev.warren.messaging.recovery.QueueReport;
-import dev.warren.messaging.recurring.Repeat;
+import dev.warren.internal.publish.RecurringEvent;
 import dev.warren.messaging.requests.Answer;
 import dev.warren.messaging.requests.Request;
-import dev.warren.messaging.tracing.Tracing;
+import dev.warren.internal.events.Tracing;
 import dev.warren.saga.DeciderDefinition;
 import dev.warren.saga.Effect;
 import dev.warren.saga.EffectHandler;
@@ -43,7 +42,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
-import org.apiguardian.api.API;
 
 /**
  * Configures and starts a service. Obtain a builder from {@link Warren#service}. Only {@link #database} and
@@ -51,7 +49,6 @@ import org.apiguardian.api.API;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class WarrenBuilder extends FrameworkHooks {
 
     private final ServiceInspector inspector = new ServiceInspector(service, engineOptions);
@@ -400,7 +397,7 @@ public final class WarrenBuilder extends FrameworkHooks {
      * @param event creates the event for a scheduled time
      */
     public WarrenBuilder recurring(UnaryOperator<Instant> next, Function<Instant, ?> event) {
-        service.repeats.add(new Repeat(next, event));
+        service.repeats.add(new RecurringEvent(next, event));
         return this;
     }
 
@@ -412,7 +409,7 @@ public final class WarrenBuilder extends FrameworkHooks {
      * @throws IllegalArgumentException if the name is invalid or already used
      */
     public WarrenBuilder recurring(String name, UnaryOperator<Instant> next, Function<Instant, ?> event) {
-        service.repeats.add(Repeat.named(name, next, event, service.repeats));
+        service.repeats.add(RecurringEvent.named(name, next, event, service.repeats));
         return this;
     }
 
@@ -426,7 +423,6 @@ public final class WarrenBuilder extends FrameworkHooks {
     }
 
     /** @hidden */
-    @API(status = API.Status.INTERNAL)
     public WarrenBuilder checkedCodec(CheckedCodec codec) {
         return codec(new JacksonCodec(codec));
     }
@@ -442,8 +438,7 @@ public final class WarrenBuilder extends FrameworkHooks {
      *
      * @hidden
      */
-    @API(status = API.Status.INTERNAL)
-    public void listeners(List<Listener> listeners) {
+    public void listeners(List<ListenerDeclaration> listeners) {
         listeners(listeners, List.of());
     }
 
@@ -452,8 +447,7 @@ public final class WarrenBuilder extends FrameworkHooks {
      *
      * @hidden
      */
-    @API(status = API.Status.INTERNAL)
-    public void listeners(List<Listener> listeners, List<Listener> replaced) {
+    public void listeners(List<ListenerDeclaration> listeners, List<ListenerDeclaration> replaced) {
         service.waitsForStart = true;
         new ListenerHandlers(this, service).addAll(listeners, replaced);
     }

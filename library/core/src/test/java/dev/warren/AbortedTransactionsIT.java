@@ -8,7 +8,7 @@ import dev.warren.local.TestVhost;
 import dev.warren.local.WithBrokerAndDatabase;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.database.TransactionState;
+import dev.warren.internal.jdbc.TransactionState;
 import dev.warren.messaging.deadletters.Filter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.lang.reflect.InvocationTargetException;

@@ -10,7 +10,7 @@ import com.rabbitmq.client.NoOpMetricsCollector;
 import com.rabbitmq.client.impl.AMQCommand;
 import com.rabbitmq.client.impl.ChannelN;
 import dev.warren.Workshop.Job;
-import dev.warren.messaging.broker.Subscription;
+import dev.warren.internal.amqp.Subscription;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -12,7 +12,7 @@ import dev.warren.Workshop.Job;
 import dev.warren.Workshop.Note;
 import dev.warren.Workshop.Step;
 import dev.warren.local.Await;
-import dev.warren.messaging.broker.Headers;
+import dev.warren.internal.amqp.Headers;
 import dev.warren.saga.SagaDefinition;
 import java.time.Duration;
 import java.time.Instant;

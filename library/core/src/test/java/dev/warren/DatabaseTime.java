@@ -1,7 +1,7 @@
 package dev.warren;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.warren.messaging.database.Migrated;
+import dev.warren.internal.jdbc.Migrated;
 import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -11,7 +11,7 @@ import dev.warren.Workshop.Note;
 import dev.warren.Workshop.Step;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.tally.Doorway;
+import dev.warren.tally.Doorway;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.DriverManager;

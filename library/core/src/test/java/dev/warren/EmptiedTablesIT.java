@@ -8,7 +8,7 @@ import dev.warren.Workshop.Job;
 import dev.warren.Workshop.Note;
 import dev.warren.local.Await;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.outbox.Publishing;
+import dev.warren.internal.publish.LastPublish;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -62,7 +62,7 @@ class EmptiedTablesIT {
 
         warren.close();
         truncate();
-        assertThat(Sql.transact(workshop.database, new Publishing()::lastAt)).isNotNull();
+        assertThat(Sql.transact(workshop.database, new LastPublish()::lastAt)).isNotNull();
         assertWorks(start(), "next context");
     }
 }

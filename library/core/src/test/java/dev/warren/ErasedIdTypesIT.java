@@ -9,7 +9,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import dev.warren.Workshop.Note;
 import dev.warren.local.Await;
 import dev.warren.messaging.NonRetryableException;
-import dev.warren.messaging.database.Migrated;
+import dev.warren.internal.jdbc.Migrated;
 import dev.warren.saga.SagaDefinition;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.messaging.PublishedEvent;
-import dev.warren.messaging.events.EventMessages;
-import dev.warren.messaging.events.Message;
+import dev.warren.internal.events.EventMessages;
+import dev.warren.internal.events.Message;
 import io.opentelemetry.api.trace.SpanContext;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -8,7 +8,7 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.local.Await;
 import dev.warren.messaging.Retries;
-import dev.warren.messaging.broker.Headers;
+import dev.warren.internal.amqp.Headers;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.Filter;
 import java.io.IOException;

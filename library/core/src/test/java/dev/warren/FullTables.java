@@ -2,7 +2,7 @@ package dev.warren;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.outbox.WireProperties;
+import dev.warren.internal.publish.WireProperties;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;

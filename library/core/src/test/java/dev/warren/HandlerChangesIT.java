@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.Workshop.Job;
-import dev.warren.messaging.handlers.Completion;
-import dev.warren.messaging.handlers.Listener;
-import dev.warren.messaging.handlers.ListenerAttributes;
-import dev.warren.messaging.handlers.ListenerTransaction;
-import dev.warren.messaging.handlers.Signature;
-import dev.warren.messaging.limit.Limits;
+import dev.warren.internal.handlers.Completion;
+import dev.warren.internal.handlers.ListenerDeclaration;
+import dev.warren.internal.handlers.ListenerAttributes;
+import dev.warren.internal.handlers.ListenerTransaction;
+import dev.warren.internal.handlers.Signature;
+import dev.warren.internal.consume.Limits;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -112,7 +112,7 @@ class HandlerChangesIT {
         return service;
     }
 
-    private static Listener listener(String method, String name, Class<?> result) {
+    private static ListenerDeclaration listener(String method, String name, Class<?> result) {
         var signature = new Signature(
                 List.of(Signature.Parameter.of(Job.class)),
                 result,
@@ -131,6 +131,6 @@ class HandlerChangesIT {
                 List.of(),
                 Limits.NONE,
                 ListenerAttributes.Queues.NONE);
-        return new Listener(method, signature, attributes, ListenerTransaction.usual(() -> {}), arguments -> null);
+        return new ListenerDeclaration(method, signature, attributes, ListenerTransaction.usual(() -> {}), arguments -> null);
     }
 }

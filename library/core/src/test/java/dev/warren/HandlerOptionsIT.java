@@ -15,7 +15,7 @@ import dev.warren.messaging.Retries;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.Filter;
-import dev.warren.messaging.erasure.Erasures;
+import dev.warren.internal.events.Erasures;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.sql.SQLException;

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestVhost;
-import dev.warren.messaging.database.Migrated;
+import dev.warren.internal.jdbc.Migrated;
 import dev.warren.messaging.database.Sql;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;

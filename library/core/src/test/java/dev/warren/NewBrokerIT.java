@@ -11,7 +11,7 @@ import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.States;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.journal.JournalScan;
+import dev.warren.internal.journal.JournalScan;
 import dev.warren.messaging.recovery.Gap;
 import dev.warren.messaging.recovery.Gap.Cause;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

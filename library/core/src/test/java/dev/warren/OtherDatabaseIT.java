@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.local.TestVhost;
 import dev.warren.local.WithBrokerAndDatabase;
-import dev.warren.messaging.database.Forwarding;
+import dev.warren.internal.jdbc.Forwarding;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.time.Duration;

@@ -5,12 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.local.Await;
-import dev.warren.messaging.broker.Headers;
-import dev.warren.messaging.database.Migrated;
+import dev.warren.internal.amqp.Headers;
+import dev.warren.internal.jdbc.Migrated;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.events.VersionsHeader;
-import dev.warren.messaging.outbox.WireProperties;
-import dev.warren.messaging.retry.FailedMessages;
+import dev.warren.internal.events.VersionsHeader;
+import dev.warren.internal.publish.WireProperties;
+import dev.warren.internal.consume.FailedMessages;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;

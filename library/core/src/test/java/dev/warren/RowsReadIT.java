@@ -17,7 +17,7 @@ import dev.warren.Orders.Refunded;
 import dev.warren.Workshop.Job;
 import dev.warren.Workshop.Note;
 import dev.warren.messaging.NonRetryableException;
-import dev.warren.messaging.database.Schema;
+import dev.warren.internal.jdbc.Schema;
 import dev.warren.messaging.database.Sql;
 import dev.warren.saga.SagaDefinition;
 import java.sql.SQLException;

@@ -11,7 +11,7 @@ import dev.warren.Workshop.Job;
 import dev.warren.Workshop.Note;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.outbox.WireProperties;
+import dev.warren.internal.publish.WireProperties;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -7,7 +7,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.local.Await;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestVhost;
-import dev.warren.messaging.database.Migrated;
+import dev.warren.internal.jdbc.Migrated;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.recovery.Gap;
 import dev.warren.saga.Trips;

@@ -9,15 +9,15 @@ import dev.warren.events.EventContract;
 import dev.warren.events.UserId;
 import dev.warren.events.UserLookup;
 import dev.warren.messaging.Participant;
-import dev.warren.messaging.broker.Link;
-import dev.warren.messaging.broker.Links;
+import dev.warren.internal.amqp.ReconnectingConnection;
+import dev.warren.internal.amqp.BrokerConnections;
 import dev.warren.messaging.requests.Answer;
-import dev.warren.messaging.requests.Answering;
+import dev.warren.internal.requests.RequestServer;
 import dev.warren.messaging.requests.Formats;
 import dev.warren.messaging.requests.Handler;
 import dev.warren.messaging.requests.RequestException;
-import dev.warren.messaging.requests.RequestSettings;
-import dev.warren.messaging.tracing.Tracing;
+import dev.warren.internal.requests.RequestSettings;
+import dev.warren.internal.events.Tracing;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -29,8 +29,8 @@ final class FakeUserService implements AutoCloseable {
     static final Participant PARTICIPANT =
             new Participant("user-service", "user", Set.of(), Set.of(Catalogue.USER_LOOKUP.name()));
 
-    private final Links links;
-    private final Answering answering;
+    private final BrokerConnections links;
+    private final RequestServer answering;
 
     /** @param properties returns a property of the service under test */
     FakeUserService(UnaryOperator<String> properties, Handler<UserLookup, UserLookup.Found> handler) {
@@ -41,10 +41,10 @@ final class FakeUserService implements AutoCloseable {
         factory.setUsername(properties.apply("rabbitmq.username"));
         factory.setPassword(properties.apply("rabbitmq.password"));
         factory.setAutomaticRecoveryEnabled(false);
-        links = new Links(new Link("users", factory::newConnection), new Link("users", factory::newConnection));
+        links = new BrokerConnections(new ReconnectingConnection("users", factory::newConnection), new ReconnectingConnection("users", factory::newConnection));
         links.publishing().start();
         links.consuming().start();
-        answering = new Answering(
+        answering = new RequestServer(
                 PARTICIPANT,
                 links,
                 new Formats(ContractModule.forEvents()),

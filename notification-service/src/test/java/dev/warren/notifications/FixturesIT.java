@@ -9,7 +9,7 @@ import dev.warren.local.fixtures.Flow;
 import dev.warren.local.fixtures.FlowEvent;
 import dev.warren.local.fixtures.Stage;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.topology.Definitions;
+import dev.warren.internal.amqp.Definitions;
 import io.micronaut.context.env.Environment;
 import java.sql.SQLException;
 import java.time.Instant;

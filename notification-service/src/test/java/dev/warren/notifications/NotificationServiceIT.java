@@ -1,7 +1,7 @@
 package dev.warren.notifications;
 
-import static dev.warren.notifications.Surroundings.newOrder;
-import static dev.warren.notifications.Surroundings.newUser;
+import static dev.warren.notifications.Infrastructure.newOrder;
+import static dev.warren.notifications.Infrastructure.newUser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -43,7 +43,7 @@ import org.junit.jupiter.api.TestInstance;
 class NotificationServiceIT {
 
     @AutoClose
-    private final Surroundings surroundings = new Surroundings();
+    private final Infrastructure surroundings = new Infrastructure();
 
     private final RunningService service = surroundings.startService();
     private final Messaging messaging = service.bean(Messaging.class);
@@ -106,8 +106,8 @@ class NotificationServiceIT {
         UserId newAddress = newUser();
         UserId newcomer = newUser();
         surroundings.register(moved, "Ada");
-        surroundings.changeUnnoticed(moved, "Ada King", Surroundings.addressOf(newAddress));
-        surroundings.changeUnnoticed(newcomer, "Grace", Surroundings.addressOf(newcomer));
+        surroundings.changeUnnoticed(moved, "Ada King", Infrastructure.addressOf(newAddress));
+        surroundings.changeUnnoticed(newcomer, "Grace", Infrastructure.addressOf(newcomer));
         OrderId ofMoved = newOrder();
         OrderId ofNewcomer = newOrder();
         surroundings.confirm(ofMoved, moved);
@@ -156,7 +156,7 @@ class NotificationServiceIT {
     void a_failed_lookup_costs_no_attempt_and_no_email() {
         UserId user = newUser();
         surroundings.register(user, "Ada");
-        var orders = Stream.generate(Surroundings::newOrder).limit(25).toList();
+        var orders = Stream.generate(Infrastructure::newOrder).limit(25).toList();
         String untried = "notifications where user_id = '%s' and status = 'SENDING' and attempts = 0".formatted(user);
         long before = postponed();
         surroundings.failLookups(new RequestException(RequestException.Reason.FAILED, "the database is unavailable"));
@@ -206,7 +206,7 @@ class NotificationServiceIT {
         OrderId order = newOrder();
         UserId user = newUser();
         var notice = Notice.of(new OrderConfirmed(order, user, Fixtures.TOTAL), Channel.EMAIL);
-        surroundings.changeUnnoticed(user, "Ada", Surroundings.addressOf(user));
+        surroundings.changeUnnoticed(user, "Ada", Infrastructure.addressOf(user));
         Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
         save(Recipient.unknown(user).with(new WaitingForAddress(notice, now, now.plusSeconds(3600))));
 
@@ -220,7 +220,7 @@ class NotificationServiceIT {
     void while_the_mail_server_is_away_orders_wait_in_the_queue_and_afterwards_each_brings_one_mail() throws Exception {
         UserId user = newUser();
         surroundings.register(user, "Ada");
-        var orders = Stream.generate(Surroundings::newOrder).limit(50).toList();
+        var orders = Stream.generate(Infrastructure::newOrder).limit(50).toList();
         surroundings.withoutMailServer(() -> {
             orders.subList(0, 25).forEach(order -> surroundings.confirm(order, user));
             await().until(() -> !isMailServerUp());
@@ -256,7 +256,7 @@ class NotificationServiceIT {
         var notice = Notice.of(new OrderConfirmed(order, user, Fixtures.TOTAL), Channel.EMAIL);
         var sending = Sending.first(
                 notice, Instant.now().truncatedTo(ChronoUnit.MILLIS).minus(Sending.WINDOW));
-        surroundings.changeUnnoticed(user, "Ada", Surroundings.addressOf(user));
+        surroundings.changeUnnoticed(user, "Ada", Infrastructure.addressOf(user));
         save(Recipient.unknown(user).with(sending));
     }
 

@@ -10,7 +10,7 @@ import dev.warren.local.fixtures.Flow;
 import dev.warren.local.fixtures.FlowEvent;
 import dev.warren.local.fixtures.Stage;
 import dev.warren.messaging.Commands;
-import dev.warren.messaging.topology.Definitions;
+import dev.warren.internal.amqp.Definitions;
 import dev.warren.orders.saga.OrderInput;
 import dev.warren.orders.saga.Purchase;
 import java.time.Duration;

@@ -11,9 +11,9 @@ import dev.warren.local.Await;
 import dev.warren.local.RunningService;
 import dev.warren.local.TestClient;
 import dev.warren.local.TestClient.Answer;
-import dev.warren.local.TestSurroundings;
+import dev.warren.local.TestInfrastructure;
 import dev.warren.messaging.requests.Handler;
-import dev.warren.messaging.topology.Definitions;
+import dev.warren.internal.amqp.Definitions;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -30,7 +30,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /** The service in this process, on a real broker and a real database of its own, as its users and its neighbours see it. */
-public final class RunningOrderService extends TestSurroundings {
+public final class RunningOrderService extends TestInfrastructure {
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final String heard = listen(OrderService.PARTICIPANT.exchange());

@@ -8,15 +8,15 @@ import dev.warren.events.ContractModule;
 import dev.warren.events.RequestType;
 import dev.warren.local.TestVhost;
 import dev.warren.messaging.Participant;
-import dev.warren.messaging.broker.Link;
-import dev.warren.messaging.broker.Links;
+import dev.warren.internal.amqp.ReconnectingConnection;
+import dev.warren.internal.amqp.BrokerConnections;
 import dev.warren.messaging.requests.Answer;
-import dev.warren.messaging.requests.Answering;
+import dev.warren.internal.requests.RequestServer;
 import dev.warren.messaging.requests.Formats;
 import dev.warren.messaging.requests.Handler;
 import dev.warren.messaging.requests.Request;
-import dev.warren.messaging.requests.RequestSettings;
-import dev.warren.messaging.tracing.Tracing;
+import dev.warren.internal.requests.RequestSettings;
+import dev.warren.internal.events.Tracing;
 import java.util.List;
 import java.util.Set;
 
@@ -29,21 +29,21 @@ public final class Somebody implements AutoCloseable {
     static final Participant INSTEAD_OF_PAYMENT_SERVICE =
             new Participant("payment-service", "payment", Set.of(), Set.of(Catalogue.PAYMENT_HOLDS.name()));
 
-    private final Links links;
-    private final Answering answering;
+    private final BrokerConnections links;
+    private final RequestServer answering;
 
-    private Somebody(Links links, Answering answering) {
+    private Somebody(BrokerConnections links, RequestServer answering) {
         this.links = links;
         this.answering = answering;
     }
 
     static <Q, A> Somebody on(TestVhost vhost, RequestType<Q, A> type, Handler<Q, A> handler) {
-        var links = new Links(link(vhost), link(vhost));
+        var links = new BrokerConnections(link(vhost), link(vhost));
         links.publishing().start();
         links.consuming().start();
         var answer = new Answer<>(new Request<>(type.name(), type.question(), type.answer()), handler);
         String noun = type.name().substring(0, type.name().indexOf('.'));
-        var answering = new Answering(
+        var answering = new RequestServer(
                 new Participant(noun + "-service", noun, Set.of(), Set.of(type.name())),
                 links,
                 new Formats(ContractModule.forEvents()),
@@ -55,7 +55,7 @@ public final class Somebody implements AutoCloseable {
         return new Somebody(links, answering);
     }
 
-    private static Link link(TestVhost vhost) {
+    private static ReconnectingConnection link(TestVhost vhost) {
         var factory = new ConnectionFactory();
         factory.setHost(vhost.host());
         factory.setPort(vhost.port());
@@ -63,7 +63,7 @@ public final class Somebody implements AutoCloseable {
         factory.setUsername(vhost.user());
         factory.setPassword(vhost.password());
         factory.setAutomaticRecoveryEnabled(false);
-        return new Link("somebody", factory::newConnection);
+        return new ReconnectingConnection("somebody", factory::newConnection);
     }
 
     @Override

@@ -7,7 +7,7 @@ import dev.warren.local.fixtures.FixtureTest;
 import dev.warren.local.fixtures.Flow;
 import dev.warren.local.fixtures.FlowEvent;
 import dev.warren.local.fixtures.Stage;
-import dev.warren.messaging.topology.Definitions;
+import dev.warren.internal.amqp.Definitions;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -28,14 +28,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PaymentServiceIT {
 
     @AutoClose
-    private final Surroundings surroundings = new Surroundings();
+    private final Infrastructure surroundings = new Infrastructure();
 
     private final RunningService service = surroundings.startService(Map.of("messaging.retention.interval", "1s"));
 
     @ParameterizedTest
     @ValueSource(strings = {"pm_card_visa", "pm_card_flaky", "pm_card_lost_reply", "pm_card_slow"})
     void a_good_card_is_captured_once_whatever_happens_on_the_way(String method) throws Exception {
-        OrderId order = Surroundings.newOrder();
+        OrderId order = Infrastructure.newOrder();
 
         surroundings.requestPayment(order, method);
 
@@ -45,7 +45,7 @@ class PaymentServiceIT {
 
     @Test
     void a_call_that_a_crash_has_interrupted_is_made_when_its_deadline_passes() throws Exception {
-        OrderId order = Surroundings.newOrder();
+        OrderId order = Infrastructure.newOrder();
 
         givenACaptureAskedForAt(Instant.now().truncatedTo(ChronoUnit.MILLIS), order);
 
@@ -55,7 +55,7 @@ class PaymentServiceIT {
 
     @Test
     void a_call_older_than_its_key_is_never_made_and_stays_visible() throws Exception {
-        OrderId order = Surroundings.newOrder();
+        OrderId order = Infrastructure.newOrder();
 
         givenACaptureAskedForAt(Fixtures.START, order);
 
@@ -67,7 +67,7 @@ class PaymentServiceIT {
 
     @Test
     void the_provider_forgets_failures_that_nobody_will_ask_about() throws Exception {
-        OrderId order = Surroundings.newOrder();
+        OrderId order = Infrastructure.newOrder();
         surroundings.requestPayment(order, "pm_card_flaky");
         awaitEvents(order, "payment.captured.v1 1");
         String failures = "select count(*) from simulated_provider_failures where key = 'capture-%s'";

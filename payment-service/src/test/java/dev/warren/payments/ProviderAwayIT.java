@@ -39,7 +39,7 @@ class ProviderAwayIT {
     private static final int WHILE_AWAY = 300;
 
     @AutoClose
-    private final Surroundings surroundings = new Surroundings();
+    private final Infrastructure surroundings = new Infrastructure();
 
     private final RunningService service = surroundings.startService(
             Map.of("test.provider", "switched", "messaging.prefetch", "50", "messaging.probe-interval", "500ms"));
@@ -124,7 +124,7 @@ class ProviderAwayIT {
     private List<OrderId> ask(int times) throws Exception {
         var orders = new ArrayList<OrderId>();
         for (int i = 0; i < times; i++) {
-            orders.add(Surroundings.newOrder());
+            orders.add(Infrastructure.newOrder());
             surroundings.requestPayment(orders.getLast(), "pm_card_visa");
         }
         return orders;

@@ -31,9 +31,9 @@ class SecuredShopLogIT {
         log.start();
         LOGGER.addAppender(log);
         LOGGER.setLevel(Level.INFO);
-        try (var surroundings = new Surroundings()) {
+        try (var surroundings = new Infrastructure()) {
             RunningService service = surroundings.startSecuredService();
-            OrderId order = Surroundings.newOrder();
+            OrderId order = Infrastructure.newOrder();
             surroundings.requestPayment(order, "pm_card_visa");
             await().until(() -> surroundings.heardOf(order).count() == 1);
             String path = "/payments/%s/refunds"

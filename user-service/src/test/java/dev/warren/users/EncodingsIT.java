@@ -14,8 +14,8 @@ import dev.warren.events.UserId;
 import dev.warren.events.UserLookup;
 import dev.warren.local.RunningService;
 import dev.warren.local.TestClient;
-import dev.warren.messaging.encoding.Cbor;
-import dev.warren.messaging.encoding.Encodings;
+import dev.warren.internal.codec.Cbor;
+import dev.warren.internal.codec.Encodings;
 import dev.warren.messaging.requests.Format;
 import dev.warren.messaging.requests.Requests;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -44,7 +44,7 @@ class EncodingsIT {
     private static final String PROTOBUF = "application/protobuf";
 
     @AutoClose
-    private final Surroundings surroundings = new Surroundings();
+    private final Infrastructure surroundings = new Infrastructure();
 
     private final RunningService service = surroundings.startService(Map.of("messaging.encoding", "protobuf"));
     private final TestClient caller = service.client();
@@ -105,8 +105,8 @@ class EncodingsIT {
     @ValueSource(strings = {CBOR, PROTOBUF})
     void an_event_is_consumed_and_a_dead_letter_is_read_and_mended_as_json(String contentType) {
         UserId user = register();
-        OrderId first = Surroundings.newOrder();
-        OrderId second = Surroundings.newOrder();
+        OrderId first = Infrastructure.newOrder();
+        OrderId second = Infrastructure.newOrder();
         place(first, user, contentType, 1);
         String path = parked(place(second, user, contentType, 0));
         surroundings.awaitEvents(first.value(), "user.credit-reserved.v1 1");

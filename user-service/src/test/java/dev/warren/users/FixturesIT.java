@@ -4,7 +4,7 @@ import dev.warren.events.Catalogue;
 import dev.warren.local.fixtures.FixtureTest;
 import dev.warren.local.fixtures.Flow;
 import dev.warren.local.fixtures.Stage;
-import dev.warren.messaging.topology.Definitions;
+import dev.warren.internal.amqp.Definitions;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -11,27 +11,27 @@ import dev.warren.events.Search.Hits;
 import dev.warren.events.UserLookup;
 import dev.warren.local.TestVhost;
 import dev.warren.messaging.Participant;
-import dev.warren.messaging.broker.Link;
-import dev.warren.messaging.broker.Links;
+import dev.warren.internal.amqp.ReconnectingConnection;
+import dev.warren.internal.amqp.BrokerConnections;
 import dev.warren.messaging.requests.Answer;
-import dev.warren.messaging.requests.Answering;
+import dev.warren.internal.requests.RequestServer;
 import dev.warren.messaging.requests.Formats;
-import dev.warren.messaging.requests.RequestSettings;
-import dev.warren.messaging.tracing.Tracing;
+import dev.warren.internal.requests.RequestSettings;
+import dev.warren.internal.events.Tracing;
 import java.util.List;
 import java.util.UUID;
 
 /** Replies in place of order-service or payment-service, on a real broker, with the same open orders for every user. */
 public final class OpenOrdersReplies implements AutoCloseable {
 
-    private final Links links;
-    private final Answering answering;
+    private final BrokerConnections links;
+    private final RequestServer answering;
 
     private OpenOrdersReplies(TestVhost vhost, Participant service, RequestType<UserLookup, Hits> type, UUID... open) {
-        links = new Links(link(vhost), link(vhost));
+        links = new BrokerConnections(link(vhost), link(vhost));
         links.publishing().start();
         links.consuming().start();
-        answering = new Answering(
+        answering = new RequestServer(
                 service,
                 links,
                 new Formats(ContractModule.forEvents()),
@@ -43,14 +43,14 @@ public final class OpenOrdersReplies implements AutoCloseable {
     }
 
     public static OpenOrdersReplies ofOrderService(TestVhost vhost, UUID... open) {
-        return new OpenOrdersReplies(vhost, Surroundings.ORDERS, Catalogue.OPEN_ORDERS, open);
+        return new OpenOrdersReplies(vhost, Infrastructure.ORDERS, Catalogue.OPEN_ORDERS, open);
     }
 
     public static OpenOrdersReplies ofPaymentService(TestVhost vhost, UUID... open) {
-        return new OpenOrdersReplies(vhost, Surroundings.PAYMENTS, Catalogue.OPEN_PAYMENTS, open);
+        return new OpenOrdersReplies(vhost, Infrastructure.PAYMENTS, Catalogue.OPEN_PAYMENTS, open);
     }
 
-    private static Link link(TestVhost vhost) {
+    private static ReconnectingConnection link(TestVhost vhost) {
         var factory = new ConnectionFactory();
         factory.setHost(vhost.host());
         factory.setPort(vhost.port());
@@ -58,7 +58,7 @@ public final class OpenOrdersReplies implements AutoCloseable {
         factory.setUsername(vhost.user());
         factory.setPassword(vhost.password());
         factory.setAutomaticRecoveryEnabled(false);
-        return new Link("open orders", factory::newConnection);
+        return new ReconnectingConnection("open orders", factory::newConnection);
     }
 
     @Override

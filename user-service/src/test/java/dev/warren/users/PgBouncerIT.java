@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.warren.local.LocalPgBouncer;
 import dev.warren.local.TestDatabase;
-import dev.warren.messaging.database.Failures;
+import dev.warren.internal.jdbc.Failures;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -30,7 +30,7 @@ class PgBouncerIT {
     void the_service_works_with_its_time_outs_and_discards_read_only_connections(boolean pooled) throws SQLException {
         var database = TestDatabase.fresh();
         try (var pooler = LocalPgBouncer.inFrontOf(database);
-                var surroundings = new Surroundings()) {
+                var surroundings = new Infrastructure()) {
             var settings = new HashMap<>(database.settings());
             if (pooled) {
                 // Without prepareThreshold=0: the service has to detect the pooler.

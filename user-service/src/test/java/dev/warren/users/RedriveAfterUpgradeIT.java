@@ -24,9 +24,9 @@ import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.deadletters.Edit;
 import dev.warren.messaging.deadletters.Filter;
-import dev.warren.messaging.events.EventMessages;
-import dev.warren.messaging.events.Message;
-import dev.warren.messaging.retry.FailedMessages;
+import dev.warren.internal.events.EventMessages;
+import dev.warren.internal.events.Message;
+import dev.warren.internal.consume.FailedMessages;
 import dev.warren.users.domain.UserInput.RegisterUser;
 import dev.warren.users.storage.Users;
 import io.opentelemetry.api.trace.SpanContext;
@@ -50,7 +50,7 @@ class RedriveAfterUpgradeIT {
     private static final String UNKNOWN_REASON = "INVALID_EVENT: order.cancelled.v1 $.reason must be one of";
 
     @AutoClose
-    private final Surroundings surroundings = new Surroundings();
+    private final Infrastructure surroundings = new Infrastructure();
 
     private final RunningService service = surroundings.startService();
     private final DeadLetters letters =
@@ -62,9 +62,9 @@ class RedriveAfterUpgradeIT {
         service.bean(Registering.class)
                 .register(new RegisterUser(user, ADA, LIMIT))
                 .join();
-        Message invalid = withoutUser(cancelledByStaff(Surroundings.newOrder()));
-        Message failed = cancelledByStaff(Surroundings.newOrder());
-        Message corrected = cancelledByStaff(Surroundings.newOrder());
+        Message invalid = withoutUser(cancelledByStaff(Infrastructure.newOrder()));
+        Message failed = cancelledByStaff(Infrastructure.newOrder());
+        Message corrected = cancelledByStaff(Infrastructure.newOrder());
         park(invalid, UNKNOWN_REASON);
         park(failed, "the decider threw java.lang.IllegalStateException: INVALID_EVENT: order.cancelled.v1");
         DeadLetter edited = park(withoutUser(corrected), UNKNOWN_REASON);
@@ -94,7 +94,7 @@ class RedriveAfterUpgradeIT {
     }
 
     private OrderId reserve() {
-        OrderId order = Surroundings.newOrder();
+        OrderId order = Infrastructure.newOrder();
         surroundings.place(order, user, TOTAL);
         surroundings.awaitEvents(order.value(), "user.credit-reserved.v1 1");
         return order;
@@ -105,7 +105,7 @@ class RedriveAfterUpgradeIT {
     }
 
     private static Message message(Event event) {
-        return new EventMessages<>(Surroundings.ORDERS, EventContract.PERSONAL)
+        return new EventMessages<>(Infrastructure.ORDERS, EventContract.PERSONAL)
                 .write(new PublishedEvent(event, 3, Instant.now()), null, SpanContext.getInvalid());
     }
 

@@ -21,7 +21,7 @@ import dev.warren.messaging.Messaging;
 import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.deadletters.Edit;
 import dev.warren.messaging.deadletters.Filter;
-import dev.warren.messaging.events.Message;
+import dev.warren.internal.events.Message;
 import dev.warren.messaging.requests.Request;
 import dev.warren.messaging.requests.Requests;
 import dev.warren.users.domain.UserInput.RegisterUser;
@@ -46,7 +46,7 @@ import org.junit.jupiter.api.TestInstance;
 class UserServiceIT {
 
     @AutoClose
-    private final Surroundings surroundings = new Surroundings();
+    private final Infrastructure surroundings = new Infrastructure();
 
     private final RunningService service = surroundings.startService();
     private final Messaging messaging = service.bean(Messaging.class);
@@ -71,7 +71,7 @@ class UserServiceIT {
     void of_many_orders_at_once_no_more_is_granted_than_the_limit() throws Exception {
         var orders = new ArrayList<OrderId>();
         for (int i = 0; i < 30; i++) {
-            orders.add(Surroundings.newOrder());
+            orders.add(Infrastructure.newOrder());
             surroundings.place(orders.getLast(), user, euros("7.00"));
         }
 
@@ -83,8 +83,8 @@ class UserServiceIT {
 
     @Test
     void orders_of_both_versions_are_heard_side_by_side() throws Exception {
-        OrderId first = Surroundings.newOrder();
-        OrderId second = Surroundings.newOrder();
+        OrderId first = Infrastructure.newOrder();
+        OrderId second = Infrastructure.newOrder();
 
         surroundings.publish(surroundings.placedInVersion1(first, user, euros("10.00")));
         surroundings.place(second, user, euros("20.00"));
@@ -96,7 +96,7 @@ class UserServiceIT {
 
     @Test
     void a_dead_letter_of_the_older_version_is_mended_sent_back_and_handled() throws Exception {
-        OrderId order = Surroundings.newOrder();
+        OrderId order = Infrastructure.newOrder();
         Message good = surroundings.placedInVersion1(order, user, euros("10.00"));
         byte[] bad = new String(good.body(), UTF_8)
                 .replace("\"quantity\":1", "\"quantity\":0")
@@ -120,7 +120,7 @@ class UserServiceIT {
 
     @Test
     void an_order_that_names_somebody_else_later_is_put_aside() throws Exception {
-        OrderId order = Surroundings.newOrder();
+        OrderId order = Infrastructure.newOrder();
         long before = surroundings.count("dead_letters");
 
         surroundings.place(order, user, TOTAL);
@@ -150,8 +150,8 @@ class UserServiceIT {
 
     @Test
     void a_paid_order_makes_room_for_the_next_and_its_cancellation_does_not() throws Exception {
-        OrderId paid = Surroundings.newOrder();
-        OrderId next = Surroundings.newOrder();
+        OrderId paid = Infrastructure.newOrder();
+        OrderId next = Infrastructure.newOrder();
         surroundings.place(paid, user, LIMIT);
         surroundings.awaitEvents(paid.value(), "user.credit-reserved.v1 1");
 

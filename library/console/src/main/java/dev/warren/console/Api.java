@@ -1,7 +1,7 @@
 package dev.warren.console;
 
 import dev.warren.Warren;
-import dev.warren.messaging.database.Failures;
+import dev.warren.internal.jdbc.Failures;
 import dev.warren.messaging.deadletters.RefusedException;
 import java.sql.SQLException;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package dev.warren.console;
 
 import dev.warren.console.Call.Route;
 import dev.warren.messaging.deadletters.DeadLetter;
-import dev.warren.messaging.deadletters.DeadLetterGroups;
+import dev.warren.internal.deadletters.DeadLetterGroups;
 import dev.warren.messaging.deadletters.Forecast;
 import dev.warren.messaging.deadletters.Redrive;
 import java.sql.SQLException;

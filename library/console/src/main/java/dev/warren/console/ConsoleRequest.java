@@ -1,16 +1,13 @@
 package dev.warren.console;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
 import java.util.function.Predicate;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** An HTTP request, as an adapter presents it to the console. */
-@API(status = INTERNAL)
 public interface ConsoleRequest {
 
     /** A user whom the application has authenticated. */

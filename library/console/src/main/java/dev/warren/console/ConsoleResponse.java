@@ -1,13 +1,10 @@
 package dev.warren.console;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.util.HashMap;
 import java.util.Map;
-import org.apiguardian.api.API;
 
 /** An HTTP response, for an adapter to send. */
-@API(status = INTERNAL)
 public record ConsoleResponse(int status, Map<String, String> headers, byte[] body) {
 
     private static final Map<String, String> SECURITY_HEADERS = Map.of(

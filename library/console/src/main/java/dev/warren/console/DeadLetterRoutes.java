@@ -4,16 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.warren.console.Call.Route;
-import dev.warren.messaging.deadletters.Cause;
+import dev.warren.internal.deadletters.CauseGroup;
 import dev.warren.messaging.deadletters.DeadLetter;
-import dev.warren.messaging.deadletters.DeadLetterGroups;
-import dev.warren.messaging.deadletters.DeadLetterGroups.Member;
+import dev.warren.internal.deadletters.DeadLetterGroups;
+import dev.warren.internal.deadletters.DeadLetterGroups.Member;
 import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.deadletters.Edit;
 import dev.warren.messaging.deadletters.Filter;
 import dev.warren.messaging.deadletters.Redrive;
 import dev.warren.messaging.deadletters.RefusedException;
-import dev.warren.messaging.search.SearchIndex;
+import dev.warren.internal.runtime.SearchIndex;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -67,7 +67,7 @@ final class DeadLetterRoutes {
             Instant lastFailedAt) {
 
         static GroupView of(DeadLetterGroups.Group it, boolean more) {
-            String reason = it.count() == 1 ? it.reason() : Cause.label(it.reason());
+            String reason = it.count() == 1 ? it.reason() : CauseGroup.label(it.reason());
             return new GroupView(
                     Long.toString(it.key()), it.handler(), it.type(), reason, it.count(), more, it.lastFailedAt());
         }

@@ -2,8 +2,8 @@ package dev.warren.console;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.warren.console.Call.Route;
-import dev.warren.messaging.broker.BrokerTrouble;
-import dev.warren.messaging.database.Failures;
+import dev.warren.internal.amqp.BrokerFailures;
+import dev.warren.internal.jdbc.Failures;
 import dev.warren.messaging.recovery.Gap;
 import dev.warren.messaging.recovery.Recovery;
 import dev.warren.messaging.recovery.RecoveryPeriod;
@@ -84,7 +84,7 @@ final class GapRoutes {
     }
 
     private static Problem unreadable(IOException e) {
-        return new Problem(503, "JOURNAL_UNAVAILABLE", "The journal cannot be read: " + BrokerTrouble.inWords(e));
+        return new Problem(503, "JOURNAL_UNAVAILABLE", "The journal cannot be read: " + BrokerFailures.inWords(e));
     }
 
     private static Object done(boolean isChanged) {

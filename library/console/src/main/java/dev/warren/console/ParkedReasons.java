@@ -1,7 +1,7 @@
 package dev.warren.console;
 
 import dev.warren.Sagas;
-import dev.warren.messaging.deadletters.Cause;
+import dev.warren.internal.deadletters.CauseGroup;
 import dev.warren.saga.SagaInstance;
 import java.sql.SQLException;
 import java.util.List;
@@ -27,7 +27,7 @@ record ParkedReasons(Sagas sagas, String saga) {
         var causes = new TreeMap<String, Integer>();
         int stride = Math.ceilDiv(keys.size(), MOST_EXAMINED);
         for (int i = 0; i < keys.size(); i += stride) {
-            of(keys.get(i)).ifPresent(it -> causes.merge(Cause.label(it), 1, Integer::sum));
+            of(keys.get(i)).ifPresent(it -> causes.merge(CauseGroup.label(it), 1, Integer::sum));
         }
         return causes;
     }

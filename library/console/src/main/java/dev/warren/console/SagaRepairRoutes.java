@@ -3,8 +3,8 @@ package dev.warren.console;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.warren.Sagas;
 import dev.warren.console.Call.Route;
-import dev.warren.messaging.database.Failures;
-import dev.warren.messaging.deadletters.Cause;
+import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.deadletters.CauseGroup;
 import dev.warren.saga.SagaStatus;
 import dev.warren.saga.StepState;
 import dev.warren.saga.WaitingSagas;
@@ -115,7 +115,7 @@ final class SagaRepairRoutes {
                 }
                 repaired++;
             } catch (NoSuchElementException | IllegalArgumentException | IllegalStateException e) {
-                refused.merge(Cause.label(Failures.inWords(e)), 1, Integer::sum);
+                refused.merge(CauseGroup.label(Failures.inWords(e)), 1, Integer::sum);
             }
         }
         return new Repaired(keys.size(), repaired, refused);

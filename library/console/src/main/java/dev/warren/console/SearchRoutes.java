@@ -1,9 +1,9 @@
 package dev.warren.console;
 
 import dev.warren.console.Call.Route;
-import dev.warren.messaging.search.Search;
-import dev.warren.messaging.search.SearchIndex.Table;
-import dev.warren.messaging.search.WaitingMessage;
+import dev.warren.internal.runtime.Search;
+import dev.warren.internal.runtime.SearchIndex.Table;
+import dev.warren.internal.runtime.WaitingMessage;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

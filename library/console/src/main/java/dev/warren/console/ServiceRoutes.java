@@ -3,7 +3,7 @@ package dev.warren.console;
 import dev.warren.Statistics;
 import dev.warren.Warren;
 import dev.warren.console.Call.Route;
-import dev.warren.messaging.consume.ServicePauses;
+import dev.warren.internal.consume.ServicePauses;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,10 +2,8 @@ package dev.warren.console;
 
 import dev.warren.WarrenBuilder;
 import java.util.List;
-import org.jetbrains.annotations.ApiStatus;
 
 /** Keeps the console independent of the OpenTelemetry SDK, which is optional. */
-@ApiStatus.Internal
 public interface SpanSource {
 
     /**

@@ -1,7 +1,5 @@
 package dev.warren.console;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-import static org.apiguardian.api.API.Status.STABLE;
 
 import com.sun.net.httpserver.HttpHandler;
 import dev.warren.Warren;
@@ -10,7 +8,6 @@ import java.security.Principal;
 import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class WarrenConsole {
 
     /** The default role for reading. */
@@ -55,7 +51,6 @@ public final class WarrenConsole {
      *
      * @hidden
      */
-    @API(status = INTERNAL)
     public static WarrenConsole of(Supplier<Warren> warren) {
         return of(warren, null);
     }
@@ -65,7 +60,6 @@ public final class WarrenConsole {
      *
      * @hidden
      */
-    @API(status = INTERNAL)
     public static WarrenConsole of(Supplier<Warren> warren, @Nullable SpanSource spans) {
         return of(warren, spans, System.getenv());
     }
@@ -75,7 +69,6 @@ public final class WarrenConsole {
      *
      * @hidden
      */
-    @API(status = INTERNAL)
     public static WarrenConsole of(
             Supplier<Warren> warren, @Nullable SpanSource spans, Map<String, String> environment) {
         return new WarrenConsole(
@@ -133,7 +126,6 @@ public final class WarrenConsole {
      *
      * @hidden
      */
-    @API(status = INTERNAL)
     public ConsoleResponse handle(ConsoleRequest request) {
         DevelopmentToken token = access.token();
         ConsoleResponse signedIn = token == null ? null : token.signIn(request);
@@ -157,7 +149,6 @@ public final class WarrenConsole {
      *
      * @hidden
      */
-    @API(status = INTERNAL)
     public static SpanSource recentSpans() {
         try {
             Class.forName("io.opentelemetry.sdk.trace.SdkTracerProvider");
@@ -173,7 +164,6 @@ public final class WarrenConsole {
      *
      * @hidden
      */
-    @API(status = INTERNAL)
     public static String checkedPath(String path) {
         if (!path.matches("(/[\\w-]+)+")) {
             throw new IllegalArgumentException(

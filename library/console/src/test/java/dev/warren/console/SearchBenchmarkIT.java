@@ -9,7 +9,7 @@ import static org.awaitility.Awaitility.await;
 import dev.warren.console.Depot.Counted;
 import dev.warren.console.Depot.Reminder;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.events.Subjects;
+import dev.warren.internal.events.Subjects;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,9 +1,7 @@
 package dev.warren.messaging;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.util.concurrent.CompletableFuture;
-import org.apiguardian.api.API;
 
 /**
  * Submits commands to a {@link Decider}. A command is an input that does not come from an event, for example one from
@@ -11,7 +9,6 @@ import org.apiguardian.api.API;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public interface Commands<I, S> {
 
     /**

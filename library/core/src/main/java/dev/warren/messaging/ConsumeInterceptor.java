@@ -1,8 +1,6 @@
 package dev.warren.messaging;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
-import org.apiguardian.api.API;
 
 /**
  * Runs around every handler, on the handler's thread, for example to set the current tenant from a header.
@@ -13,7 +11,6 @@ import org.apiguardian.api.API;
  * @since 0.1.0
  */
 @FunctionalInterface
-@API(status = STABLE)
 public interface ConsumeInterceptor {
 
     /**

@@ -1,7 +1,7 @@
 package dev.warren.messaging;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
+import dev.warren.internal.support.Versions;
 import java.net.URI;
 import java.util.Collection;
 import java.util.Map;
@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import org.apiguardian.api.API;
 
 /**
  * Defines how events are named, serialized and identified. {@link dev.warren.WarrenBuilder} derives it from
@@ -30,7 +29,6 @@ import org.apiguardian.api.API;
  *     neither a UUID as id nor a sequence number
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record Contract<E>(
         Set<String> types,
         Function<E, String> type,

@@ -1,10 +1,8 @@
 package dev.warren.messaging;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.time.Instant;
 import java.util.Map;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * @param <F> the effects (calls to other systems), usually a sealed type, or {@link Void} if there are none
  * @since 0.1.0
  */
-@API(status = STABLE)
 public interface Decider<K extends Comparable<K>, S, I, F> {
 
     /**

@@ -1,12 +1,10 @@
 package dev.warren.messaging;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.apiguardian.api.API;
 
 /**
  * The result of {@link Decider#decide}: {@linkplain #become change the state}, {@linkplain #ignore ignore the input} or
@@ -14,7 +12,6 @@ import org.apiguardian.api.API;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public sealed interface Decision<S, F> {
 
     /**

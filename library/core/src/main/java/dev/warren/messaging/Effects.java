@@ -1,9 +1,7 @@
 package dev.warren.messaging;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * Performs the effects that a {@link Decider} requests: calls to systems outside the service's database, such as a
@@ -11,7 +9,6 @@ import org.apiguardian.api.API;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public interface Effects<I, F> {
 
     /**

@@ -1,11 +1,9 @@
 package dev.warren.messaging;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * @param headers the application's headers as text, without those of Warren, CloudEvents, tracing and the broker
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record MessageMetadata(
         UUID id,
         String type,

@@ -1,30 +1,31 @@
 package dev.warren.messaging;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
+import dev.warren.internal.jdbc.MessagingConfiguration;
+import dev.warren.internal.support.Settings;
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ConnectionFactory;
-import dev.warren.messaging.batch.ServiceRuntime.Service;
-import dev.warren.messaging.broker.Link;
+import dev.warren.internal.decider.ServiceRuntime.Service;
+import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.deadletters.DeadLetters;
-import dev.warren.messaging.handlers.Handlers;
-import dev.warren.messaging.journal.JournalReader;
-import dev.warren.messaging.journal.Receiver;
-import dev.warren.messaging.journal.Start;
+import dev.warren.internal.handlers.Handlers;
+import dev.warren.internal.journal.JournalReader;
+import dev.warren.internal.journal.JournalListener;
+import dev.warren.internal.journal.StartPosition;
 import dev.warren.messaging.recovery.Recovery;
 import dev.warren.messaging.registry.Registry;
 import dev.warren.messaging.requests.Answer;
 import dev.warren.messaging.requests.Formats;
 import dev.warren.messaging.requests.Requests;
-import dev.warren.messaging.retention.AgedRows;
-import dev.warren.messaging.runtime.Dependencies;
-import dev.warren.messaging.runtime.Engine;
-import dev.warren.messaging.runtime.EngineSettings;
-import dev.warren.messaging.runtime.ServiceDefinition;
-import dev.warren.messaging.time.DatabaseClock;
-import dev.warren.messaging.tracing.Tracing;
+import dev.warren.internal.jdbc.AgedRows;
+import dev.warren.internal.runtime.Dependencies;
+import dev.warren.internal.runtime.Engine;
+import dev.warren.internal.runtime.EngineSettings;
+import dev.warren.internal.runtime.ServiceDefinition;
+import dev.warren.internal.jdbc.DatabaseClock;
+import dev.warren.internal.events.Tracing;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.time.Duration;
@@ -32,8 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import javax.sql.DataSource;
-import org.apiguardian.api.API;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +45,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class Messaging implements AutoCloseable {
 
     /** The record classes that define all {@code messaging.*} settings. */
@@ -135,7 +133,6 @@ public final class Messaging implements AutoCloseable {
      *
      * @hidden
      */
-    @API(status = API.Status.INTERNAL)
     public <E, K extends Comparable<K>, S, I, F> Commands<I, S> start(
             Service<E, K, S, I, F> service, Handlers.@Nullable Application application) {
         return engine.start(
@@ -172,12 +169,11 @@ public final class Messaging implements AutoCloseable {
      * it. Call this method after {@code serve}, for a service that
      * {@linkplain Participant#readsJournal() may read the journal}.
      */
-    public JournalReader journal(Start start, int prefetch, Receiver receiver) {
+    public JournalReader journal(StartPosition start, int prefetch, JournalListener receiver) {
         return engine.service().journal(start, prefetch, receiver);
     }
 
     /** @hidden */
-    @API(status = API.Status.INTERNAL)
     public Infrastructure infrastructure() {
         Dependencies it = engine.dependencies();
         return new Infrastructure(
@@ -192,31 +188,26 @@ public final class Messaging implements AutoCloseable {
     }
 
     /** @hidden */
-    @ApiStatus.Internal
     public Engine engine() {
         return engine;
     }
 
     /** @hidden */
-    @API(status = API.Status.INTERNAL)
     public MessagingConfiguration configuration() {
         return engine.configuration();
     }
 
     /** @hidden */
-    @API(status = API.Status.INTERNAL)
     public Participant participant() {
         return engine.service().participant;
     }
 
     /** @hidden */
-    @API(status = API.Status.INTERNAL)
     public Contract<?> contract() {
         return engine.service().contract;
     }
 
     /** @hidden */
-    @API(status = API.Status.INTERNAL)
     public boolean isPaused() {
         return engine.started().filter(it -> it.consumers.isPaused()).isPresent();
     }
@@ -236,7 +227,7 @@ public final class Messaging implements AutoCloseable {
         try {
             return channel.messageCount(queue);
         } finally {
-            Link.abort(channel);
+            ReconnectingConnection.abort(channel);
         }
     }
 

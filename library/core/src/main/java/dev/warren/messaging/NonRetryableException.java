@@ -1,8 +1,6 @@
 package dev.warren.messaging;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
-import org.apiguardian.api.API;
 
 /**
  * Signals a failure that a retry cannot fix. If a handler or decider throws it, its changes are discarded and the
@@ -11,7 +9,6 @@ import org.apiguardian.api.API;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public class NonRetryableException extends RuntimeException {
 
     public NonRetryableException(String reason) {

@@ -1,10 +1,8 @@
 package dev.warren.messaging;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.time.Instant;
 import java.util.UUID;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * @param traceId the trace id, as 32 hexadecimal digits
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record Occurrence<K>(
         K key,
         Direction direction,

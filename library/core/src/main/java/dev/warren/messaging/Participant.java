@@ -1,7 +1,7 @@
 package dev.warren.messaging;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
+import dev.warren.internal.support.Routes;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * Describes how a service uses the broker. The names of its exchanges and queues are derived from it. Immutable.
@@ -26,7 +25,6 @@ import org.apiguardian.api.API;
  * @param routes the exchanges and queues of event types that were declared on a builder; set by Warren
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record Participant(
         String name,
         String noun,

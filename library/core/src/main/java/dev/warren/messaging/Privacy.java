@@ -1,13 +1,11 @@
 package dev.warren.messaging;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
+import dev.warren.internal.support.Versions;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import org.apiguardian.api.API;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param scope set by Warren; applications use the constructor without it
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record Privacy(Optional<String> erasedBy, Set<String> impersonal, Scope scope) {
 
     /**
@@ -28,7 +25,6 @@ public record Privacy(Optional<String> erasedBy, Set<String> impersonal, Scope s
      *
      * @hidden
      */
-    @ApiStatus.Internal
     public interface Scope {
 
         /** For ids that nothing else has. */

@@ -1,9 +1,7 @@
 package dev.warren.messaging;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.util.Map;
-import org.apiguardian.api.API;
 
 /**
  * Adds headers to the events that the application or a handler publishes, for example the current tenant. It runs on
@@ -14,7 +12,6 @@ import org.apiguardian.api.API;
  * @since 0.1.0
  */
 @FunctionalInterface
-@API(status = STABLE)
 public interface PublishInterceptor {
 
     /**

@@ -1,9 +1,7 @@
 package dev.warren.messaging;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.time.Instant;
-import org.apiguardian.api.API;
 
 /**
  * An event that a {@link Decision} publishes.
@@ -16,7 +14,6 @@ import org.apiguardian.api.API;
  * @param at when the event happened, in whole milliseconds
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record PublishedEvent(Object event, long sequence, Instant at) {
 
     public PublishedEvent {

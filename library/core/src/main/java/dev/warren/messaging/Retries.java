@@ -1,7 +1,7 @@
 package dev.warren.messaging;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
+import dev.warren.internal.support.Settings;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * A retry schedule: how many times a failed message is retried, and after which delays, before it becomes a dead
@@ -25,7 +24,6 @@ import org.apiguardian.api.API;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class Retries {
 
     /** No retries: the message becomes a dead letter after its first failure. */

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** The way back: how a saga fails, and how its steps are compensated. */
-record Compensations<T>(Instance<T> saga) {
+record Compensations<T>(WorkingInstance<T> saga) {
 
     void fail(String reason) {
         if (saga.status != SagaStatus.RUNNING) {

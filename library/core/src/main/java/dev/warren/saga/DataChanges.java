@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * stored state does not grow with the square of their number.
  */
 @SuppressWarnings("ReferenceEquality") // a version of the data is identified by its object
-record DataChanges<T>(Instance<T> saga) {
+record DataChanges<T>(WorkingInstance<T> saga) {
 
     /** Returns the data from which a step creates the next attempt of its action or compensation. */
     T dataForRequest(StepState state) {
@@ -132,7 +132,7 @@ record DataChanges<T>(Instance<T> saga) {
         Map<T, Optional<T>> results = new IdentityHashMap<>();
         results.put(before, Optional.of(saga.data()));
         return data -> results.computeIfAbsent(
-                data, it -> Optional.ofNullable(Requests.<T>orNull(() -> function.apply(saga.execution.copy(it)))));
+                data, it -> Optional.ofNullable(RequestComparison.<T>orNull(() -> function.apply(saga.execution.copy(it)))));
     }
 
     private boolean changesWhatIsUndone(Step<T> step, T before, UnaryOperator<T> next) {
@@ -211,8 +211,8 @@ record DataChanges<T>(Instance<T> saga) {
         }
     }
 
-    private Requests<T> requests() {
-        return new Requests<>(saga.execution);
+    private RequestComparison<T> requests() {
+        return new RequestComparison<>(saga.execution);
     }
 
     private static boolean isSame(Step<?> step, @Nullable Step<?> other) {

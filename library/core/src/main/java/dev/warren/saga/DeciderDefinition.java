@@ -1,7 +1,5 @@
 package dev.warren.saga;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-import static org.apiguardian.api.API.Status.STABLE;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.warren.messaging.Decider;
@@ -15,7 +13,6 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  * @param <S> the state, which is stored as JSON
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class DeciderDefinition<S, I, F> {
 
     /**
@@ -41,7 +37,6 @@ public final class DeciderDefinition<S, I, F> {
      *
      * @hidden
      */
-    @API(status = INTERNAL)
     public record Model<S, I, F>(
             String name,
             Class<S> type,
@@ -133,7 +128,6 @@ public final class DeciderDefinition<S, I, F> {
     }
 
     /** @hidden */
-    @API(status = INTERNAL)
     public Model<S, I, F> model() {
         return new Model<>(
                 name,

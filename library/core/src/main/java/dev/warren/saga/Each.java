@@ -1,8 +1,6 @@
 package dev.warren.saga;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
-import org.apiguardian.api.API;
 
 /**
  * What the functions of a {@link SagaDefinition#forEach} step receive: the saga's data, and one item of its list.
@@ -11,7 +9,6 @@ import org.apiguardian.api.API;
  * @param <E> an item
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record Each<T, E>(T data, E item) {
 
     /** Returns the result for a function that changes the saga's data. */

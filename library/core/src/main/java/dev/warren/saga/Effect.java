@@ -1,9 +1,7 @@
 package dev.warren.saga;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.util.Objects;
-import org.apiguardian.api.API;
 
 /**
  * Names a call to another system, such as a payment provider. A saga refers to the effect, and the service supplies its
@@ -12,7 +10,6 @@ import org.apiguardian.api.API;
  * @param <Q> the request that the saga passes to the handler
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record Effect<Q>(String name) {
 
     public Effect {

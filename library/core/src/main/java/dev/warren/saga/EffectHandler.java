@@ -1,10 +1,8 @@
 package dev.warren.saga;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
-import dev.warren.messaging.limit.Limits;
+import dev.warren.internal.consume.Limits;
 import java.time.Duration;
-import org.apiguardian.api.API;
 
 /**
  * The code that performs an {@link Effect}. Create it with {@link Effect#handledBy}.
@@ -19,7 +17,6 @@ import org.apiguardian.api.API;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record EffectHandler(String name, Effect.Call<Object, Object> call) {
 
     /** Carries the limits, because the components of the record are released. */
@@ -53,7 +50,6 @@ public record EffectHandler(String name, Effect.Call<Object, Object> call) {
     }
 
     /** @hidden */
-    @API(status = API.Status.INTERNAL)
     public Limits limits() {
         return call instanceof Limited it ? it.limits() : Limits.NONE;
     }
@@ -63,7 +59,6 @@ public record EffectHandler(String name, Effect.Call<Object, Object> call) {
      *
      * @hidden
      */
-    @API(status = API.Status.INTERNAL)
     public EffectHandler after(Runnable task) {
         Effect.Call<Object, Object> both = (request, idempotencyKey) -> {
             task.run();

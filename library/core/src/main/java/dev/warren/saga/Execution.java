@@ -2,7 +2,6 @@ package dev.warren.saga;
 
 import java.time.Duration;
 import java.time.Instant;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the saga's data
  */
-@ApiStatus.Internal
 public interface Execution<T> {
 
     /** Returns when the input was published, if it is a message that states this. Never later than now. */

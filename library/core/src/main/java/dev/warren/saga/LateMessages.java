@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The instance keeps them, because they would lose their order if they were postponed. Each is stored like one of
  * {@link Updates}, with its time, whether it is ordered, and a cancellation's reason in the place of the problem.
  */
-record LateMessages<T>(SagaModel<T> model, Instance<T> saga) {
+record LateMessages<T>(SagaModel<T> model, WorkingInstance<T> saga) {
 
     interface Receiver {
         void receive(Object event) throws Transition.RejectedException;

@@ -1,6 +1,6 @@
 package dev.warren.saga;
 
-import dev.warren.messaging.Settings;
+import dev.warren.internal.support.Settings;
 import dev.warren.saga.StepFlow.Trait;
 import java.util.ArrayList;
 import java.util.Collection;

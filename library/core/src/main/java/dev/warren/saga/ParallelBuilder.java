@@ -1,18 +1,15 @@
 package dev.warren.saga;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import org.apiguardian.api.API;
 
 /**
  * Collects steps that run at the same time; see {@link SagaDefinition#parallel}. Not thread-safe.
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class ParallelBuilder<T> {
 
     final List<Step<T>> steps = new ArrayList<>();

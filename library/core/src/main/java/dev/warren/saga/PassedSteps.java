@@ -5,11 +5,9 @@ import dev.warren.saga.StepState.Status;
 import java.util.HashMap;
 import java.util.List;
 import java.util.function.Function;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the steps that a release has put before the position of an instance, which would run out of order. Thread-safe. */
-@ApiStatus.Internal
 public final class PassedSteps<T> {
 
     private final SagaModel<T> model;
@@ -75,9 +73,9 @@ public final class PassedSteps<T> {
                         .anyMatch(it -> wouldRun(occurrences.bind(step, it), saga, data));
             }
             if (step.flow().is(Trait.LOOP)) {
-                return Progress.iterates(step, saga.step(step.name()), data);
+                return ForwardSteps.iterates(step, saga.step(step.name()), data);
             }
-            return !Progress.isReplaced(step, occurrences.all(saga.steps()), saga::step)
+            return !ForwardSteps.isReplaced(step, occurrences.all(saga.steps()), saga::step)
                     && (step.condition() == null || step.condition().test(data));
         } catch (RuntimeException lacksANewField) {
             return true;

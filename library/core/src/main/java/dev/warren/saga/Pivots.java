@@ -2,11 +2,9 @@ package dev.warren.saga;
 
 import java.util.Map;
 import java.util.Optional;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** Names the step that keeps an operator from cancelling an instance. */
-@ApiStatus.Internal
 public final class Pivots {
 
     private Pivots() {}

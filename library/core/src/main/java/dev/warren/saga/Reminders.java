@@ -4,7 +4,7 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 
 /** The reminders of waiting steps. Each is stored as a pending step with a timer, until it is sent. */
-record Reminders<T>(Instance<T> saga) {
+record Reminders<T>(WorkingInstance<T> saga) {
 
     void schedule(Step<T> step) {
         var reminders = step.flow().reminders();

@@ -10,7 +10,7 @@ import dev.warren.saga.Transition.RejectedException;
 import java.util.List;
 
 /** What an operator can do to an instance. */
-record Repairs<T>(Transition<T> transition, Instance<T> saga) {
+record Repairs<T>(Transition<T> transition, WorkingInstance<T> saga) {
 
     void retry(Step<T> step) throws RejectedException {
         StepState.Status status = saga.get(step).status();
@@ -46,7 +46,7 @@ record Repairs<T>(Transition<T> transition, Instance<T> saga) {
     /** An update may change the condition of a refused step, because that step has had no effect. */
     private boolean isNoLongerWanted(Step<T> step) {
         var condition = step.condition();
-        return condition != null && Boolean.FALSE.equals(Requests.orNull(() -> condition.test(saga.data())));
+        return condition != null && Boolean.FALSE.equals(RequestComparison.orNull(() -> condition.test(saga.data())));
     }
 
     void skip(Step<T> step) throws RejectedException {

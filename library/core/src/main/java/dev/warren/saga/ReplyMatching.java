@@ -1,8 +1,6 @@
 package dev.warren.saga;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
-import org.apiguardian.api.API;
 
 /**
  * States which replies decide a step that publishes a command; see {@link SagaDefinition#matchReplies}. A step that only
@@ -10,7 +8,6 @@ import org.apiguardian.api.API;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public enum ReplyMatching {
 
     /**

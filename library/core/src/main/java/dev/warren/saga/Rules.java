@@ -1,7 +1,7 @@
 package dev.warren.saga;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.warren.messaging.Settings;
+import dev.warren.internal.support.Settings;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -1,9 +1,7 @@
 package dev.warren.saga;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.time.Instant;
-import org.apiguardian.api.API;
 
 /**
  * One attempt to perform an {@link Effect}, as a saga's decider requests it.
@@ -13,7 +11,6 @@ import org.apiguardian.api.API;
  * @param timeout when the saga stops waiting for this attempt
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record SagaCall(
         String key, String step, String effect, Object request, int round, int attempt, Instant timeout) {
 

@@ -1,10 +1,9 @@
 package dev.warren.saga;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
-import dev.warren.messaging.events.Subjects;
+import dev.warren.internal.events.Subjects;
 import dev.warren.saga.SagaInput.CallFailed;
 import dev.warren.saga.SagaInput.CallSucceeded;
 import dev.warren.saga.SagaInput.Cancel;
@@ -26,12 +25,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a {@link SagaDefinition}: maps each input to the {@link Transition} that it causes. */
-@API(status = INTERNAL)
 public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaInput, SagaCall> {
 
     /** The reason of a call's failure that stands for its timeout. */
@@ -89,12 +85,12 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
 
     public Decision<SagaState<T>, SagaCall> decide(
             @Nullable SagaState<T> state, SagaInput input, Instant now, Execution<T> execution) {
-        var saga = new Instance<>(occurrences, input.key(), state, now, execution);
+        var saga = new WorkingInstance<>(occurrences, input.key(), state, now, execution);
         return change(saga, transition -> apply(input, transition, new Repairs<>(transition, saga)));
     }
 
     private void apply(SagaInput input, Transition<T> transition, Repairs<T> repairs) throws RejectedException {
-        Instance<T> saga = transition.saga();
+        WorkingInstance<T> saga = transition.saga();
         switch (input) {
             case Start it
             when saga.status != SagaStatus.NOT_STARTED ->
@@ -141,7 +137,7 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
             @Nullable Instant timeout,
             Instant now,
             Execution<T> execution) {
-        var saga = new Instance<>(occurrences, call.key(), state, now, execution);
+        var saga = new WorkingInstance<>(occurrences, call.key(), state, now, execution);
         return change(
                 saga, transition -> ifCurrent(saga, call.step(), step -> transition.reschedule(step, call, timeout)));
     }
@@ -149,23 +145,21 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
     /** Lets a call that has failed wait for a free place, whether or not its step has retries left. */
     public Decision<SagaState<T>, SagaCall> postpone(
             @Nullable SagaState<T> state, SagaCall call, Instant now, Execution<T> execution) {
-        var saga = new Instance<>(occurrences, call.key(), state, now, execution);
+        var saga = new WorkingInstance<>(occurrences, call.key(), state, now, execution);
         return change(saga, transition -> ifCurrent(saga, call.step(), step -> transition.postpone(step, call)));
     }
 
     /** Lets a call that a shutdown has interrupted wait for another process. */
-    @ApiStatus.Internal
     public Decision<SagaState<T>, SagaCall> interrupted(
             @Nullable SagaState<T> state, SagaCall call, Instant now, Execution<T> execution) {
-        var saga = new Instance<>(occurrences, call.key(), state, now, execution);
+        var saga = new WorkingInstance<>(occurrences, call.key(), state, now, execution);
         return change(saga, transition -> ifCurrent(saga, call.step(), step -> transition.interrupted(step, call)));
     }
 
     /** Lets the running call of a step wait for another process, because its own is gone. */
-    @ApiStatus.Internal
     public Decision<SagaState<T>, SagaCall> lost(
             @Nullable SagaState<T> state, String key, String step, Instant now, Execution<T> execution) {
-        var saga = new Instance<>(occurrences, key, state, now, execution);
+        var saga = new WorkingInstance<>(occurrences, key, state, now, execution);
         return change(saga, transition -> ifCurrent(saga, step, transition::lost));
     }
 
@@ -175,7 +169,6 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
      * @param isOrdered whether it follows the ordered messages that have arrived, whatever time it states
      * @return empty if the message has to arrive again after the sleep
      */
-    @ApiStatus.Internal
     public Optional<Decision<SagaState<T>, SagaCall>> decideInTimeOrder(
             @Nullable SagaState<T> state, SagaInput message, boolean isOrdered, Instant now, Execution<T> execution) {
         Object event = message instanceof Received it
@@ -185,7 +178,7 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
                 || (model.updates().isEmpty() && model.cancellations().isEmpty())) {
             return Optional.of(decide(state, message, now, execution));
         }
-        var saga = new Instance<>(occurrences, message.key(), state, now, execution);
+        var saga = new WorkingInstance<>(occurrences, message.key(), state, now, execution);
         var late = new LateMessages<>(model, saga);
         Instant publishedAt = saga.occurredAt;
         Instant time = isOrdered ? late.notBeforeKept(publishedAt) : publishedAt;
@@ -202,7 +195,7 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
         return Optional.ofNullable(event).map(it -> change(saga, transition -> late.keepEvent(it, time, isOrdered)));
     }
 
-    private Decision<SagaState<T>, SagaCall> change(Instance<T> saga, Change<Transition<T>> change) {
+    private Decision<SagaState<T>, SagaCall> change(WorkingInstance<T> saga, Change<Transition<T>> change) {
         var transition = Transition.of(model, saga);
         try {
             change.apply(transition);
@@ -253,7 +246,7 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
         } else if (!isShared(type)) {
             answer(transition, step, event);
         } else {
-            Instance<T> saga = transition.saga();
+            WorkingInstance<T> saga = transition.saga();
             List<Step<T>> asked = guessSteps(saga, event);
             if (asked.size() > 1 || !saga.execution.guessesStep()) {
                 throw new RejectedException(
@@ -275,7 +268,7 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
     }
 
     /** Returns the item whose key is a component of the reply, or else the waiting steps that consume it. */
-    private List<Step<T>> guessSteps(Instance<T> saga, Object reply) {
+    private List<Step<T>> guessSteps(WorkingInstance<T> saga, Object reply) {
         var consumers = saga.steps().stream()
                 .filter(it -> it.replies().anyMatch(reply.getClass()::equals))
                 .toList();
@@ -326,7 +319,7 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
     }
 
     /** An input for an iteration that has ended is a duplicate, and is ignored. */
-    private void ifCurrent(Instance<T> saga, String name, Change<Step<T>> change) throws RejectedException {
+    private void ifCurrent(WorkingInstance<T> saga, String name, Change<Step<T>> change) throws RejectedException {
         Step<T> step = occurrences.named(name);
         if (step == null) {
             throw new RejectedException("has no step \"%s\"; its steps are %s"

@@ -1,12 +1,10 @@
 package dev.warren.saga;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-import static org.apiguardian.api.API.Status.STABLE;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.warren.messaging.Decider;
-import dev.warren.messaging.Settings;
-import dev.warren.messaging.events.Subjects;
+import dev.warren.internal.support.Settings;
+import dev.warren.internal.events.Subjects;
 import dev.warren.saga.StepFlow.Trait;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +26,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +47,6 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the saga's data, usually a record; it should be immutable, and is stored as JSON of up to 1 MiB
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class SagaDefinition<T> {
 
     private final String name;
@@ -382,7 +378,6 @@ public final class SagaDefinition<T> {
      * @throws IllegalArgumentException if the saga has no step, or refers to a step or event that it does not have
      * @hidden
      */
-    @API(status = INTERNAL)
     public SagaModel<T> model() {
         var model = unchecked();
         var steps = model.steps().stream().map(Step::name).toList();

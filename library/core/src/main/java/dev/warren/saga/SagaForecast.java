@@ -1,6 +1,5 @@
 package dev.warren.saga;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -8,7 +7,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * @param actions how often each event is published or effect is called, such as {@code publish ReleaseRoom}
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record SagaForecast(
         long instances,
         @Nullable Instant from,

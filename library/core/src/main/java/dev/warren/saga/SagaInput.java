@@ -1,15 +1,12 @@
 package dev.warren.saga;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
-import org.apiguardian.api.API;
 
 /**
  * What can happen to an instance of a saga. Tests pass these to {@link SagaDefinition#decider()}.
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public sealed interface SagaInput {
 
     /** Returns the key of the instance. */

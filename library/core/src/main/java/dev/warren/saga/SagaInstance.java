@@ -1,11 +1,9 @@
 package dev.warren.saga;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param auditLog what operators did, oldest first
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record SagaInstance(
         String saga,
         String key,

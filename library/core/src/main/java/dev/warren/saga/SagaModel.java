@@ -1,6 +1,5 @@
 package dev.warren.saga;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.warren.messaging.NonRetryableException;
@@ -13,7 +12,6 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  * @param updateSteps the names of the steps to which an update is limited, for each update that is
  * @param replyMatching null unless the definition states it
  */
-@API(status = INTERNAL)
 public record SagaModel<T>(
         String name,
         Class<T> type,

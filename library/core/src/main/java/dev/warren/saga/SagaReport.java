@@ -1,10 +1,8 @@
 package dev.warren.saga;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.time.Instant;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * A saga instance with the commands that its participants have received, and that a restore has undone. Immutable.
@@ -16,7 +14,6 @@ import org.apiguardian.api.API;
  * @see dev.warren.WarrenBuilder#inspectSagas
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record SagaReport(String saga, String key, SagaStatus status, List<Command> commands, boolean mustBeCancelled) {
 
     public record Command(String type, String id, Instant time) {

@@ -1,6 +1,5 @@
 package dev.warren.saga;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.time.Duration;
 import java.util.Comparator;
@@ -9,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * @param sequence the number of events that it has published
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record SagaState<T>(
         SagaStatus status,
         @Nullable T data,

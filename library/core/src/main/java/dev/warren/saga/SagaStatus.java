@@ -1,15 +1,12 @@
 package dev.warren.saga;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
-import org.apiguardian.api.API;
 
 /**
  * Where an instance of a saga stands as a whole. The names are stored.
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public enum SagaStatus {
     /** A reply or a cancellation has arrived before the start, and is kept for it. */
     NOT_STARTED,

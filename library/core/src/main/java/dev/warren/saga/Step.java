@@ -1,6 +1,5 @@
 package dev.warren.saga;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.Retries;
 import java.time.Duration;
@@ -9,7 +8,6 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * @param timeout null if neither the step nor its compensation waits, or if it waits without a timeout
  * @param needsNoCompensation whether the definition states that the step leaves nothing to undo
  */
-@API(status = INTERNAL)
 public record Step<T>(
         String name,
         @Nullable Predicate<? super T> condition,

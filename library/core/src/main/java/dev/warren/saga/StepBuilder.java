@@ -1,9 +1,8 @@
 package dev.warren.saga;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.Retries;
-import dev.warren.messaging.Settings;
+import dev.warren.internal.support.Settings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,7 +16,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the saga's data
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class StepBuilder<T> {
 
     /** A crash can lose a call, so a call is repeated by default. The outbox never loses an event. */

@@ -9,7 +9,6 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * @param loop the name of the loop that contains the step, or null
  * @param entry for the head of a loop, what must hold once before its first iteration; or null
  */
-@ApiStatus.Internal
 public record StepFlow<T>(
         Set<Trait> traits,
         @Nullable UnaryOperator<T> onTimeout,

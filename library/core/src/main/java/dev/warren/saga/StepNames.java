@@ -3,14 +3,12 @@ package dev.warren.saga;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The names under which an instance stores its steps: {@code pay}, {@code reserve[item]} for an item, {@code charge[3]}
  * for an iteration, {@code approval/1} for a reminder, and {@code (update 001 AddressChanged)} for an early update.
  */
-@ApiStatus.Internal
 public final class StepNames {
 
     private static final Pattern EARLY_UPDATE = Pattern.compile("\\(update \\d+ (.*)\\)");

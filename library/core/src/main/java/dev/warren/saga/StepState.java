@@ -1,11 +1,8 @@
 package dev.warren.saga;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.time.Duration;
 import java.time.Instant;
-import org.apiguardian.api.API;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * @param snapshots for Warren's own use
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record StepState(
         Status status,
         int attempts,
@@ -66,7 +62,6 @@ public record StepState(
      * @param beforeReply which still gives the sent request, if the step's own reply has changed what it would request
      * @hidden
      */
-    @ApiStatus.Internal
     public record Snapshots(
             @Nullable Object request,
             @Nullable Object compensation,
@@ -133,7 +128,6 @@ public record StepState(
      *
      * @hidden
      */
-    @API(status = API.Status.INTERNAL)
     public int request() {
         return round > 0 ? round : -compensations;
     }
@@ -143,7 +137,6 @@ public record StepState(
      *
      * @hidden
      */
-    @API(status = API.Status.INTERNAL)
     public boolean isGivenUp() {
         return round > 0 || status == Status.FAILED || status == Status.TO_COMPENSATE;
     }
@@ -153,7 +146,6 @@ public record StepState(
      *
      * @hidden
      */
-    @API(status = API.Status.INTERNAL)
     public boolean isBeyondReturn() {
         return !isGivenUp() && (attempts > 0 || status == Status.COMPLETED || status == Status.SKIPPED);
     }

@@ -15,8 +15,8 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The rules of every saga: how one input changes an {@link Instance}. {@link Progress} then finds what follows. */
-record Transition<T>(SagaModel<T> model, Instance<T> saga, Progress<T> progress, Compensations<T> compensations) {
+/** The rules of every saga: how one input changes an {@link WorkingInstance}. {@link ForwardSteps} then finds what follows. */
+record Transition<T>(SagaModel<T> model, WorkingInstance<T> saga, ForwardSteps<T> progress, Compensations<T> compensations) {
 
     /** How often a lost call is repeated beyond its retries. */
     private static final int EXTRA_ATTEMPTS = 3;
@@ -28,9 +28,9 @@ record Transition<T>(SagaModel<T> model, Instance<T> saga, Progress<T> progress,
         }
     }
 
-    static <T> Transition<T> of(SagaModel<T> model, Instance<T> saga) {
+    static <T> Transition<T> of(SagaModel<T> model, WorkingInstance<T> saga) {
         var compensations = new Compensations<>(saga);
-        return new Transition<>(model, saga, new Progress<>(model, saga, compensations), compensations);
+        return new Transition<>(model, saga, new ForwardSteps<>(model, saga, compensations), compensations);
     }
 
     void start(T data) {

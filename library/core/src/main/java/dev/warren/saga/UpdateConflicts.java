@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Finds what an update would make untrue about the steps that an instance has reached. */
-record UpdateConflicts<T>(Instance<T> saga, T before, T after) {
+record UpdateConflicts<T>(WorkingInstance<T> saga, T before, T after) {
 
     /**
      * Returns the first conflict as a clause, or null. The steps of a loop have none, because the next iteration takes
@@ -49,7 +49,7 @@ record UpdateConflicts<T>(Instance<T> saga, T before, T after) {
         if (items == null || isUnread) {
             return null;
         }
-        List<String> begun = Requests.<List<String>>orNull(() -> items.keys().apply(before));
+        List<String> begun = RequestComparison.<List<String>>orNull(() -> items.keys().apply(before));
         if (begun == null) {
             return null;
         }
@@ -67,7 +67,7 @@ record UpdateConflicts<T>(Instance<T> saga, T before, T after) {
 
     private @Nullable String inLoop(Step<T> head) {
         StepState state = saga.get(head);
-        Predicate<T> iterates = data -> Progress.iterates(head, state, data);
+        Predicate<T> iterates = data -> ForwardSteps.iterates(head, state, data);
         return state.status() == Status.SKIPPED && flips(iterates) && iterates.test(after)
                 ? "the loop %s has ended, and its condition would hold again".formatted(head.name())
                 : null;
@@ -86,13 +86,13 @@ record UpdateConflicts<T>(Instance<T> saga, T before, T after) {
         boolean isNotification = !step.waits() && step.compensation() == null;
         return state.hasBegun()
                         && !isNotification
-                        && new Requests<>(saga.execution).changes(step.action(), before, after)
+                        && new RequestComparison<>(saga.execution).changes(step.action(), before, after)
                 ? "it would change what step %s has requested".formatted(step.name())
                 : null;
     }
 
     private boolean flips(Predicate<? super T> condition) {
-        Boolean earlier = Requests.<Boolean>orNull(() -> condition.test(before));
+        Boolean earlier = RequestComparison.<Boolean>orNull(() -> condition.test(before));
         return earlier != null && earlier != condition.test(after);
     }
 }

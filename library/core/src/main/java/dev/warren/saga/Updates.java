@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** When an update is applied. One that arrives before the start or before its step is stored as a pending step. */
-record Updates<T>(SagaModel<T> model, Instance<T> saga) {
+record Updates<T>(SagaModel<T> model, WorkingInstance<T> saga) {
 
     static final int MOST_KEPT = 100;
     private static final String ADVICE = ". Discard the event or cancel the instance. To ignore or allow such events,"
@@ -44,7 +44,7 @@ record Updates<T>(SagaModel<T> model, Instance<T> saga) {
         }
         if (saga.defined().stream().anyMatch(it -> limit.contains(it.name()) && mayReach(it))) {
             // Only now can it become a dead letter, which an operator can discard without skipping a step.
-            String conflict = Requests.orNull(() -> conflict(event, updated(event)));
+            String conflict = RequestComparison.orNull(() -> conflict(event, updated(event)));
             if (conflict != null) {
                 throw new RejectedException(conflict + ADVICE);
             }

@@ -1,9 +1,7 @@
 package dev.warren.saga;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.time.Instant;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * @param nextDeadline the earliest deadline of the counted instances, or null if none has one
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record WaitingSagas(
         String saga,
         SagaStatus status,

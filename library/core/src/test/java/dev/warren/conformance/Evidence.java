@@ -1,7 +1,7 @@
 package dev.warren.conformance;
 
 import dev.warren.conformance.Parcels.Parcel;
-import dev.warren.messaging.topology.Definitions;
+import dev.warren.internal.amqp.Definitions;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;

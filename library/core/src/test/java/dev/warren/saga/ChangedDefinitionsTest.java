@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.saga.Rentals.*;
-import dev.warren.saga.store.Program;
+import dev.warren.internal.saga.Program;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.warren.saga;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.messaging.limit.Limits;
+import dev.warren.internal.consume.Limits;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
 

@@ -2,10 +2,10 @@ package dev.warren.saga;
 
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.PublishedEvent;
-import dev.warren.messaging.encoding.Jackson2Codec;
-import dev.warren.saga.store.JsonCodec;
-import dev.warren.saga.store.Program;
-import dev.warren.saga.store.StepsProgram;
+import dev.warren.internal.codec.Jackson2Codec;
+import dev.warren.internal.saga.JsonCodec;
+import dev.warren.internal.saga.Program;
+import dev.warren.internal.saga.StepsProgram;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;

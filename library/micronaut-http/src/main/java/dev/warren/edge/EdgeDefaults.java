@@ -1,6 +1,5 @@
 package dev.warren.edge;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import io.micronaut.context.ApplicationContextBuilder;
 import io.micronaut.context.ApplicationContextConfigurer;
@@ -11,11 +10,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Map;
-import org.apiguardian.api.API;
 
 /** Brings {@code defaults.yml}, below everything that a service, its environment or its operator says. */
 @ContextConfigurer
-@API(status = INTERNAL)
 public final class EdgeDefaults implements ApplicationContextConfigurer {
 
     /** Far below {@code application.yml}. */

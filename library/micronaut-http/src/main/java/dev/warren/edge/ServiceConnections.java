@@ -2,8 +2,8 @@ package dev.warren.edge;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.util.DriverDataSource;
-import dev.warren.messaging.database.Pooler;
-import dev.warren.messaging.database.Timeouts;
+import dev.warren.internal.jdbc.Pooler;
+import dev.warren.internal.jdbc.Timeouts;
 import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,6 +1,6 @@
 package dev.warren.edge;
 
-import dev.warren.messaging.settings.SettingsRule;
+import dev.warren.edge.configuration.SettingsRule;
 import io.micronaut.configuration.jdbc.hikari.DatasourceConfiguration;
 import io.micronaut.context.annotation.Value;
 import io.micronaut.context.exceptions.ConfigurationException;

@@ -2,7 +2,7 @@ package dev.warren.edge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.messaging.MessagingConfiguration;
+import dev.warren.internal.jdbc.MessagingConfiguration;
 import io.micronaut.configuration.jdbc.hikari.DatasourceConfiguration;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.http.netty.channel.EventLoopGroupConfiguration;

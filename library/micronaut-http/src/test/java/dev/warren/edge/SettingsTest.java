@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.warren.messaging.settings.Misspellings;
-import dev.warren.messaging.settings.WrongSettingsException;
+import dev.warren.edge.configuration.Misspellings;
+import dev.warren.edge.configuration.WrongSettingsException;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.context.env.PropertySource;
 import io.micronaut.context.env.PropertySource.PropertyConvention;

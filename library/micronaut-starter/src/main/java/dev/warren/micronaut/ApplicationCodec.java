@@ -1,10 +1,10 @@
 package dev.warren.micronaut;
 
-import dev.warren.messaging.broker.Headers;
-import dev.warren.messaging.encoding.CheckedCodec;
-import dev.warren.messaging.encoding.ForeignMessage;
-import dev.warren.messaging.encoding.ForwardingCodec;
-import dev.warren.messaging.encoding.MessageBody;
+import dev.warren.internal.amqp.Headers;
+import dev.warren.internal.codec.CheckedCodec;
+import dev.warren.internal.codec.ForeignMessage;
+import dev.warren.internal.codec.ForwardingCodec;
+import dev.warren.internal.codec.MessageBody;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.util.List;

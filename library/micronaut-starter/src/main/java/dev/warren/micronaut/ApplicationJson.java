@@ -1,7 +1,7 @@
 package dev.warren.micronaut;
 
 import dev.warren.WarrenBuilder;
-import dev.warren.messaging.encoding.Jackson2Codec;
+import dev.warren.internal.codec.Jackson2Codec;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.json.JsonMapper;
 

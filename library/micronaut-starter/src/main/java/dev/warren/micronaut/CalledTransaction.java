@@ -1,6 +1,6 @@
 package dev.warren.micronaut;
 
-import dev.warren.messaging.handlers.CalledMethods;
+import dev.warren.internal.handlers.CalledMethods;
 import io.micronaut.aop.MethodInterceptor;
 import io.micronaut.aop.MethodInvocationContext;
 import io.micronaut.context.BeanContext;

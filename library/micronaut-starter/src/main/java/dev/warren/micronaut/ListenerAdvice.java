@@ -1,6 +1,6 @@
 package dev.warren.micronaut;
 
-import dev.warren.messaging.handlers.AdvisedCalls;
+import dev.warren.internal.handlers.AdvisedCalls;
 import io.micronaut.aop.Interceptor;
 import io.micronaut.aop.InterceptorKind;
 import io.micronaut.aop.InterceptorRegistry;

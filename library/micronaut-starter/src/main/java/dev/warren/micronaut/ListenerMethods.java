@@ -1,10 +1,10 @@
 package dev.warren.micronaut;
 
 import dev.warren.WarrenBuilder;
-import dev.warren.messaging.handlers.Listener;
-import dev.warren.messaging.handlers.ListenerAttributes;
-import dev.warren.messaging.handlers.ListenerTransaction;
-import dev.warren.messaging.handlers.ListenerTransaction.Signal;
+import dev.warren.internal.handlers.ListenerDeclaration;
+import dev.warren.internal.handlers.ListenerAttributes;
+import dev.warren.internal.handlers.ListenerTransaction;
+import dev.warren.internal.handlers.ListenerTransaction.Signal;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.context.processor.ExecutableMethodProcessor;
 import io.micronaut.core.naming.NameUtils;
@@ -60,7 +60,7 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
     }
 
     /** @throws IllegalStateException if a method cannot be a listener */
-    List<Listener> all() {
+    List<ListenerDeclaration> all() {
         return listeners().called();
     }
 
@@ -69,7 +69,7 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
         service.listeners(listeners.called(), listeners.replaced());
     }
 
-    private record Listeners(List<Listener> called, List<Listener> replaced) {}
+    private record Listeners(List<ListenerDeclaration> called, List<ListenerDeclaration> replaced) {}
 
     private Listeners listeners() {
         var beans = new ListenerBeans(context, found);
@@ -81,7 +81,7 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
                 (receiver.isPresent() ? listeners.called() : listeners.replaced())
                         .add(listener(name, it, receiver.orElse(it.bean())));
             } catch (IllegalArgumentException e) {
-                throw Listener.invalid(name, e);
+                throw ListenerDeclaration.invalid(name, e);
             }
         });
         return listeners;
@@ -110,11 +110,11 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
         return found.stream().<Class<?>>map(it -> it.bean().getBeanType()).toList();
     }
 
-    private Listener listener(String name, Found declared, BeanDefinition<?> receiver) {
+    private ListenerDeclaration listener(String name, Found declared, BeanDefinition<?> receiver) {
         ExecutableMethod<?, ?> method = declared.method();
         var options = options(method.synthesize(WarrenListener.class));
         checkAnnotations(method, options);
-        return new Listener(
+        return new ListenerDeclaration(
                 name,
                 new ListenerParameters(context.getConversionService(), declared.bean(), method).signature(),
                 options,

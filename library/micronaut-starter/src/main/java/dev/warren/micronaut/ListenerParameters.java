@@ -1,9 +1,9 @@
 package dev.warren.micronaut;
 
 import dev.warren.Event;
-import dev.warren.messaging.handlers.Completion;
-import dev.warren.messaging.handlers.Signature;
-import dev.warren.messaging.handlers.Signature.Parameter;
+import dev.warren.internal.handlers.Completion;
+import dev.warren.internal.handlers.Signature;
+import dev.warren.internal.handlers.Signature.Parameter;
 import io.micronaut.core.async.publisher.Publishers;
 import io.micronaut.core.bind.annotation.Bindable;
 import io.micronaut.core.convert.ConversionService;

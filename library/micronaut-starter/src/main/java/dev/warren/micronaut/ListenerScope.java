@@ -8,13 +8,11 @@ import io.micronaut.inject.ast.ElementQuery;
 import io.micronaut.inject.visitor.TypeElementVisitor;
 import io.micronaut.inject.visitor.VisitorContext;
 import jakarta.inject.Singleton;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Makes a listener's class a singleton unless it has a scope, as {@code @RabbitListener} does. It runs only in a build
  * whose annotation processors see the starter; {@link UnseenListeners} covers the others.
  */
-@ApiStatus.Internal
 public final class ListenerScope implements TypeElementVisitor<Object, Object> {
 
     @Override

@@ -1,8 +1,8 @@
 package dev.warren.micronaut;
 
-import dev.warren.messaging.encoding.CheckedCodec;
-import dev.warren.messaging.encoding.EventClass;
-import dev.warren.messaging.encoding.JsonFields;
+import dev.warren.internal.codec.CheckedCodec;
+import dev.warren.internal.codec.EventClass;
+import dev.warren.internal.codec.JsonFields;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.core.beans.BeanIntrospection;
 import io.micronaut.core.beans.BeanIntrospector;

@@ -1,6 +1,6 @@
 package dev.warren.micronaut;
 
-import dev.warren.messaging.handlers.Listener;
+import dev.warren.internal.handlers.ListenerDeclaration;
 import io.micronaut.context.annotation.Executable;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -48,7 +48,7 @@ record UnseenListeners(ApplicationClasses classes, List<Class<?>> listening) {
     }
 
     private static IllegalStateException invalid(Class<?> type, Method method, String reason) {
-        return Listener.invalid(type.getName() + "." + method.getName(), new IllegalArgumentException(reason));
+        return ListenerDeclaration.invalid(type.getName() + "." + method.getName(), new IllegalArgumentException(reason));
     }
 
     private Stream<Class<?>> load(String name) {

@@ -1,6 +1,5 @@
 package dev.warren.micronaut;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import io.micronaut.context.annotation.Executable;
 import java.lang.annotation.Documented;
@@ -8,7 +7,6 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import org.apiguardian.api.API;
 
 /**
  * Marks a bean method as the handler of an event. The method takes the event and, optionally, a
@@ -30,7 +28,6 @@ import org.apiguardian.api.API;
 @Executable(processOnStartup = true)
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
-@API(status = STABLE)
 public @interface WarrenListener {
 
     /**

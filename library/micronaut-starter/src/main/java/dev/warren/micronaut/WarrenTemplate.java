@@ -1,10 +1,9 @@
 package dev.warren.micronaut;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.Warren;
 import dev.warren.messaging.deadletters.DeadLetters;
-import dev.warren.messaging.outbox.Publisher;
+import dev.warren.internal.publish.Publisher;
 import dev.warren.messaging.recovery.Recovery;
 import dev.warren.saga.SagaDefinition;
 import io.micronaut.transaction.exceptions.TransactionSystemException;
@@ -13,7 +12,6 @@ import java.sql.Connection;
 import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
-import org.apiguardian.api.API;
 
 /**
  * Publishes events and starts sagas in the application's Micronaut transactions. Inject it as a bean. Thread-safe.
@@ -26,7 +24,6 @@ import org.apiguardian.api.API;
  * @since 0.1.0
  */
 @Singleton
-@API(status = STABLE)
 public final class WarrenTemplate {
 
     private final Backend backend;

@@ -1,13 +1,12 @@
 package dev.warren.micronaut;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.WarrenBuilder;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.MessageMetadata;
-import dev.warren.messaging.handlers.Listener;
+import dev.warren.internal.handlers.ListenerDeclaration;
 import dev.warren.messaging.recovery.QueueReport;
-import dev.warren.recording.TestDelivery;
+import dev.warren.internal.spi.TestDelivery;
 import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.SagaReport;
 import io.micronaut.context.BeanContext;
@@ -20,7 +19,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +38,6 @@ import org.jspecify.annotations.Nullable;
  */
 @Singleton
 @Requires(property = Backend.ENABLED, value = "false")
-@API(status = STABLE)
 public final class WarrenTester {
 
     private final RecordingBackend backend;
@@ -162,13 +159,13 @@ public final class WarrenTester {
     private void deliver(@Nullable String queue, Object event, Map<String, String> headers) {
         var received = backend.started().transmit(event);
         Class<?> type = received.event().getClass();
-        var listeners = Listener.receiving(beans.getBean(ListenerMethods.class).all(), type, queue);
+        var listeners = ListenerDeclaration.receiving(beans.getBean(ListenerMethods.class).all(), type, queue);
         if (listeners.isEmpty()) {
             throw new IllegalArgumentException("The application has no @WarrenListener for " + type.getName());
         }
         var delivery = TestDelivery.of(received.type(), headers, beans.getBeansOfType(ConsumeInterceptor.class));
         MessageMetadata message = delivery.message();
-        for (Listener listener : listeners) {
+        for (ListenerDeclaration listener : listeners) {
             // As with a broker, no listener sees what another one changed in the event.
             Object copy = backend.started().transmit(event).event();
             Runnable call = () -> delivery.call(() -> listener.call(copy, () -> message));

@@ -1,7 +1,6 @@
 package dev.warren.simulation;
 
 import static dev.warren.simulation.Verification.requireAtLeast;
-import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.Decider;
 import dev.warren.simulation.DeciderWorld.Bound;
@@ -10,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class DeciderVerifier<S, I, F> {
 
     private static final List<String> ASSUMPTIONS = List.of(

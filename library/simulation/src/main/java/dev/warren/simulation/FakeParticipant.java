@@ -1,13 +1,11 @@
 package dev.warren.simulation;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
-import org.apiguardian.api.API;
 
 /**
  * Describes another service for a {@link DeciderVerifier}: every way in which it may react to the decider's events and
@@ -24,7 +22,6 @@ import org.apiguardian.api.API;
  * @param <P> its state, which must be immutable and implement {@code equals}, like an enum or a record
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class FakeParticipant<P> {
 
     final String name;

@@ -1,10 +1,8 @@
 package dev.warren.simulation;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * One way in which a {@link FakeParticipant} can react to a message: its new state and its replies. Immutable.
@@ -12,7 +10,6 @@ import org.apiguardian.api.API;
  * @param <P> the participant's state
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class Reaction<P> {
 
     /** An event that the decider has yet to convert to an input. */

@@ -1,7 +1,6 @@
 package dev.warren.simulation;
 
 import static dev.warren.simulation.Verification.requireAtLeast;
-import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.EventCodec;
 import dev.warren.messaging.Decider;
@@ -22,7 +21,6 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import org.apiguardian.api.API;
 
 /**
  * Checks one instance of a saga definition in every order of replies, timeouts and duplicates, without a broker or
@@ -45,7 +43,6 @@ import org.apiguardian.api.API;
  * @param <T> the saga's data
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class SagaVerifier<T> {
 
     /** Up to this many steps, a search in which all are faulty takes seconds. */

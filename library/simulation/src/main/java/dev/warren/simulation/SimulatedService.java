@@ -1,6 +1,5 @@
 package dev.warren.simulation;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Decider;
@@ -21,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +32,6 @@ import org.jspecify.annotations.Nullable;
  * @param <F> the decider's effect
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class SimulatedService<K extends Comparable<K>, S, I, F> {
 
     private final World world;

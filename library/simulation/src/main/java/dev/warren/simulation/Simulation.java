@@ -1,6 +1,5 @@
 package dev.warren.simulation;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.WarrenBuilder;
 import dev.warren.messaging.Contract;
@@ -22,7 +21,6 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
-import org.apiguardian.api.API;
 
 /**
  * Tests deciders under injected faults. It runs them on Warren's production code, on one thread and in simulated time,
@@ -45,7 +43,6 @@ import org.apiguardian.api.API;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class Simulation {
 
     private static final String SEED = "warren.world";

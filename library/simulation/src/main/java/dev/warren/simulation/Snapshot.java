@@ -1,9 +1,7 @@
 package dev.warren.simulation;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * The state of a decider and of its participants at one moment, for the invariants of a {@link DeciderVerifier}.
@@ -11,7 +9,6 @@ import org.apiguardian.api.API;
  * @param <S> the decider's state
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class Snapshot<S> {
 
     private final S state;

@@ -1,6 +1,5 @@
 package dev.warren.simulation;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
@@ -18,7 +17,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +34,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class Story<S, I, F> {
 
     /** The time at which every story begins. */

@@ -1,10 +1,8 @@
 package dev.warren.simulation;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * The result of a search that visited every state within its bounds and found no fault.
@@ -17,7 +15,6 @@ import org.apiguardian.api.API;
  * @param assumptions what the participants must guarantee for the result to hold
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record Verification(
         String name, int states, long transitions, int statesAtBound, List<String> bounds, List<String> assumptions) {
 

@@ -5,13 +5,13 @@ import dev.warren.WarrenBuilder;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.PublishInterceptor;
-import dev.warren.messaging.Routes;
-import dev.warren.messaging.Settings;
-import dev.warren.messaging.broker.ManagementAddress;
-import dev.warren.messaging.encoding.EventSources;
-import dev.warren.messaging.encoding.FrameworkHeaders;
-import dev.warren.messaging.handlers.Listener;
-import dev.warren.messaging.handlers.ListenerTransaction;
+import dev.warren.internal.support.Routes;
+import dev.warren.internal.support.Settings;
+import dev.warren.internal.amqp.ManagementAddress;
+import dev.warren.internal.codec.EventSources;
+import dev.warren.internal.codec.FrameworkHeaders;
+import dev.warren.internal.handlers.ListenerDeclaration;
+import dev.warren.internal.handlers.ListenerTransaction;
 import io.opentelemetry.api.OpenTelemetry;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -118,11 +118,11 @@ record Application(ConfigurableListableBeanFactory beans, Environment environmen
         return describe(defaultName, () -> {}, Application::notStarted);
     }
 
-    List<Listener> listeners() {
+    List<ListenerDeclaration> listeners() {
         return listeners(Application::notStarted);
     }
 
-    private List<Listener> listeners(Function<ListenerMethod, ListenerTransaction> transaction) {
+    private List<ListenerDeclaration> listeners(Function<ListenerMethod, ListenerTransaction> transaction) {
         return ListenerMethod.findAll(beans).stream()
                 .map(it -> it.listener(transaction))
                 .toList();

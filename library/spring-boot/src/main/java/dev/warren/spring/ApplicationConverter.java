@@ -1,9 +1,9 @@
 package dev.warren.spring;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.warren.messaging.encoding.CheckedCodec;
-import dev.warren.messaging.encoding.Jackson2Codec;
-import dev.warren.messaging.encoding.MisnamedFieldException;
+import dev.warren.internal.codec.CheckedCodec;
+import dev.warren.internal.codec.Jackson2Codec;
+import dev.warren.internal.codec.MisnamedFieldException;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.util.Arrays;

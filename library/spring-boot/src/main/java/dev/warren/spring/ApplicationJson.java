@@ -2,8 +2,8 @@ package dev.warren.spring;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.WarrenBuilder;
-import dev.warren.messaging.encoding.CheckedCodec;
-import dev.warren.messaging.encoding.Jackson2Codec;
+import dev.warren.internal.codec.CheckedCodec;
+import dev.warren.internal.codec.Jackson2Codec;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;

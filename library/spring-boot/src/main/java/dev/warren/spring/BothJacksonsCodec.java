@@ -1,14 +1,14 @@
 package dev.warren.spring;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.warren.messaging.encoding.ChangedValueException;
-import dev.warren.messaging.encoding.CheckedCodec;
-import dev.warren.messaging.encoding.EventClass;
-import dev.warren.messaging.encoding.ForeignMessage;
-import dev.warren.messaging.encoding.Jackson2Codec;
-import dev.warren.messaging.encoding.JsonFields;
-import dev.warren.messaging.encoding.MessageSource;
-import dev.warren.messaging.encoding.MisnamedFieldException;
+import dev.warren.internal.codec.ChangedValueException;
+import dev.warren.internal.codec.CheckedCodec;
+import dev.warren.internal.codec.EventClass;
+import dev.warren.internal.codec.ForeignMessage;
+import dev.warren.internal.codec.Jackson2Codec;
+import dev.warren.internal.codec.JsonFields;
+import dev.warren.internal.codec.MessageSource;
+import dev.warren.internal.codec.MisnamedFieldException;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.warren.spring;
 
 import com.rabbitmq.client.Address;
-import dev.warren.messaging.broker.Tls;
+import dev.warren.internal.amqp.Tls;
 import java.util.List;
 import java.util.Objects;
 import org.springframework.amqp.rabbit.connection.AbstractConnectionFactory;

@@ -4,7 +4,7 @@ import static org.springframework.transaction.TransactionDefinition.PROPAGATION_
 import static org.springframework.transaction.TransactionDefinition.PROPAGATION_NOT_SUPPORTED;
 import static org.springframework.transaction.TransactionDefinition.PROPAGATION_REQUIRES_NEW;
 
-import dev.warren.messaging.handlers.CalledMethods;
+import dev.warren.internal.handlers.CalledMethods;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.sql.Connection;

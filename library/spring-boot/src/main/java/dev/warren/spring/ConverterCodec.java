@@ -1,10 +1,10 @@
 package dev.warren.spring;
 
-import dev.warren.messaging.database.Failures;
-import dev.warren.messaging.encoding.CheckedCodec;
-import dev.warren.messaging.encoding.ForeignMessage;
-import dev.warren.messaging.encoding.ForwardingCodec;
-import dev.warren.messaging.encoding.MisnamedFieldException;
+import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.codec.CheckedCodec;
+import dev.warren.internal.codec.ForeignMessage;
+import dev.warren.internal.codec.ForwardingCodec;
+import dev.warren.internal.codec.MisnamedFieldException;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.warren.spring;
 
-import dev.warren.messaging.broker.QueueRefusals;
-import dev.warren.messaging.broker.Waits;
-import dev.warren.messaging.database.Failures;
-import dev.warren.messaging.log.ProblemLog;
+import dev.warren.internal.amqp.QueueRefusals;
+import dev.warren.internal.support.Waits;
+import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.support.ProblemLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

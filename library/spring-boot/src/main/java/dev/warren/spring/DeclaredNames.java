@@ -1,10 +1,10 @@
 package dev.warren.spring;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.warren.messaging.encoding.CheckedCodec;
-import dev.warren.messaging.encoding.EventClass;
-import dev.warren.messaging.encoding.Jackson2Codec;
-import dev.warren.messaging.encoding.JsonFields;
+import dev.warren.internal.codec.CheckedCodec;
+import dev.warren.internal.codec.EventClass;
+import dev.warren.internal.codec.Jackson2Codec;
+import dev.warren.internal.codec.JsonFields;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package dev.warren.spring;
 
-import dev.warren.messaging.database.ChainedTransactions;
+import dev.warren.internal.jdbc.ChainedTransactions;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import org.springframework.transaction.support.TransactionSynchronization;

@@ -1,7 +1,7 @@
 package dev.warren.spring;
 
-import dev.warren.messaging.handlers.CurrentMessage;
-import dev.warren.messaging.handlers.Signature.Parameter;
+import dev.warren.internal.handlers.CurrentMessage;
+import dev.warren.internal.handlers.Signature.Parameter;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

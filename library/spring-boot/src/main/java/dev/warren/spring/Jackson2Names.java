@@ -1,8 +1,8 @@
 package dev.warren.spring;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
-import dev.warren.messaging.encoding.CheckedCodec;
-import dev.warren.messaging.encoding.JsonFields;
+import dev.warren.internal.codec.CheckedCodec;
+import dev.warren.internal.codec.JsonFields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,9 +1,9 @@
 package dev.warren.spring;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
-import dev.warren.messaging.encoding.CheckedCodec;
-import dev.warren.messaging.encoding.EventClass;
-import dev.warren.messaging.encoding.JsonFields;
+import dev.warren.internal.codec.CheckedCodec;
+import dev.warren.internal.codec.EventClass;
+import dev.warren.internal.codec.JsonFields;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;

@@ -1,6 +1,6 @@
 package dev.warren.spring;
 
-import dev.warren.messaging.encoding.EventSources;
+import dev.warren.internal.codec.EventSources;
 import java.util.List;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.BeanDescription;

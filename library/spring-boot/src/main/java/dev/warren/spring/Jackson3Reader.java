@@ -1,8 +1,8 @@
 package dev.warren.spring;
 
-import dev.warren.messaging.encoding.CheckingReader;
-import dev.warren.messaging.encoding.MisnamedFields;
-import dev.warren.messaging.encoding.ValueCheck;
+import dev.warren.internal.codec.CheckingReader;
+import dev.warren.internal.codec.MisnamedFields;
+import dev.warren.internal.codec.ValueCheck;
 import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;

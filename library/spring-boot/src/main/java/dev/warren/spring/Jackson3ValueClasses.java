@@ -1,7 +1,7 @@
 package dev.warren.spring;
 
-import dev.warren.messaging.encoding.EventClass;
-import dev.warren.messaging.encoding.KotlinTypes;
+import dev.warren.internal.codec.EventClass;
+import dev.warren.internal.codec.KotlinTypes;
 import java.lang.reflect.Field;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;

@@ -1,7 +1,7 @@
 package dev.warren.spring;
 
-import dev.warren.messaging.encoding.ValueCheck;
-import dev.warren.messaging.encoding.ValueCheck.Target;
+import dev.warren.internal.codec.ValueCheck;
+import dev.warren.internal.codec.ValueCheck.Target;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;

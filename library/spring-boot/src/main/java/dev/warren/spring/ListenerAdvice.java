@@ -1,6 +1,6 @@
 package dev.warren.spring;
 
-import dev.warren.messaging.handlers.AdvisedCalls;
+import dev.warren.internal.handlers.AdvisedCalls;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;

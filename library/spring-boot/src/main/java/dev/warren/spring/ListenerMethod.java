@@ -3,10 +3,10 @@ package dev.warren.spring;
 import dev.warren.Event;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.MessageMetadata;
-import dev.warren.messaging.handlers.Listener;
-import dev.warren.messaging.handlers.ListenerAttributes;
-import dev.warren.messaging.handlers.ListenerTransaction;
-import dev.warren.messaging.handlers.Signature;
+import dev.warren.internal.handlers.ListenerDeclaration;
+import dev.warren.internal.handlers.ListenerAttributes;
+import dev.warren.internal.handlers.ListenerTransaction;
+import dev.warren.internal.handlers.Signature;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -69,12 +69,12 @@ record ListenerMethod(
     }
 
     /** @throws IllegalStateException if the declaration cannot be honoured */
-    Listener listener(Function<ListenerMethod, ListenerTransaction> transaction) {
+    ListenerDeclaration listener(Function<ListenerMethod, ListenerTransaction> transaction) {
         return checked(() -> {
             var advice = new ListenerAdvice(this);
             advice.checkAnnotations();
             QueueListenerChecks.checkTransaction(this);
-            return new Listener(
+            return new ListenerDeclaration(
                     name(), signature(), attributes(), transaction.apply(this), new Receiving(beans, invoker(advice)));
         });
     }
@@ -83,7 +83,7 @@ record ListenerMethod(
         try {
             return part.get();
         } catch (IllegalArgumentException e) {
-            throw Listener.invalid("%s (%s.%s)".formatted(name(), type.getSimpleName(), method.getName()), e);
+            throw ListenerDeclaration.invalid("%s (%s.%s)".formatted(name(), type.getSimpleName(), method.getName()), e);
         }
     }
 
@@ -127,7 +127,7 @@ record ListenerMethod(
                 .map(it -> DurationStyle.detectAndParse(String.valueOf(beans.resolveEmbeddedValue(it))));
     }
 
-    private Listener.Invoker invoker(ListenerAdvice advice) {
+    private ListenerDeclaration.Invoker invoker(ListenerAdvice advice) {
         if (beans.isSingleton(bean)) {
             Object target = beans.getBean(bean);
             Method invocable = advice.prepare(target);
@@ -157,8 +157,8 @@ record ListenerMethod(
     }
 
     /** A listener that passes the event on to Spring's listeners would otherwise receive it again without end. */
-    private record Receiving(ConfigurableListableBeanFactory beans, Listener.Invoker method)
-            implements Listener.Invoker {
+    private record Receiving(ConfigurableListableBeanFactory beans, ListenerDeclaration.Invoker method)
+            implements ListenerDeclaration.Invoker {
 
         @Override
         public @Nullable Object invoke(@Nullable Object[] arguments) throws Exception {

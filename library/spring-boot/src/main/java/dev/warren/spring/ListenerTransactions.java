@@ -1,9 +1,9 @@
 package dev.warren.spring;
 
-import dev.warren.messaging.database.Failures;
+import dev.warren.internal.jdbc.Failures;
 import dev.warren.messaging.database.Transactions;
-import dev.warren.messaging.handlers.ListenerTransaction;
-import dev.warren.messaging.handlers.ListenerTransaction.Signal;
+import dev.warren.internal.handlers.ListenerTransaction;
+import dev.warren.internal.handlers.ListenerTransaction.Signal;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.util.Collection;

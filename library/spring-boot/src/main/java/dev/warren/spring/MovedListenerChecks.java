@@ -1,7 +1,7 @@
 package dev.warren.spring;
 
-import dev.warren.messaging.Routes;
-import dev.warren.messaging.handlers.Listener;
+import dev.warren.internal.support.Routes;
+import dev.warren.internal.handlers.ListenerDeclaration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -46,7 +46,7 @@ final class MovedListenerChecks {
                 requireAutoStartup();
                 requireChosenOrder(listener, ordered);
             } catch (IllegalArgumentException e) {
-                throw Listener.invalid(listener.name(), e);
+                throw ListenerDeclaration.invalid(listener.name(), e);
             }
         }
         warnOfIgnoredTuning();

@@ -1,7 +1,7 @@
 package dev.warren.spring;
 
 import dev.warren.messaging.Contract;
-import dev.warren.messaging.encoding.EventClass;
+import dev.warren.internal.codec.EventClass;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 

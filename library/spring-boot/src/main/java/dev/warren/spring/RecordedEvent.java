@@ -1,10 +1,8 @@
 package dev.warren.spring;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.time.Instant;
 import java.util.Map;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param due the time that was passed to {@link WarrenTemplate#publishAt}, or null if the event was not scheduled
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record RecordedEvent(
         Object event, Map<String, String> headers, @Nullable Instant due) {
 

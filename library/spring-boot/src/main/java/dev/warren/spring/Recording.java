@@ -1,7 +1,7 @@
 package dev.warren.spring;
 
-import dev.warren.recording.MemoryTable;
-import dev.warren.recording.TransactionalTable;
+import dev.warren.internal.spi.MemoryTable;
+import dev.warren.internal.spi.TransactionalTable;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Predicate;

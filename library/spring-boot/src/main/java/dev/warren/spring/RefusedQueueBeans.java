@@ -1,6 +1,6 @@
 package dev.warren.spring;
 
-import dev.warren.messaging.broker.QueueRefusals;
+import dev.warren.internal.amqp.QueueRefusals;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.warren.spring;
 
 import com.rabbitmq.client.Envelope;
-import dev.warren.messaging.encoding.ForeignMessage;
+import dev.warren.internal.codec.ForeignMessage;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package dev.warren.spring;
 
-import dev.warren.messaging.encoding.FrameworkHeaders;
+import dev.warren.internal.codec.FrameworkHeaders;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;

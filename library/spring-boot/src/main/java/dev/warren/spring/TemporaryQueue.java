@@ -1,7 +1,7 @@
 package dev.warren.spring;
 
 import com.rabbitmq.client.Channel;
-import dev.warren.messaging.Routes;
+import dev.warren.internal.support.Routes;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.warren.spring;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.warren.messaging.encoding.CheckedCodec;
+import dev.warren.internal.codec.CheckedCodec;
 import java.io.IOException;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeParseException;

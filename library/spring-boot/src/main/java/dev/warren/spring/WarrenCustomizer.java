@@ -1,9 +1,7 @@
 package dev.warren.spring;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.WarrenBuilder;
-import org.apiguardian.api.API;
 
 /**
  * Customizes the {@link WarrenBuilder} of a Spring Boot application. Declare it as a bean to configure what annotations
@@ -12,7 +10,6 @@ import org.apiguardian.api.API;
  * @since 0.1.0
  */
 @FunctionalInterface
-@API(status = STABLE)
 public interface WarrenCustomizer {
 
     /** Called once before Warren starts, after listeners and properties have been applied to the builder. */

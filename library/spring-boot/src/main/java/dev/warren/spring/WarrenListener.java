@@ -1,13 +1,11 @@
 package dev.warren.spring;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import org.apiguardian.api.API;
 
 /**
  * Marks a bean method as the handler of an event. The method takes the event and, optionally, a
@@ -28,7 +26,6 @@ import org.apiguardian.api.API;
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
-@API(status = STABLE)
 public @interface WarrenListener {
 
     /**

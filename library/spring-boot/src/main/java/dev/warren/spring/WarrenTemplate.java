@@ -1,17 +1,15 @@
 package dev.warren.spring;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.Warren;
 import dev.warren.messaging.deadletters.DeadLetters;
-import dev.warren.messaging.outbox.Publisher;
+import dev.warren.internal.publish.Publisher;
 import dev.warren.messaging.recovery.Recovery;
 import dev.warren.saga.SagaDefinition;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
-import org.apiguardian.api.API;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.jdbc.UncategorizedSQLException;
 
@@ -28,7 +26,6 @@ import org.springframework.jdbc.UncategorizedSQLException;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public class WarrenTemplate implements SmartLifecycle {
 
     /** Begins before the web server, whose requests publish events, and ends after it. */

@@ -1,12 +1,11 @@
 package dev.warren.spring;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.MessageMetadata;
-import dev.warren.messaging.handlers.Listener;
+import dev.warren.internal.handlers.ListenerDeclaration;
 import dev.warren.messaging.recovery.QueueReport;
-import dev.warren.recording.TestDelivery;
+import dev.warren.internal.spi.TestDelivery;
 import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.SagaReport;
 import java.io.IOException;
@@ -15,7 +14,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
 
@@ -34,7 +32,6 @@ import org.springframework.util.ReflectionUtils;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class WarrenTester {
 
     private final RecordingBackend backend;
@@ -150,7 +147,7 @@ public final class WarrenTester {
     private void deliver(@Nullable String queue, Object event, Map<String, String> headers) {
         var received = backend.transmit(event);
         Class<?> type = received.event().getClass();
-        var listeners = Listener.receiving(application.listeners(), type, queue);
+        var listeners = ListenerDeclaration.receiving(application.listeners(), type, queue);
         if (listeners.isEmpty()) {
             throw new IllegalArgumentException(
                     "This context has no @WarrenListener for %s. In a test slice, add the listener's class with @Import"
@@ -158,7 +155,7 @@ public final class WarrenTester {
         }
         var delivery = TestDelivery.of(received.type(), headers, application.all(ConsumeInterceptor.class));
         MessageMetadata message = delivery.message();
-        for (Listener listener : listeners) {
+        for (ListenerDeclaration listener : listeners) {
             // As with a broker, no listener sees what another one changed in the event.
             Object copy = backend.transmit(event).event();
             delivery.call(() -> {
@@ -174,7 +171,7 @@ public final class WarrenTester {
         }
     }
 
-    private static void call(Listener listener, Object event, MessageMetadata message) {
+    private static void call(ListenerDeclaration listener, Object event, MessageMetadata message) {
         try {
             listener.call(event, () -> message);
         } catch (Exception e) {

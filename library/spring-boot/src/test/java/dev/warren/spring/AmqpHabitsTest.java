@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.warren.Event;
-import dev.warren.messaging.encoding.Jackson2Codec;
+import dev.warren.internal.codec.Jackson2Codec;
 import dev.warren.spring.contracts.Billing.PaymentReceived;
 import jakarta.validation.Valid;
 import java.io.IOException;

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import dev.warren.messaging.encoding.CheckedCodec;
-import dev.warren.messaging.encoding.EventClassCheck;
-import dev.warren.messaging.encoding.Jackson2Codec;
-import dev.warren.messaging.encoding.MessageSource;
+import dev.warren.internal.codec.CheckedCodec;
+import dev.warren.internal.codec.EventClassCheck;
+import dev.warren.internal.codec.Jackson2Codec;
+import dev.warren.internal.codec.MessageSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import static dev.warren.spring.DisabledApplication.withoutDatabase;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.messaging.Routes;
+import dev.warren.internal.support.Routes;
 import dev.warren.spring.contracts.Billing.PaymentReceived;
 import java.util.List;
 import java.util.Map;

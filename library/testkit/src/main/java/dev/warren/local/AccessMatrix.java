@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.local.TestClient.Answer;
 import java.net.URI;
@@ -14,14 +13,12 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Asks a secured service for every operation it has, as everybody: without a token, with bad ones, as the owner, as another customer, as
  * an operator; about what is the owner's, another's, and nobody's. For tests.
  */
-@API(status = INTERNAL)
 public final class AccessMatrix {
 
     private static final int MOST_LET_THROUGH = 1_000;

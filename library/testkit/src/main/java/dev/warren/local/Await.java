@@ -1,15 +1,12 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongUnaryOperator;
-import org.apiguardian.api.API;
 
 /** Waits for a condition, never for time alone. */
-@API(status = INTERNAL)
 public final class Await {
     /**
      * The limit for a test that waits for something that must happen: two minutes. It only ends a test that would otherwise hang, so it is far

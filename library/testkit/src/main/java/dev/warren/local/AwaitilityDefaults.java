@@ -1,18 +1,15 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.time.Duration;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import org.apiguardian.api.API;
 import org.junit.jupiter.api.extension.Extension;
 
 /**
  * Raises Awaitility's default timeout from ten seconds to {@link Await#LIMIT} in Warren's own build. Not API: the class is public only so that
  * JUnit's extension auto-detection can load it. It does nothing unless the system property {@code warren.test.awaitility-defaults} is {@code true}.
  */
-@API(status = INTERNAL)
 public final class AwaitilityDefaults implements Extension {
 
     /** Sets the timeout here and not in a callback, because field initializers of a test class may run before any callback. */

@@ -13,14 +13,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
  * RabbitMQ and Erlang in the user's cache, for a machine that has no other broker. They come from the system's packages
  * or from conda-forge, without root. Only the launcher's commands use this class; {@link TestBroker} downloads nothing.
  */
-@ApiStatus.Internal
 public final class BrokerCache {
 
     private final Path folder;

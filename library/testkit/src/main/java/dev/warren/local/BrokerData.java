@@ -7,14 +7,12 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Chooses the RabbitMQ for the local node of the launcher's command {@code up}. The cached broker is the last choice, and
  * serves only new data and its own. Another broker's queues hold the messages of unfinished orders, and another series
  * may be unable to open a node's files.
  */
-@ApiStatus.Internal
 public final class BrokerData {
 
     private final Path seriesFile;

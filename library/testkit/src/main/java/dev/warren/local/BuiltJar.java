@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.io.File;
 import java.io.IOException;
@@ -11,7 +10,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * What Maven built of a module: a thin jar beside {@code lib/}. It runs from a copy, because a JVM whose jar is overwritten
@@ -21,7 +19,6 @@ import org.apiguardian.api.API;
  * @param copies where copies go, each module's into a folder of its own
  * @param module its folder, such as {@code order-service} or {@code tools/proof}; its last name is the jar's, too, unless there is but one jar
  */
-@API(status = INTERNAL)
 public record BuiltJar(Path project, Path copies, String module) {
 
     /**

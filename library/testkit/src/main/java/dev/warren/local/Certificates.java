@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -23,7 +22,6 @@ import java.util.stream.Collectors;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
-import org.apiguardian.api.API;
 
 /**
  * A key and a certificate for the servers and clients of this machine, and the authority that has signed it, in files that only their owner
@@ -31,7 +29,6 @@ import org.apiguardian.api.API;
  *
  * @param folder holds these files and nothing else
  */
-@API(status = INTERNAL)
 public record Certificates(Path folder) {
 
     private static final String AUTHORITY = "authority";

@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -10,14 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * A short-lived program of the machine, run to its end. Immutable.
  *
  * @param environment what is added to this process's own
  */
-@API(status = INTERNAL)
 public record Command(List<String> words, Map<String, String> environment) {
 
     public static Command of(String program, String... arguments) {

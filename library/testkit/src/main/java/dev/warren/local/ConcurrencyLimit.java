@@ -2,7 +2,6 @@ package dev.warren.local;
 
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.TestExecutionListener;
@@ -13,7 +12,6 @@ import org.junit.platform.launcher.TestIdentifier;
  * nothing unless the system property {@code warren.test.permits} names the file of a {@link FileSemaphore}, as in
  * Warren's own build.
  */
-@ApiStatus.Internal
 public final class ConcurrencyLimit implements TestExecutionListener {
     private static final @Nullable FileSemaphore PERMITS = open(System.getProperty("warren.test.permits"));
 

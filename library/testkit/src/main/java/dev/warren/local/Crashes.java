@@ -1,13 +1,11 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.apiguardian.api.API;
 
 /**
  * Tests crash recovery. It runs a program from the test class path several times, and halts it, as {@code kill -9}
@@ -15,7 +13,6 @@ import org.apiguardian.api.API;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class Crashes {
 
     /** @param fallback for a program that never reaches the point, because its sagas only make calls there */

@@ -3,7 +3,6 @@ package dev.warren.local;
 import java.sql.SQLException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
-import org.jetbrains.annotations.ApiStatus;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -17,7 +16,6 @@ import org.slf4j.LoggerFactory;
  * <p>JUnit's extension auto-detection loads this class. It does nothing unless the configuration parameter
  * {@code warren.test.drop-databases} is {@code true}, as in Warren's own build.
  */
-@ApiStatus.Internal
 public final class DatabaseCleanup implements BeforeAllCallback, AfterAllCallback {
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseCleanup.class);
     private static final ExtensionContext.Namespace NAMESPACE =

@@ -3,17 +3,14 @@ package dev.warren.local;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A database that is migrated once and then copied for each test. A copy has its own two roles, with the privileges
  * that they have in a {@linkplain TestDatabase#fresh fresh} database. Thread-safe.
  */
-@ApiStatus.Internal
 public final class DatabaseTemplate {
 
     /** Creates the tables in the schema {@code public} as the owner, and closes its connections. */
-    @ApiStatus.Internal
     public interface Migration {
         void apply(TestDatabase database) throws SQLException;
     }

@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -10,10 +9,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Docker on this machine, by its own command. */
-@API(status = INTERNAL)
 public final class Docker {
     /** An engine that is reached answers at once; one that is paused or far away never may. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);

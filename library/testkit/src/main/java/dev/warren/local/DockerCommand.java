@@ -8,10 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.jetbrains.annotations.ApiStatus;
 
 /** The program {@code docker}, which can also be Podman's wrapper of that name. */
-@ApiStatus.Internal
 public record DockerCommand(String program) {
 
     public static final DockerCommand ON_PATH = new DockerCommand("docker");

@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -14,10 +13,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /** Compares the security requirements of an OpenAPI document with the callers that a secured service admits. For tests. */
-@API(status = INTERNAL)
 public final class DocumentedAccess {
 
     private static final String NO_TOKEN = "no token";

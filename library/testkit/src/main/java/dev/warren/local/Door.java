@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,12 +8,10 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.function.Consumer;
 import javax.net.ServerSocketFactory;
-import org.apiguardian.api.API;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Lets clients in on a free port of 127.0.0.1, each on a virtual thread of its own, until it is closed. Thread-safe. */
-@API(status = INTERNAL)
 public final class Door implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Door.class);

@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -10,7 +9,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * Part of the launcher in Warren's repository, and of no use to other projects. Installs and starts the broker, and
@@ -19,7 +17,6 @@ import org.apiguardian.api.API;
  * start the same one; in every other case, and after a failure, {@code up} decides and reports. The user sees the
  * standard output; the standard error goes to a log.
  */
-@API(status = INTERNAL)
 public final class EarlyStart {
     public static final String VHOST = "warren";
     public static final int AMQP_PORT = 5672;

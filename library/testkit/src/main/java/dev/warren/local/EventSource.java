@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.io.IOException;
 import java.net.URI;
@@ -14,14 +13,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a feed of server-sent events, and again from the last id on when it breaks off, as browsers do, on a virtual thread of its own. Each
  * instance reads once; thread-safe.
  */
-@API(status = INTERNAL)
 public final class EventSource implements AutoCloseable {
 
     private static final Duration PAUSE = Duration.ofMillis(500);

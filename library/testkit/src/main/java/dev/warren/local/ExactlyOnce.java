@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.sql.SQLException;
 import java.time.Duration;
@@ -10,7 +9,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.apiguardian.api.API;
 
 /**
  * Asserts that each cause in the publisher's database, such as an order, has exactly one effect in the consumer's
@@ -23,7 +21,6 @@ import org.apiguardian.api.API;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class ExactlyOnce {
 
     /** For duplicates that the broker has and the consumer has not got yet. */

@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,11 +7,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
-import org.jetbrains.annotations.ApiStatus;
 
 /** Command lines for another JVM of the JDK that this one runs on. */
-@API(status = INTERNAL)
 public final class Jvm {
 
     public static final String JAVA =
@@ -54,7 +50,6 @@ public final class Jvm {
     }
 
     /** Returns the flag for huge pages where Linux offers them. Elsewhere the JVM would warn of it, or not know it. */
-    @ApiStatus.Internal
     public static List<String> hugePages() {
         try {
             String modes = Files.readString(Path.of("/sys/kernel/mm/transparent_hugepage/enabled"));

@@ -1,15 +1,12 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Something on this machine could not be started, found or stopped. The message is one a user can act on: a stable code,
  * what, which one, the actual value, what next.
  */
-@API(status = INTERNAL)
 public class LocalException extends RuntimeException {
     private final String code;
 

@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,14 +10,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /**
  * A real PgBouncer in transaction mode on 127.0.0.1, in front of every database of one PostgreSQL server. It has
  * PgBouncer's defaults, so it refuses startup options and does not reset a session between clients. It stops when it is
  * closed or the JVM ends. Thread-safe.
  */
-@API(status = INTERNAL)
 public final class LocalPgBouncer implements AutoCloseable {
 
     private static final String PROCESS = "pgbouncer.json";

@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
@@ -14,14 +13,12 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Set;
-import org.apiguardian.api.API;
 
 /**
  * A streaming standby of a {@link LocalPostgres}, which answers queries and can be promoted. Replication is synchronous:
  * the standby has every commit that the primary has confirmed, and commits on the primary block while the standby is
  * stopped or after it is promoted. A primary can have one standby, and must run without TLS. Thread-safe.
  */
-@API(status = INTERNAL)
 public final class LocalStandby implements AutoCloseable {
 
     /** The name of the replication slot and of the standby's connection. */

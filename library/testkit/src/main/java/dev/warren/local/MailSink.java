@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.icegreen.greenmail.smtp.SmtpServer;
 import com.icegreen.greenmail.user.GreenMailUser;
@@ -19,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import org.apiguardian.api.API;
 import org.eclipse.angus.mail.util.MailStreamProvider;
 
 /**
@@ -27,7 +25,6 @@ import org.eclipse.angus.mail.util.MailStreamProvider;
  * /api/v1/messages?limit=50} as JSON in Mailpit's shape. It keeps the newest in memory and lives as long as its JVM.
  * Thread-safe.
  */
-@API(status = INTERNAL)
 public final class MailSink implements AutoCloseable {
     /** How many mails are kept unless said otherwise; {@link #total()} counts the forgotten ones too. */
     public static final int CAPACITY = 10_000;

@@ -1,12 +1,10 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.zaxxer.hikari.HikariDataSource;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Map;
-import org.apiguardian.api.API;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -16,7 +14,6 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * A new database with the tables of the service whose migrations are on the class path, for the user who reads and writes them. As an extension
  * of a test class it is empty before each test.
  */
-@API(status = INTERNAL)
 public final class MigratedDatabase extends HikariDataSource implements BeforeEachCallback, AfterAllCallback {
 
     private static final String EMPTY = """

@@ -1,12 +1,10 @@
 package dev.warren.local;
 
-import org.jetbrains.annotations.ApiStatus;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** Skips a test that starts a RabbitMQ node if RabbitMQ is not installed, except with {@code CI=true}. */
-@ApiStatus.Internal
 public final class NeedsLocalNode implements ExecutionCondition {
 
     public static boolean isAvailable() {

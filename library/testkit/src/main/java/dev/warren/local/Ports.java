@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -9,10 +8,8 @@ import java.net.Socket;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 /** TCP ports on the loopback address. */
-@API(status = INTERNAL)
 public final class Ports {
     private static final int CONNECT_TIMEOUT_MILLIS = 500;
 

@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -16,10 +15,8 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.Set;
-import org.apiguardian.api.API;
 
 /** Files that only their owner may read, replaced as a whole so that a crash leaves the old or the new one. */
-@API(status = INTERNAL)
 public final class PrivateFile {
 
     private static final ObjectMapper JSON = new ObjectMapper();

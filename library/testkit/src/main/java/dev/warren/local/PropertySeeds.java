@@ -5,13 +5,11 @@ import net.jqwik.api.lifecycle.PropagationMode;
 import net.jqwik.api.lifecycle.PropertyExecutionResult;
 import net.jqwik.api.lifecycle.PropertyExecutor;
 import net.jqwik.api.lifecycle.PropertyLifecycleContext;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Gives each jqwik property its {@link TestSeed}, because jqwik has no setting for the seed. A seed in the property's
  * annotation is the default. A module that has properties names this class in its tests' {@code META-INF/services}.
  */
-@ApiStatus.Internal
 public final class PropertySeeds implements AroundPropertyHook {
 
     @Override

@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -25,14 +24,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
-import org.apiguardian.api.API;
 
 /**
  * The administrator's view of one broker, through its management API. Every method blocks for one round trip, at most ten
  * seconds to read and two minutes to change, and throws {@link RabbitAdminException} when the broker refuses or is not
  * reached. Thread-safe.
  */
-@API(status = INTERNAL)
 public final class RabbitAdmin {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final HttpClient HTTP = HttpClient.newBuilder()

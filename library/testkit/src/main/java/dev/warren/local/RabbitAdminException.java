@@ -1,12 +1,9 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.util.Objects;
-import org.apiguardian.api.API;
 
 /** The management API refused a request or could not be reached. A request that was refused changed nothing. */
-@API(status = INTERNAL)
 public final class RabbitAdminException extends LocalException {
     private final int status;
     private final String body;

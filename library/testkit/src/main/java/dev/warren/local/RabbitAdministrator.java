@@ -1,19 +1,16 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
-import org.apiguardian.api.API;
 
 /**
  * The one user with whom a broker of our own begins. Loaded at every start of the broker, its definitions open data whose password
  * was lost, too.
  */
-@API(status = INTERNAL)
 public record RabbitAdministrator(String name, String password) {
     private static final ObjectMapper JSON = new ObjectMapper();
 

@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.local.RabbitAdmin.QueueView;
 import java.io.IOException;
@@ -14,13 +13,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
-import org.apiguardian.api.API;
 
 /**
  * Three nodes of our own that are one broker: what quorum queues and streams hold is on each of them, and goes on while two are there. The
  * first lives in the cluster's folder, as one that is alone does, the others in folders beneath it. Thread-safe, as its nodes are.
  */
-@API(status = INTERNAL)
 public final class RabbitCluster {
     private static final int SIZE = 3;
     private static final Path COOKIE = Path.of(".erlang.cookie");

@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.io.File;
 import java.io.IOException;
@@ -11,14 +10,12 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The broker's scripts as installed on this machine. Immutable.
  *
  * @param scripts the folder that holds {@code rabbitmq-server}, {@code rabbitmqctl} and {@code rabbitmq-plugins}
  */
-@API(status = INTERNAL)
 public record RabbitInstallation(Path scripts) {
     /** Debian's /usr/sbin holds wrappers that insist on root or its own user; the scripts themselves are here. */
     private static final Path DEBIAN = Path.of("/usr/lib/rabbitmq/bin");

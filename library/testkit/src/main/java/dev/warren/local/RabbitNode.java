@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.io.IOException;
 import java.net.URI;
@@ -12,14 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.StreamSupport;
-import org.apiguardian.api.API;
 
 /**
  * A broker node of our own under one folder: its data, log, cookie, port mapper and one administrator are private, and all
  * its listeners are bound to 127.0.0.1. It outlives the JVM that started it; its data outlives it. With {@link Certificates#give
  * certificates} in its folder it speaks TLS only. Thread-safe.
  */
-@API(status = INTERNAL)
 public final class RabbitNode implements AutoCloseable {
     private static final Duration STOP = Duration.ofSeconds(30);
 

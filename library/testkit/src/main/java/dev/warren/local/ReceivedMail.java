@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.icegreen.greenmail.mail.MailAddress;
 import com.icegreen.greenmail.mail.MovingMessage;
@@ -14,7 +13,6 @@ import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * A mail as it arrived. Immutable.
@@ -24,7 +22,6 @@ import org.apiguardian.api.API;
  * @param to the recipients of the envelope
  * @param text the first plain text in it, at most 1,000 characters
  */
-@API(status = INTERNAL)
 public record ReceivedMail(
         long id, String messageId, String from, List<String> to, String subject, Instant created, String text) {
     /** Bounds what ten thousand mails take. */

@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -9,12 +8,10 @@ import java.sql.SQLException;
 import java.util.Properties;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.Driver;
 
 /** PostgreSQL's driver, recording each statement that is prepared. Name it as a pool's driver class. Thread-safe. */
-@API(status = INTERNAL)
 public final class RecordingDriver extends Driver {
 
     private record Prepared(String url, String sql) {}

@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.local.TestClient.Answer;
 import java.util.ArrayList;
@@ -8,10 +7,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.apiguardian.api.API;
 
 /** Asks a service what it must refuse, and holds each answer to its status, its code and its headers. For tests. */
-@API(status = INTERNAL)
 public final class RefusalTable {
 
     private static final String ABSENT = "019a0b1c-2d3e-7f40-8a1b-2c3d4e5f6071";

@@ -1,16 +1,13 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.local.TestClient.Answer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.apiguardian.api.API;
 
 /** Asks for a resource again that the caller knows already, in every way of saying so (RFC 9110, 13.1.2). For tests. */
-@API(status = INTERNAL)
 public final class Revalidation {
 
     private Revalidation() {}

@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.io.IOException;
@@ -10,7 +9,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * A process of this machine that is known across restarts of our own: a number alone may meanwhile belong to somebody
@@ -19,7 +17,6 @@ import org.apiguardian.api.API;
  * @param pid the process id
  * @param started when it started, in the words of the operating system; compared for equality only
  */
-@API(status = INTERNAL)
 public record RunningProcess(long pid, String started) {
 
     /** The process as it runs now, or empty when there is none of that id. */

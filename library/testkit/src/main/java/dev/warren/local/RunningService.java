@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.context.RuntimeBeanDefinition;
@@ -12,10 +11,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /** A service in this process, from its start until it is closed, as its callers see it. For tests. */
-@API(status = INTERNAL)
 public final class RunningService implements AutoCloseable {
 
     private static final String FROZEN_RATE_LIMIT = "test.frozen-rate-limit";

@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -8,10 +7,8 @@ import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Base64;
-import org.apiguardian.api.API;
 
 /** Generated passwords, and the form in which RabbitMQ keeps them. Thread-safe. */
-@API(status = INTERNAL)
 public final class Secrets {
     /** The hash that {@link #rabbitHash} computes, as RabbitMQ's definitions name it. */
     public static final String RABBIT_HASHING_ALGORITHM = "rabbit_password_hashing_sha256";

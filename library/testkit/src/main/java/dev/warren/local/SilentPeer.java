@@ -1,15 +1,12 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
 import javax.net.ssl.SSLSocket;
-import org.apiguardian.api.API;
 
 /** Shows whoever connects a certificate, and says nothing else: as good as a broker, a database or a mail server to those who refuse it. For tests. */
-@API(status = INTERNAL)
 public final class SilentPeer implements AutoCloseable {
 
     private final Door door;

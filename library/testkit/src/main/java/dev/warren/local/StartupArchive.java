@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.io.File;
 import java.io.IOException;
@@ -9,13 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * A service's classes as a JVM has loaded them (a dynamic CDS archive, JEP 350): with it a start takes half the time. It lies with what Maven
  * built and serves every copy of that. A JVM that finds it missing or unfit starts without it.
  */
-@API(status = INTERNAL)
 public final class StartupArchive {
     private StartupArchive() {}
 

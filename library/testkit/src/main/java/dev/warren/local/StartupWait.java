@@ -6,13 +6,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Waits for a server to start. A slow machine can exceed any fixed timeout, so the wait continues for as long as the
  * server makes progress. One instance serves one wait, on one thread.
  */
-@ApiStatus.Internal
 public final class StartupWait {
     /** Ends the wait for a server that is busy but never becomes ready. */
     static final Duration LONGEST = Duration.ofMinutes(30);

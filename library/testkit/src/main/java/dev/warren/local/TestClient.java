@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -24,11 +23,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.regex.Pattern;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** Asks a service over HTTP, as its callers do. Each call blocks until the answer is there, two minutes at most. Thread-safe. For tests. */
-@API(status = INTERNAL)
 public final class TestClient {
 
     private static final ObjectMapper JSON = new ObjectMapper();

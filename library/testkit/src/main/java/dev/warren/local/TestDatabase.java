@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Path;
@@ -10,7 +9,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * @param password the password of both roles
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record TestDatabase(String name, String jdbcUrl, String user, String owner, String password) {
     private static final AtomicInteger NEXT = new AtomicInteger();
     private static final @Nullable LocalPostgres OF_BUILD = BuildPostgres.find(System.getenv());

@@ -2,13 +2,11 @@ package dev.warren.local;
 
 import java.util.Properties;
 import java.util.concurrent.ThreadLocalRandom;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Chooses and prints the seed of a random test. The seed is fixed by default, so that a failure points to the change
  * under test. {@code -Dwarren.long=true} takes a new seed, and {@code -Dwarren.seed} repeats a run. Thread-safe.
  */
-@ApiStatus.Internal
 public final class TestSeed {
 
     /** All tests of a JVM share it, so that one option repeats the whole run. */

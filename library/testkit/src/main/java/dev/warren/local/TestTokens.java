@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -10,10 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import org.apiguardian.api.API;
 
 /** Tokens for tests, made without the code that checks them. */
-@API(status = INTERNAL)
 public final class TestTokens {
 
     /** What the tokens are signed with, for {@code edge.security.secret}. */

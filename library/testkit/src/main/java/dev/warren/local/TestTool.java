@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.io.File;
 import java.io.IOException;
@@ -13,11 +12,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 import org.junit.jupiter.api.Assumptions;
 
 /** A program of the machine that some tests cannot do without, because nothing else behaves as it does. */
-@API(status = INTERNAL)
 public enum TestTool {
     /** For the tests that stop and start a broker of their own; the others may use another. */
     RABBITMQ(List.of("rabbitmq-server"), "rabbitmq-server") {

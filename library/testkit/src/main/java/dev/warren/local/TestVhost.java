@@ -1,9 +1,7 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.net.URI;
-import org.apiguardian.api.API;
 
 /**
  * An isolated RabbitMQ virtual host on the shared {@link TestBroker}, created by {@link TestBroker#freshVhost}. It is
@@ -11,7 +9,6 @@ import org.apiguardian.api.API;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record TestVhost(String name, TestBroker broker) implements AutoCloseable {
 
     public String host() {

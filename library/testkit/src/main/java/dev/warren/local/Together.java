@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -10,10 +9,8 @@ import java.util.concurrent.Executors;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** What need not wait for each other. */
-@API(status = INTERNAL)
 public final class Together {
     private Together() {}
 

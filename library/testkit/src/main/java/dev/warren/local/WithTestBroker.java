@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.io.File;
 import java.io.IOException;
@@ -18,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /**
  * Runs a Maven build with the programs and brokers that its tests need. It installs missing programs where that is
@@ -27,7 +25,6 @@ import org.apiguardian.api.API;
  * {@code CI} is true. With the system property {@code warren.test.broker-only=true}, it needs only one broker of any
  * version.
  */
-@API(status = INTERNAL)
 public final class WithTestBroker {
     private static final Duration CHILD_STOPS = Duration.ofSeconds(30);
     private static final String MAIN = "WARREN_TEST_";

@@ -17,7 +17,7 @@ class SharedBrokerUsersIT {
         try (var running = TestBroker.freshVhost()) {
             RabbitAdmin admin = running.admin();
             admin.putUser(user, password, "management");
-            try (var tested = new TestSurroundings(vhost -> """
+            try (var tested = new TestInfrastructure(vhost -> """
                     {"users": [{"name": "%s", "password": "replaced", "tags": "management"}],
                      "queues": [{"name": "inbox", "vhost": "%s", "durable": true, "auto_delete": false, "arguments": {}}]}""".formatted(user, vhost))) {
                 assertThat(tested.waiting("inbox")).isZero();

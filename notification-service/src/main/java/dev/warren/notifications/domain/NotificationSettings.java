@@ -1,7 +1,7 @@
 package dev.warren.notifications.domain;
 
 import dev.warren.events.Channel;
-import dev.warren.messaging.Settings;
+import dev.warren.internal.support.Settings;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.context.exceptions.ConfigurationException;
 import io.micronaut.core.bind.annotation.Bindable;

@@ -1,6 +1,6 @@
 package dev.warren.notifications.mail;
 
-import dev.warren.messaging.FailPoint;
+import dev.warren.internal.support.FailPoint;
 import dev.warren.notifications.mail.MailAddresses.UnusableAddressException;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;

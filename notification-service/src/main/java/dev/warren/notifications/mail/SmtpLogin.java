@@ -1,7 +1,7 @@
 package dev.warren.notifications.mail;
 
-import dev.warren.messaging.database.Failures;
-import dev.warren.messaging.time.OnwardClock;
+import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.support.MonotonicClock;
 import dev.warren.notifications.domain.NotificationSettings.SmtpSettings;
 import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.MessagingException;
@@ -36,7 +36,7 @@ final class SmtpLogin {
 
     SmtpLogin(SmtpSettings settings, Clock clock) {
         this.settings = settings;
-        this.clock = new OnwardClock(clock);
+        this.clock = new MonotonicClock(clock);
     }
 
     /** @throws MailServerException {@code SMTP_LOGIN_REFUSED} or {@code SMTP_PASSWORD_FILE} */

@@ -2,7 +2,7 @@ package dev.warren.notifications.webhook;
 
 import dev.warren.extras.webhooks.Signer;
 import dev.warren.extras.webhooks.WebhookEndpoint;
-import dev.warren.messaging.Settings;
+import dev.warren.internal.support.Settings;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.context.exceptions.ConfigurationException;
 import io.micronaut.core.bind.annotation.Bindable;

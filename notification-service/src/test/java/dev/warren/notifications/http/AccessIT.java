@@ -8,7 +8,7 @@ import dev.warren.local.AccessMatrix;
 import dev.warren.local.AccessMatrix.Owners;
 import dev.warren.local.DocumentedAccess;
 import dev.warren.local.RunningService;
-import dev.warren.notifications.Surroundings;
+import dev.warren.notifications.Infrastructure;
 import dev.warren.notifications.domain.Notice;
 import dev.warren.notifications.domain.Topic;
 import java.nio.file.Files;
@@ -25,20 +25,20 @@ import org.yaml.snakeyaml.Yaml;
 class AccessIT {
 
     @AutoClose
-    private final Surroundings surroundings = new Surroundings();
+    private final Infrastructure surroundings = new Infrastructure();
 
     private final RunningService service = surroundings.startService(RunningService.SECURED);
 
     @Test
     void everybody_may_do_what_the_matrix_says_and_nothing_else() throws Exception {
-        var ada = Surroundings.newUser();
-        var bob = Surroundings.newUser();
-        var adasOrder = Surroundings.newOrder();
+        var ada = Infrastructure.newUser();
+        var bob = Infrastructure.newUser();
+        var adasOrder = Infrastructure.newOrder();
         var owners = new Owners(
                 ada.toString(),
                 confirmationOf(adasOrder, ada),
                 bob.toString(),
-                confirmationOf(Surroundings.newOrder(), bob));
+                confirmationOf(Infrastructure.newOrder(), bob));
 
         assertThat(new AccessMatrix(service.uri(), owners)
                         .ownList("GET /notifications")

@@ -9,7 +9,7 @@ import dev.warren.events.UserId;
 import dev.warren.local.RefusalTable;
 import dev.warren.local.RunningService;
 import dev.warren.local.TestClient;
-import dev.warren.notifications.Surroundings;
+import dev.warren.notifications.Infrastructure;
 import dev.warren.notifications.domain.Notice;
 import dev.warren.notifications.domain.Topic;
 import java.time.Instant;
@@ -28,15 +28,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NotificationsHttpIT {
 
     @AutoClose
-    private final Surroundings surroundings = new Surroundings();
+    private final Infrastructure surroundings = new Infrastructure();
 
     private final RunningService service = surroundings.startService();
     private final TestClient client = service.client();
 
-    private final UserId ada = Surroundings.newUser();
-    private final OrderId confirmedAndCancelled = Surroundings.newOrder();
-    private final OrderId confirmed = Surroundings.newOrder();
-    private final OrderId ofNobody = Surroundings.newOrder();
+    private final UserId ada = Infrastructure.newUser();
+    private final OrderId confirmedAndCancelled = Infrastructure.newOrder();
+    private final OrderId confirmed = Infrastructure.newOrder();
+    private final OrderId ofNobody = Infrastructure.newOrder();
 
     @BeforeAll
     void four_notifications_of_which_the_last_has_failed() throws Exception {
@@ -47,7 +47,7 @@ class NotificationsHttpIT {
         surroundings.awaitEvents(confirmedAndCancelled, 2);
         surroundings.confirm(confirmed, ada);
         surroundings.awaitEvents(confirmed, 1);
-        surroundings.cancel(ofNobody, Surroundings.newUser(), CancellationReason.UNKNOWN_USER);
+        surroundings.cancel(ofNobody, Infrastructure.newUser(), CancellationReason.UNKNOWN_USER);
         surroundings.awaitEvents(ofNobody, 1);
     }
 
@@ -74,7 +74,7 @@ class NotificationsHttpIT {
 
     @Test
     void an_order_that_has_not_ended_has_none() throws Exception {
-        assertThat(client.get("/notifications?orderId=" + Surroundings.newOrder())
+        assertThat(client.get("/notifications?orderId=" + Infrastructure.newOrder())
                         .json(200))
                 .hasToString("""
                         {"items":[],"nextCursor":null}""");

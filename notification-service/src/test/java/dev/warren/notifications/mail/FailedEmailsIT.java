@@ -15,7 +15,7 @@ import dev.warren.events.PaymentStep.RefundSucceeded;
 import dev.warren.events.UserId;
 import dev.warren.local.RunningService;
 import dev.warren.messaging.Commands;
-import dev.warren.notifications.Surroundings;
+import dev.warren.notifications.Infrastructure;
 import dev.warren.notifications.domain.Notice;
 import dev.warren.notifications.domain.NotificationInput.UserErased;
 import dev.warren.notifications.domain.Topic;
@@ -44,7 +44,7 @@ class FailedEmailsIT {
     private final ScriptedMailServer server = new ScriptedMailServer();
 
     @AutoClose
-    private final Surroundings surroundings = new Surroundings();
+    private final Infrastructure surroundings = new Infrastructure();
 
     private final RunningService service =
             surroundings.startService(Map.of("notifications.smtp.port", String.valueOf(server.port())));
@@ -133,7 +133,7 @@ class FailedEmailsIT {
     @ValueSource(booleans = {false, true})
     void the_email_about_a_refund_cannot_be_resent_once_the_refund_is_undone(boolean isCancelled) {
         UserId ada = newUser();
-        OrderId order = Surroundings.newOrder();
+        OrderId order = Infrastructure.newOrder();
         var payment = new PaymentId(order.value());
         NotificationId refunded = Notice.id(order, new Topic(Topic.Kind.REFUND_SUCCEEDED, 2, 0));
         surroundings.publish(new RefundSucceeded(payment, order, ada, TOTAL, "re_1"), 2);
@@ -157,7 +157,7 @@ class FailedEmailsIT {
 
     @Test
     void a_resent_refusal_keeps_the_phrase_of_its_code() {
-        OrderId order = Surroundings.newOrder();
+        OrderId order = Infrastructure.newOrder();
         surroundings.refuse(order, newUser(), "timeout");
         awaitStatus("FAILED", 1);
         server.answersKindly();
@@ -226,13 +226,13 @@ class FailedEmailsIT {
     }
 
     private UserId newUser() {
-        UserId user = Surroundings.newUser();
+        UserId user = Infrastructure.newUser();
         surroundings.register(user, "Ada");
         return user;
     }
 
     private OrderId confirmed(UserId user) {
-        OrderId order = Surroundings.newOrder();
+        OrderId order = Infrastructure.newOrder();
         surroundings.confirm(order, user);
         return order;
     }

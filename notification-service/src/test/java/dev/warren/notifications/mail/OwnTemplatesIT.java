@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
-import dev.warren.notifications.Surroundings;
+import dev.warren.notifications.Infrastructure;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -19,10 +19,10 @@ class OwnTemplatesIT {
     void the_service_sends_the_templates_that_the_setting_names_and_a_name_stays_text(@TempDir Path folder)
             throws Exception {
         Files.writeString(folder.resolve("order-confirmed.subject.txt"), "Thanks, {name} ");
-        try (var surroundings = new Surroundings()) {
+        try (var surroundings = new Infrastructure()) {
             surroundings.startService(Map.of("notifications.templates", folder.toString()));
-            OrderId order = Surroundings.newOrder();
-            UserId user = Surroundings.newUser();
+            OrderId order = Infrastructure.newOrder();
+            UserId user = Infrastructure.newUser();
             surroundings.register(user, "=?UTF-8?Q?Ada?=");
             surroundings.confirm(order, user);
             surroundings.awaitEvents(order, 1);

@@ -1,14 +1,14 @@
 package dev.warren.notifications.mail;
 
-import static dev.warren.notifications.Surroundings.newOrder;
-import static dev.warren.notifications.Surroundings.newUser;
+import static dev.warren.notifications.Infrastructure.newOrder;
+import static dev.warren.notifications.Infrastructure.newUser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.local.Await;
 import dev.warren.notifications.NotificationService;
-import dev.warren.notifications.Surroundings;
+import dev.warren.notifications.Infrastructure;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +27,7 @@ class ShutdownIT {
     private final ScriptedMailServer server = new ScriptedMailServer().answers(".", ScriptedMailServer.SAYS_NOTHING);
 
     @AutoClose
-    private final Surroundings surroundings = new Surroundings();
+    private final Infrastructure surroundings = new Infrastructure();
 
     @Test
     void emails_that_wait_for_a_connection_are_not_started_during_a_shutdown() throws Exception {

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.warren.events.NotificationEvent;
 import dev.warren.notifications.ChannelContract;
-import dev.warren.notifications.Surroundings;
+import dev.warren.notifications.Infrastructure;
 import dev.warren.notifications.domain.NotificationChannel;
 import dev.warren.notifications.domain.SendMail;
 import dev.warren.notifications.domain.SendingRights;
@@ -179,7 +179,7 @@ class WebhookChannelIT extends ChannelContract {
 
     @Test
     void the_service_posts_instead_of_mailing_and_outlasts_an_outage() {
-        try (var surroundings = new Surroundings()) {
+        try (var surroundings = new Infrastructure()) {
             receiver.status = 503;
             surroundings.startService(Map.of(
                     "notifications.webhook.url",
@@ -188,8 +188,8 @@ class WebhookChannelIT extends ChannelContract {
                     secret,
                     "notifications.address-deadline",
                     "1m"));
-            var user = Surroundings.newUser();
-            var order = Surroundings.newOrder();
+            var user = Infrastructure.newUser();
+            var order = Infrastructure.newOrder();
             surroundings.register(user, "Åda");
             surroundings.confirm(order, user);
             await().atMost(PATIENCE).until(() -> !receiver.calls.isEmpty());

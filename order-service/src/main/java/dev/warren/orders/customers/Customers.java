@@ -5,7 +5,7 @@ import dev.warren.events.Catalogue;
 import dev.warren.events.EventContract;
 import dev.warren.events.UserId;
 import dev.warren.events.UserLookup;
-import dev.warren.messaging.Settings;
+import dev.warren.internal.support.Settings;
 import dev.warren.messaging.UnavailableException;
 import dev.warren.messaging.requests.Format;
 import dev.warren.messaging.requests.Request;

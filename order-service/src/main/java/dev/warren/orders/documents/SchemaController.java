@@ -5,7 +5,7 @@ import dev.warren.edge.problem.ProblemException;
 import dev.warren.events.Catalogue;
 import dev.warren.events.EventType;
 import dev.warren.events.ShopEvents;
-import dev.warren.messaging.registry.RegistryEvent;
+import dev.warren.internal.requests.RegistryEvent;
 import io.micronaut.core.annotation.Introspected;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;

@@ -1,8 +1,8 @@
 package dev.warren.orders.feed;
 
 import dev.warren.messaging.Messaging;
-import dev.warren.messaging.broker.ManagementApi;
-import dev.warren.messaging.topology.Definitions;
+import dev.warren.internal.amqp.ManagementApi;
+import dev.warren.internal.amqp.Definitions;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.warren.orders.metrics;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.messaging.Messaging;
-import dev.warren.messaging.broker.ManagementApi;
+import dev.warren.internal.amqp.ManagementApi;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micronaut.context.annotation.Context;

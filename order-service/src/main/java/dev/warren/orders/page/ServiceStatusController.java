@@ -6,7 +6,7 @@ import dev.warren.messaging.Messaging;
 import dev.warren.messaging.UnavailableException;
 import dev.warren.messaging.registry.Instance;
 import dev.warren.messaging.registry.Registry;
-import dev.warren.messaging.registry.RegistryEvent;
+import dev.warren.internal.requests.RegistryEvent;
 import dev.warren.orders.support.Diagnosis;
 import io.micronaut.core.annotation.Introspected;
 import io.micronaut.http.HttpStatus;

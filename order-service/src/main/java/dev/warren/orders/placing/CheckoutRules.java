@@ -1,7 +1,7 @@
 package dev.warren.orders.placing;
 
 import dev.warren.edge.problem.ProblemException;
-import dev.warren.messaging.Settings;
+import dev.warren.internal.support.Settings;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.context.annotation.Context;
 import io.micronaut.context.exceptions.ConfigurationException;

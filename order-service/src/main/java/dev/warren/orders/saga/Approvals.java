@@ -1,7 +1,7 @@
 package dev.warren.orders.saga;
 
 import dev.warren.events.ApprovalEvent;
-import dev.warren.messaging.Settings;
+import dev.warren.internal.support.Settings;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.core.bind.annotation.Bindable;
 import java.time.Duration;

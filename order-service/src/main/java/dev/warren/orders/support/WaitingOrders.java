@@ -1,6 +1,6 @@
 package dev.warren.orders.support;
 
-import dev.warren.messaging.Settings;
+import dev.warren.internal.support.Settings;
 import dev.warren.messaging.database.Sql;
 import dev.warren.orders.saga.OrderStatus;
 import dev.warren.orders.storage.Orders.Condition;

@@ -9,7 +9,7 @@ import dev.warren.local.RabbitAdmin;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestClient.Answer;
 import dev.warren.local.TestTokens;
-import dev.warren.messaging.topology.Definitions;
+import dev.warren.internal.amqp.Definitions;
 import dev.warren.orders.RunningOrderService;
 import java.util.List;
 import java.util.Map;

@@ -9,7 +9,7 @@ import dev.warren.events.OrderId;
 import dev.warren.events.PaymentEvent.PaymentCaptured;
 import dev.warren.events.PaymentId;
 import dev.warren.events.UserEvent;
-import dev.warren.messaging.events.ApplicationHeaders;
+import dev.warren.internal.events.ApplicationHeaders;
 import dev.warren.orders.RunningOrderService;
 import java.util.Map;
 import java.util.UUID;

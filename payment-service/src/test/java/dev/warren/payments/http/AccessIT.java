@@ -15,7 +15,7 @@ import dev.warren.local.TestTokens;
 import dev.warren.local.stripe.StripeGate;
 import dev.warren.local.stripe.StripeStandIn;
 import dev.warren.local.stripe.Webhooks;
-import dev.warren.payments.Surroundings;
+import dev.warren.payments.Infrastructure;
 import dev.warren.payments.storage.Payments;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,14 +36,14 @@ import org.yaml.snakeyaml.Yaml;
 class AccessIT {
 
     @AutoClose
-    private final Surroundings surroundings = new Surroundings();
+    private final Infrastructure surroundings = new Infrastructure();
 
     private final RunningService service = surroundings.startSecuredService();
 
     @Test
     void a_card_number_is_refused_as_another_method() throws Exception {
         var ada = new UserId(UUID.randomUUID());
-        String payment = paymentOf(Surroundings.newOrder(), ada);
+        String payment = paymentOf(Infrastructure.newOrder(), ada);
 
         var answer = new TestClient(service.uri())
                 .send(
@@ -62,9 +62,9 @@ class AccessIT {
     void everybody_may_do_what_the_matrix_says_and_nothing_else() throws Exception {
         var ada = new UserId(UUID.randomUUID());
         var bob = new UserId(UUID.randomUUID());
-        var adasOrder = Surroundings.newOrder();
+        var adasOrder = Infrastructure.newOrder();
         var owners = new Owners(
-                ada.toString(), paymentOf(adasOrder, ada), bob.toString(), paymentOf(Surroundings.newOrder(), bob));
+                ada.toString(), paymentOf(adasOrder, ada), bob.toString(), paymentOf(Infrastructure.newOrder(), bob));
 
         assertThat(new AccessMatrix(service.uri(), owners)
                         .ownList("GET /payments")
@@ -95,8 +95,8 @@ class AccessIT {
     @Test
     void a_customer_learns_only_of_the_refunds_of_their_own_orders() throws Exception {
         var ada = new UserId(UUID.randomUUID());
-        var order = Surroundings.newOrder();
-        String path = "/page/api/reversals?orders=" + order + "," + Surroundings.newOrder();
+        var order = Infrastructure.newOrder();
+        String path = "/page/api/reversals?orders=" + order + "," + Infrastructure.newOrder();
         var client = new TestClient(service.uri());
         client.post(
                         "/payments/" + paymentOf(order, ada) + "/refunds",
@@ -122,7 +122,7 @@ class AccessIT {
     @Test
     void only_staff_see_who_refunded() throws Exception {
         var ada = new UserId(UUID.randomUUID());
-        String payment = "/payments/" + paymentOf(Surroundings.newOrder(), ada);
+        String payment = "/payments/" + paymentOf(Infrastructure.newOrder(), ada);
         service.client()
                 .post(payment + "/refunds", "{}", "Authorization", "Bearer " + TestTokens.operator("olga"))
                 .json(202);
@@ -149,7 +149,7 @@ class AccessIT {
     @Test
     void only_the_owner_and_operators_receive_the_client_secret() throws Exception {
         try (var stripe = new StripeStandIn();
-                var withStripe = new Surroundings()) {
+                var withStripe = new Infrastructure()) {
             var settings = new HashMap<>(RunningService.SECURED);
             settings.put("payments.provider", "stripe");
             settings.put("payments.stripe.key", StripeGate.KEY);
@@ -158,7 +158,7 @@ class AccessIT {
             settings.put("payments.stripe.url", stripe.uri().toString());
             RunningService payments = withStripe.startService(settings);
             var owner = new UserId(UUID.randomUUID());
-            var order = Surroundings.newOrder();
+            var order = Infrastructure.newOrder();
             withStripe.requestPayment(order, owner, "pm_multibanco");
             String path = "/payments/"
                     + await().until(

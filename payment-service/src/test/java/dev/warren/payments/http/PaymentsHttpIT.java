@@ -12,7 +12,7 @@ import dev.warren.local.TestClient;
 import dev.warren.local.TestClient.Answer;
 import dev.warren.messaging.States.Change;
 import dev.warren.payments.Fixtures;
-import dev.warren.payments.Surroundings;
+import dev.warren.payments.Infrastructure;
 import dev.warren.payments.domain.Asking;
 import dev.warren.payments.domain.Payment.Capturing;
 import dev.warren.payments.domain.Payment.Unresolved;
@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PaymentsHttpIT {
 
     @AutoClose
-    private final Surroundings surroundings = new Surroundings();
+    private final Infrastructure surroundings = new Infrastructure();
 
     private final RunningService service = surroundings.startService();
     private final TestClient client = service.client();
@@ -43,7 +43,7 @@ class PaymentsHttpIT {
     @BeforeAll
     void three_payments_of_which_the_last_is_declined() {
         for (String method : List.of("pm_card_visa", "pm_card_visa", "pm_card_declined")) {
-            OrderId order = Surroundings.newOrder();
+            OrderId order = Infrastructure.newOrder();
             orders.add(order);
             surroundings.requestPayment(order, method);
             await().until(() -> surroundings.heardOf(order).count() == 1);
@@ -85,7 +85,7 @@ class PaymentsHttpIT {
 
     @Test
     void an_order_that_never_asked_has_no_payment_even_if_it_was_cancelled() {
-        OrderId cancelled = Surroundings.newOrder();
+        OrderId cancelled = Infrastructure.newOrder();
         surroundings.cancel(cancelled);
 
         assertThat(client.get("/payments?orderId=" + cancelled).json(200)).hasToString("""
@@ -124,7 +124,7 @@ class PaymentsHttpIT {
 
     @Test
     void a_payment_that_nobody_answered_is_retried_with_its_key_when_an_operator_says_so() throws SQLException {
-        OrderId order = Surroundings.newOrder();
+        OrderId order = Infrastructure.newOrder();
         givenAnUnresolvedCapture(order);
         var payment = paymentOf(order);
         assertThat(payment.get("status").asText()).isEqualTo("UNRESOLVED");

@@ -8,7 +8,7 @@ import dev.warren.events.OrderId;
 import dev.warren.local.RunningService;
 import dev.warren.local.TestClient;
 import dev.warren.local.TestClient.Answer;
-import dev.warren.payments.Surroundings;
+import dev.warren.payments.Infrastructure;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -31,7 +31,7 @@ class RefundsHttpIT {
     private static final String REPLAYED = "Idempotent-Replayed";
 
     @AutoClose
-    private final Surroundings surroundings = new Surroundings();
+    private final Infrastructure surroundings = new Infrastructure();
 
     private final RunningService service = surroundings.startService();
     private final TestClient client = service.client();
@@ -162,7 +162,7 @@ class RefundsHttpIT {
     }
 
     private OrderId paidOrder() {
-        OrderId order = Surroundings.newOrder();
+        OrderId order = Infrastructure.newOrder();
         surroundings.requestPayment(order, "pm_card_visa");
         await().until(() -> surroundings.heardOf(order).count() == 1);
         return order;

@@ -26,7 +26,7 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.warren.events.EventContract;
 import dev.warren.messaging.Messaging;
-import dev.warren.messaging.broker.Delivery;
+import dev.warren.internal.amqp.Delivery;
 import dev.warren.system.documents.Sources;
 import dev.warren.system.text.Progress;
 import dev.warren.system.topology.DescribedService;

@@ -3,7 +3,7 @@ package dev.warren.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
 
-import dev.warren.messaging.settings.Misspellings;
+import dev.warren.edge.configuration.Misspellings;
 import dev.warren.system.production.DotEnvCheck;
 import java.io.IOException;
 import java.nio.file.Files;

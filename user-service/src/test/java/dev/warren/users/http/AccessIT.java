@@ -12,7 +12,7 @@ import dev.warren.local.RunningService;
 import dev.warren.local.TestClient.Answer;
 import dev.warren.local.TestTokens;
 import dev.warren.messaging.requests.Requests;
-import dev.warren.users.Surroundings;
+import dev.warren.users.Infrastructure;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
@@ -34,7 +34,7 @@ class AccessIT {
             "{\"name\":\"Somebody\",\"email\":\"somebody@example.org\",\"creditLimit\":%s}".formatted(LIMIT);
 
     @AutoClose
-    private final Surroundings surroundings = new Surroundings();
+    private final Infrastructure surroundings = new Infrastructure();
 
     private final RunningService service = surroundings.startService(RunningService.SECURED);
 

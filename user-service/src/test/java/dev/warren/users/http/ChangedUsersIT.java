@@ -12,7 +12,7 @@ import dev.warren.local.TestClient;
 import dev.warren.local.TestClient.Answer;
 import dev.warren.local.Together;
 import dev.warren.users.Fixtures;
-import dev.warren.users.Surroundings;
+import dev.warren.users.Infrastructure;
 import dev.warren.users.storage.Notes;
 import java.time.Instant;
 import java.util.List;
@@ -33,7 +33,7 @@ class ChangedUsersIT {
             {"name":"Ada Lovelace","email":"ada@example.org","creditLimit":{"amount":"100","currency":"EUR"}}""";
 
     @AutoClose
-    private final Surroundings surroundings = new Surroundings();
+    private final Infrastructure surroundings = new Infrastructure();
 
     private final RunningService service = surroundings.startService();
     private final TestClient client = service.client();
@@ -60,7 +60,7 @@ class ChangedUsersIT {
         OrderId order = placedBy(buyer);
 
         addNote(other, order).problem(404, "NOT_FOUND");
-        addNote(buyer, Surroundings.newOrder()).problem(404, "NOT_FOUND");
+        addNote(buyer, Infrastructure.newOrder()).problem(404, "NOT_FOUND");
         addNote(buyer, order).json(201);
 
         assertThat(notesOf(buyer)).containsExactly(order.toString());
@@ -83,8 +83,8 @@ class ChangedUsersIT {
     @Test
     void a_free_order_accepts_notes_whether_it_is_confirmed_or_cancelled() throws Exception {
         UserId buyer = register();
-        OrderId confirmed = Surroundings.newOrder();
-        OrderId cancelled = Surroundings.newOrder();
+        OrderId confirmed = Infrastructure.newOrder();
+        OrderId cancelled = Infrastructure.newOrder();
 
         surroundings.confirm(confirmed, buyer, Fixtures.NOTHING);
         surroundings.cancel(cancelled, buyer, Fixtures.NOTHING);
@@ -116,7 +116,7 @@ class ChangedUsersIT {
     }
 
     private OrderId placedBy(UserId user) throws Exception {
-        OrderId order = Surroundings.newOrder();
+        OrderId order = Infrastructure.newOrder();
         surroundings.place(order, user, Fixtures.TOTAL);
         await().until(() -> surroundings.heardOf(order.value()).size() == 1);
         return order;
@@ -150,7 +150,7 @@ class ChangedUsersIT {
     @Test
     void a_limit_below_what_is_reserved_grants_nothing_more() throws Exception {
         UserId ada = register();
-        OrderId order = Surroundings.newOrder();
+        OrderId order = Infrastructure.newOrder();
         surroundings.place(order, ada, Fixtures.TOTAL);
         await().until(() -> surroundings.heardOf(order.value()).size() == 1);
 
@@ -161,7 +161,7 @@ class ChangedUsersIT {
                 {"limit":{"amount":"10.00","currency":"EUR"},
                  "reserved":{"amount":"42.50","currency":"EUR"},
                  "available":{"amount":"0.00","currency":"EUR"}}"""));
-        OrderId next = Surroundings.newOrder();
+        OrderId next = Infrastructure.newOrder();
         surroundings.place(next, ada, Fixtures.euros("0.01"));
         surroundings.awaitEvents(next.value(), "user.credit-refused.v1 1");
     }

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.warren.local.RunningService;
 import dev.warren.local.TestClient.Answer;
 import dev.warren.local.Together;
-import dev.warren.users.Surroundings;
+import dev.warren.users.Infrastructure;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -30,7 +30,7 @@ class IdempotentUsersIT {
     private final AtomicInteger requests = new AtomicInteger();
 
     @AutoClose
-    private final Surroundings surroundings = new Surroundings();
+    private final Infrastructure surroundings = new Infrastructure();
 
     private final List<RunningService> instances = Stream.generate(
                     () -> surroundings.startService(Map.of("messaging.retention.interval", "1s")))

@@ -13,9 +13,9 @@ import dev.warren.local.RefusalTable;
 import dev.warren.local.RunningService;
 import dev.warren.local.TestClient;
 import dev.warren.local.TestClient.Answer;
-import dev.warren.messaging.events.Heard;
+import dev.warren.internal.events.ReceivedEvent;
 import dev.warren.users.Fixtures;
-import dev.warren.users.Surroundings;
+import dev.warren.users.Infrastructure;
 import dev.warren.users.storage.Users;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +37,7 @@ class UsersHttpIT {
             ADA.replace("Ada Lovelace", "Bobby Tables").replace("ada@", "bobby@");
 
     @AutoClose
-    private final Surroundings surroundings = new Surroundings();
+    private final Infrastructure surroundings = new Infrastructure();
 
     private final RunningService service = surroundings.startService();
     private final TestClient client = service.client();
@@ -66,7 +66,7 @@ class UsersHttpIT {
         var user = UserId.parse(post(ADA).id());
 
         await().until(() -> surroundings.heardOf(user.value()).size() == 2);
-        assertThat(surroundings.heardOf(user.value()).stream().map(Heard::event))
+        assertThat(surroundings.heardOf(user.value()).stream().map(ReceivedEvent::event))
                 .containsExactly(
                         new UserRegistered(user, "Ada Lovelace", "ada@example.org"),
                         new CreditLimitChanged(user, Fixtures.LIMIT));

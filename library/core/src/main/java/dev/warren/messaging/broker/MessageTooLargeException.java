@@ -1,8 +1,6 @@
 package dev.warren.messaging.broker;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
-import org.apiguardian.api.API;
 
 /**
  * Thrown when a message to be published exceeds a size limit: 16 MiB for the body or 124 KiB for the headers. The
@@ -13,7 +11,6 @@ import org.apiguardian.api.API;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class MessageTooLargeException extends RuntimeException {
 
     public MessageTooLargeException(String message) {

@@ -1,13 +1,11 @@
 package dev.warren.messaging.database;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.UUID;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.NullUnmarked;
 
 /**
@@ -18,7 +16,6 @@ import org.jspecify.annotations.NullUnmarked;
  * @since 0.1.0
  */
 @NullUnmarked
-@API(status = STABLE)
 public record Row(ResultSet columns) {
 
     /** Reads a {@code uuid} column. */

@@ -1,7 +1,13 @@
 package dev.warren.messaging.database;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
+import dev.warren.internal.jdbc.Availability;
+import dev.warren.internal.jdbc.BorrowedConnection;
+import dev.warren.internal.jdbc.ConnectionWatchdog;
+import dev.warren.internal.jdbc.Pipeline;
+import dev.warren.internal.jdbc.TableMarkers;
+import dev.warren.internal.jdbc.TransactionLease;
+import dev.warren.internal.jdbc.TransactionState;
 import java.io.ByteArrayInputStream;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -15,7 +21,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
 import javax.sql.DataSource;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGStatement;
 
@@ -29,7 +34,6 @@ import org.postgresql.PGStatement;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class Sql {
 
     private static final int FROM_THE_FIRST_TIME_ON = -1;
@@ -98,7 +102,7 @@ public final class Sql {
     }
 
     /** For work that starts its lease with one of its own statements, which saves a round trip. */
-    static <T> T transactWithoutLease(DataSource database, Work<T> work) throws SQLException {
+    public static <T> T transactWithoutLease(DataSource database, Work<T> work) throws SQLException {
         try (var borrowed = BorrowedConnection.forTransactions(database)) {
             Connection transaction = borrowed.connection();
             try {
@@ -209,7 +213,7 @@ public final class Sql {
         return rows(statement.executeQuery(), reader);
     }
 
-    static <T> List<T> rows(ResultSet rows, Reader<T> reader) throws SQLException {
+    public static <T> List<T> rows(ResultSet rows, Reader<T> reader) throws SQLException {
         var all = new ArrayList<T>();
         try (rows) {
             while (rows.next()) {
@@ -219,7 +223,7 @@ public final class Sql {
         return all;
     }
 
-    static void bind(PreparedStatement statement, @Nullable Object... values) throws SQLException {
+    public static void bind(PreparedStatement statement, @Nullable Object... values) throws SQLException {
         for (int i = 0; i < values.length; i++) {
             switch (values[i]) {
                 case Instant time -> statement.setObject(i + 1, time.atOffset(ZoneOffset.UTC));

@@ -2,7 +2,6 @@ package dev.warren.messaging.database;
 
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toMap;
-import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.States.Change;
 import java.sql.Connection;
@@ -16,7 +15,6 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +32,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class Table<T> {
 
     /** A column definition. Create it with {@link Table#column} or {@link Table#fixed}. */

@@ -1,10 +1,9 @@
 package dev.warren.messaging.database;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
+import dev.warren.internal.jdbc.JdbcTransactions;
 import java.sql.SQLException;
 import javax.sql.DataSource;
-import org.apiguardian.api.API;
 
 /**
  * Starts and commits the transactions in which events are handled. Implement it with the application's transaction
@@ -14,7 +13,6 @@ import org.apiguardian.api.API;
  * @since 0.1.0
  */
 @FunctionalInterface
-@API(status = STABLE)
 public interface Transactions {
 
     /**

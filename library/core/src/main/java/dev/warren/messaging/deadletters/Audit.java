@@ -1,6 +1,5 @@
 package dev.warren.messaging.deadletters;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
@@ -9,8 +8,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
-import org.apiguardian.api.API;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class Audit {
 
     private Audit() {}
@@ -35,14 +31,13 @@ public final class Audit {
     }
 
     /** A restore is stored as an edit with this note, because an earlier release cannot read a new action. */
-    static final String RESTORE_NOTE = "Restored after it was discarded";
+    public static final String RESTORE_NOTE = "Restored after it was discarded";
 
     /**
      * The SQL expression for the {@link Action} of a row.
      *
      * @hidden
      */
-    @ApiStatus.Internal
     public static final String ACTION_SQL =
             "case when action = 'EDITED' and note = '" + RESTORE_NOTE + "' then 'RESTORED' else action end";
 
@@ -61,7 +56,7 @@ public final class Audit {
         }
     }
 
-    static void write(Connection transaction, DeadLetter letter, Entry entry) throws SQLException {
+    public static void write(Connection transaction, DeadLetter letter, Entry entry) throws SQLException {
         Sql.update(
                 transaction,
                 """

@@ -1,15 +1,14 @@
 package dev.warren.messaging.deadletters;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import com.fasterxml.uuid.Generators;
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.messaging.broker.Delivery;
-import dev.warren.messaging.broker.Headers;
-import dev.warren.messaging.broker.MessageSize;
-import dev.warren.messaging.database.StorableText;
-import dev.warren.messaging.encoding.Encodings;
-import dev.warren.messaging.retry.FailedMessages;
+import dev.warren.internal.amqp.Delivery;
+import dev.warren.internal.amqp.Headers;
+import dev.warren.internal.amqp.MessageSize;
+import dev.warren.internal.jdbc.StorableText;
+import dev.warren.internal.codec.Encodings;
+import dev.warren.internal.consume.FailedMessages;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -17,7 +16,6 @@ import java.time.format.DateTimeParseException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +31,6 @@ import org.jspecify.annotations.Nullable;
  * @param bodySize the size of the stored body in bytes
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record DeadLetter(
         UUID id,
         String messageId,
@@ -65,7 +62,7 @@ public record DeadLetter(
      * What a delivery from a dead queue says about itself. Whoever published it may have written anything, or nothing, into its headers: what is
      * not there or makes no sense is replaced, and nothing is refused.
      */
-    static DeadLetter of(Delivery delivery, Instant now) {
+    public static DeadLetter of(Delivery delivery, Instant now) {
         BasicProperties properties = delivery.properties();
         var headers = Headers.of(properties);
         Instant last = time(headers.get(FailedMessages.LAST_FAILED_AT), now);
@@ -88,7 +85,7 @@ public record DeadLetter(
     }
 
     /** Returns a copy whose texts the database's encoding can hold. The properties keep the original texts. */
-    DeadLetter storableIn(Connection transaction) throws SQLException {
+    public DeadLetter storableIn(Connection transaction) throws SQLException {
         return new DeadLetter(
                 id,
                 StorableText.of(transaction, messageId),

@@ -1,14 +1,17 @@
 package dev.warren.messaging.deadletters;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-import static org.apiguardian.api.API.Status.STABLE;
 
+import dev.warren.internal.deadletters.DeadLetterActions;
+import dev.warren.internal.deadletters.DeadLetterRows;
+import dev.warren.internal.deadletters.DeadLetterStore;
+import dev.warren.internal.deadletters.DeadQueueDrain;
+import dev.warren.internal.deadletters.Redrives;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.Privacy;
-import dev.warren.messaging.broker.Link;
-import dev.warren.messaging.broker.MessageSize;
+import dev.warren.internal.amqp.ReconnectingConnection;
+import dev.warren.internal.amqp.MessageSize;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.events.Message;
+import dev.warren.internal.events.Message;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -22,8 +25,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
-import org.apiguardian.api.API;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +38,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class DeadLetters implements AutoCloseable {
 
     /**
@@ -52,10 +52,10 @@ public final class DeadLetters implements AutoCloseable {
     /** The maximum number of body bytes in a dead letter that {@link #find} and the other methods return. */
     public static final int SHOWN = MessageSize.FIRST_PART;
 
-    final DeadLetterStore store;
-    final DeadLetterActions actions;
-    final Redrives redrives;
-    private volatile @Nullable Drain drain;
+    public final DeadLetterStore store;
+    public final DeadLetterActions actions;
+    public final Redrives redrives;
+    private volatile @Nullable DeadQueueDrain drain;
 
     /**
      * Called by Warren; applications use {@link dev.warren.Warren#deadLetters()}.
@@ -63,7 +63,6 @@ public final class DeadLetters implements AutoCloseable {
      * @param relay sends messages after they are committed to the outbox; must not block
      * @hidden
      */
-    @API(status = API.Status.INTERNAL)
     public DeadLetters(
             Participant participant,
             DataSource database,
@@ -81,8 +80,7 @@ public final class DeadLetters implements AutoCloseable {
      *
      * @hidden
      */
-    @API(status = API.Status.INTERNAL)
-    public void start(Link consuming) {
+    public void start(ReconnectingConnection consuming) {
         start(consuming, () -> false, () -> false);
     }
 
@@ -92,9 +90,8 @@ public final class DeadLetters implements AutoCloseable {
      *
      * @hidden
      */
-    @API(status = API.Status.INTERNAL)
-    public void start(Link consuming, BooleanSupplier isIdle, BooleanSupplier isHeld) {
-        var started = new Drain(consuming, store.participant.deadQueue(), store, isIdle);
+    public void start(ReconnectingConnection consuming, BooleanSupplier isIdle, BooleanSupplier isHeld) {
+        var started = new DeadQueueDrain(consuming, store.participant.deadQueue(), store, isIdle);
         drain = started;
         started.start(isHeld);
     }
@@ -104,7 +101,6 @@ public final class DeadLetters implements AutoCloseable {
      *
      * @hidden
      */
-    @ApiStatus.Internal
     public void observePauses(Supplier<Set<String>> handlers) {
         redrives.paused = handlers;
     }
@@ -122,7 +118,6 @@ public final class DeadLetters implements AutoCloseable {
      *
      * @hidden
      */
-    @API(status = INTERNAL)
     public static void park(
             Connection transaction, Participant service, Privacy privacy, UUID id, String reason, Instant now)
             throws SQLException {
@@ -134,7 +129,6 @@ public final class DeadLetters implements AutoCloseable {
      *
      * @hidden
      */
-    @ApiStatus.Internal
     public static void parkRedriven(Connection transaction, Participant service) throws SQLException {
         parkRedriven(transaction, service, null, Set.of());
     }
@@ -144,7 +138,6 @@ public final class DeadLetters implements AutoCloseable {
      *
      * @hidden
      */
-    @ApiStatus.Internal
     public static void parkRedriven(
             Connection transaction, Participant service, @Nullable String handler, Set<String> types)
             throws SQLException {
@@ -156,7 +149,6 @@ public final class DeadLetters implements AutoCloseable {
      *
      * @hidden
      */
-    @ApiStatus.Internal
     public Optional<String> unfinishedErasures() {
         return store.unfinishedErasures();
     }
@@ -327,7 +319,7 @@ public final class DeadLetters implements AutoCloseable {
     @Override
     public void close() throws InterruptedException {
         redrives.close();
-        Drain started = drain;
+        DeadQueueDrain started = drain;
         if (started != null) {
             started.close();
         }

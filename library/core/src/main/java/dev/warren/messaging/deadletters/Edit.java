@@ -1,17 +1,16 @@
 package dev.warren.messaging.deadletters;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.messaging.broker.Headers;
-import dev.warren.messaging.broker.MessageSize;
-import dev.warren.messaging.encoding.Encodings;
-import dev.warren.messaging.ordering.Predecessors;
-import dev.warren.messaging.retry.FailedMessages;
+import dev.warren.internal.amqp.Headers;
+import dev.warren.internal.amqp.MessageSize;
+import dev.warren.internal.codec.Encodings;
+import dev.warren.internal.consume.Predecessors;
+import dev.warren.internal.consume.FailedMessages;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -19,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * Changes to a dead letter, for {@link DeadLetters#edit}. An empty value leaves that part unchanged. Leave the id and
@@ -35,7 +33,6 @@ import org.apiguardian.api.API;
  *     destination and a truncated body cannot be changed
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record Edit(
         int version,
         Optional<byte[]> body,
@@ -53,7 +50,7 @@ public record Edit(
     private static final ObjectReader JSON = new ObjectMapper().reader(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
     /** Returns the edited properties. Checks only what changes, so that a message can be repaired in several edits. */
-    BasicProperties of(DeadLetter letter) {
+    public BasicProperties of(DeadLetter letter) {
         messageId.ifPresent(it -> require(Predecessors.isId(it), "messageId must be a lower-case UUID but was " + it));
         type.ifPresent(it -> requireName("type", it));
         contentType.ifPresent(it -> requireName("contentType", it));

@@ -1,9 +1,7 @@
 package dev.warren.messaging.deadletters;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * Selects dead letters. A dead letter must match all criteria; an empty criterion matches everything. Immutable.
@@ -13,7 +11,6 @@ import org.apiguardian.api.API;
  * @param reason text that the failure reason must contain, ignoring case
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record Filter(Optional<DeadLetter.Status> status, Optional<String> type, Optional<String> reason) {
 
     /** Matches all parked dead letters. */
@@ -25,7 +22,7 @@ public record Filter(Optional<DeadLetter.Status> status, Optional<String> type, 
         return new Filter(PARKED.status, Optional.empty(), Optional.of(reason));
     }
 
-    Filter parked() {
+    public Filter parked() {
         return new Filter(Optional.of(DeadLetter.Status.PARKED), type, reason);
     }
 }

@@ -1,10 +1,13 @@
 package dev.warren.messaging.deadletters;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
-import dev.warren.messaging.broker.MessageSize;
-import dev.warren.messaging.database.BorrowedConnection;
-import dev.warren.messaging.database.Failures;
+import dev.warren.internal.deadletters.CauseGroup;
+import dev.warren.internal.deadletters.DeadLetterRows;
+import dev.warren.internal.deadletters.Refusal;
+import dev.warren.internal.deadletters.UnpublishedEvents;
+import dev.warren.internal.amqp.MessageSize;
+import dev.warren.internal.jdbc.BorrowedConnection;
+import dev.warren.internal.jdbc.Failures;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.util.ArrayList;
@@ -20,8 +23,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
-import org.apiguardian.api.API;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The predicted result of a redrive, based on the current code and data. See {@link DeadLetters#forecast}.
@@ -33,12 +34,11 @@ import org.jetbrains.annotations.ApiStatus;
  * @param warnings what a recovery would repeat, as sentences; empty for a redrive
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record Forecast(long matching, Map<String, Long> failing, long skipped, List<String> warnings) {
 
     public Forecast {
         var byCause = new TreeMap<String, Long>();
-        var reasons = failing.entrySet().stream().collect(Collectors.groupingBy(it -> Cause.label(it.getKey())));
+        var reasons = failing.entrySet().stream().collect(Collectors.groupingBy(it -> CauseGroup.label(it.getKey())));
         reasons.forEach((cause, same) -> byCause.put(
                 same.size() == 1 ? same.getFirst().getKey() : cause,
                 same.stream().mapToLong(Map.Entry::getValue).sum()));
@@ -93,7 +93,7 @@ public record Forecast(long matching, Map<String, Long> failing, long skipped, L
         return words.toString();
     }
 
-    static Forecast of(
+    public static Forecast of(
             List<UUID> selected,
             DeadLetterRows rows,
             DataSource database,
@@ -137,7 +137,6 @@ public record Forecast(long matching, Map<String, Long> failing, long skipped, L
     }
 
     /** @hidden */
-    @ApiStatus.Internal
     public static List<String> outcome(Future<List<String>> trial) throws SQLException, InterruptedException {
         try {
             return trial.get(PATIENCE_SECONDS, TimeUnit.SECONDS);

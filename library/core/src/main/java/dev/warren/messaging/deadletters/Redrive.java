@@ -1,10 +1,8 @@
 package dev.warren.messaging.deadletters;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.time.Instant;
 import java.util.UUID;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param outcome a description of how the redrive ended; while it is running, what it waits for, or null
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record Redrive(
         UUID id,
         String byWhom,

@@ -1,8 +1,6 @@
 package dev.warren.messaging.deadletters;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
-import org.apiguardian.api.API;
 
 /**
  * Signals that an action on a dead letter or a bulk redrive was refused. Nothing was changed. {@link #reason()}
@@ -10,7 +8,6 @@ import org.apiguardian.api.API;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class RefusedException extends RuntimeException {
 
     /** Why an action was refused. */

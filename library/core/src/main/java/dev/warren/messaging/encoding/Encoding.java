@@ -1,8 +1,6 @@
 package dev.warren.messaging.encoding;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
-import org.apiguardian.api.API;
 
 /**
  * Converts message bodies between JSON and another encoding. Warren finds implementations with
@@ -14,7 +12,6 @@ import org.apiguardian.api.API;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public interface Encoding {
 
     /**

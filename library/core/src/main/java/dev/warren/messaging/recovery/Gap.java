@@ -1,6 +1,5 @@
 package dev.warren.messaging.recovery;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.time.Instant;
 import java.util.Collections;
@@ -8,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * @param approvedBy who has approved the delivery that is in progress, or null if none is
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record Gap(
         UUID id,
         Cause cause,
@@ -70,7 +67,7 @@ public record Gap(
             return weight() <= 0;
         }
 
-        int weight() {
+        public int weight() {
             return switch (this) {
                 case DATABASE_RESTARTED -> -2;
                 case REQUESTED -> -1;

@@ -1,10 +1,8 @@
 package dev.warren.messaging.recovery;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.time.Instant;
 import java.util.List;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @see dev.warren.WarrenBuilder#inspectQueues
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record QueueReport(
         String queue,
         List<String> types,

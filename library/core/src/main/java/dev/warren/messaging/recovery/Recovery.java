@@ -1,7 +1,19 @@
 package dev.warren.messaging.recovery;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
+import dev.warren.internal.recovery.Comparison;
+import dev.warren.internal.recovery.GapForecast;
+import dev.warren.internal.recovery.GapRules;
+import dev.warren.internal.recovery.GapSelection;
+import dev.warren.internal.recovery.GapWatch;
+import dev.warren.internal.recovery.JournalPart;
+import dev.warren.internal.recovery.MarkerRow;
+import dev.warren.internal.recovery.OpenGap;
+import dev.warren.internal.recovery.PeriodDelivery;
+import dev.warren.internal.recovery.PeriodSelection;
+import dev.warren.internal.recovery.RecoveryContext;
+import dev.warren.internal.recovery.StoredGap;
+import dev.warren.internal.recovery.Tally;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.Forecast;
 import dev.warren.messaging.recovery.Gap.Cause;
@@ -16,8 +28,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
-import org.apiguardian.api.API;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Shows and recovers the events that a service lacks after a restore, a fail-over or a move to another broker. Obtain it
@@ -26,7 +36,6 @@ import org.jetbrains.annotations.ApiStatus;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class Recovery {
 
     /**
@@ -46,7 +55,6 @@ public final class Recovery {
      *
      * @hidden
      */
-    @ApiStatus.Internal
     public Recovery(RecoveryContext context, GapWatch watch, Forecast.Trial trial) {
         this.context = context;
         this.watch = watch;

@@ -1,9 +1,8 @@
 package dev.warren.messaging.recovery;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
+import dev.warren.internal.recovery.Subscriber;
 import java.time.Instant;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  * @param handler a name as in {@link Gap#missingByHandler}, or null for all handlers, sagas and deciders
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record RecoveryPeriod(
         Instant from, Instant to, @Nullable String handler) {
 
@@ -27,7 +25,7 @@ public record RecoveryPeriod(
         this(from, to, null);
     }
 
-    boolean isFor(Subscriber subscriber) {
+    public boolean isFor(Subscriber subscriber) {
         return handler == null || handler.equals(subscriber.recipient().label());
     }
 }

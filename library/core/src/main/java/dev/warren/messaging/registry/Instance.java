@@ -1,11 +1,9 @@
 package dev.warren.messaging.registry;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import org.apiguardian.api.API;
 
 /**
  * An instance of a service, as described by its latest heartbeat.
@@ -17,7 +15,6 @@ import org.apiguardian.api.API;
  * @param lastSeen when its latest heartbeat arrived, by the clock of the receiving instance
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record Instance(
         String service,
         UUID id,

@@ -1,12 +1,10 @@
 package dev.warren.messaging.registry;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.Participant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
-import org.apiguardian.api.API;
 
 /**
  * The readiness and capabilities that an instance reports in its heartbeats. Immutable.
@@ -24,7 +22,6 @@ import org.apiguardian.api.API;
  *     forward anyone's request to it
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record Profile(
         boolean ready,
         boolean foreign,

@@ -1,22 +1,26 @@
 package dev.warren.messaging.registry;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
+import dev.warren.internal.requests.HeartbeatSender;
+import dev.warren.internal.requests.InstanceGauges;
+import dev.warren.internal.requests.KnownInstances;
+import dev.warren.internal.requests.RegistryContract;
+import dev.warren.internal.requests.RegistryEvent;
 import com.fasterxml.uuid.Generators;
 import com.rabbitmq.client.Channel;
-import dev.warren.messaging.MessagingConfiguration.RegistryConfiguration;
+import dev.warren.internal.jdbc.MessagingConfiguration.RegistryConfiguration;
 import dev.warren.messaging.Participant;
-import dev.warren.messaging.broker.Delivery;
-import dev.warren.messaging.broker.Links;
-import dev.warren.messaging.broker.Listener;
-import dev.warren.messaging.broker.Listener.Upkeep;
-import dev.warren.messaging.broker.Waits;
-import dev.warren.messaging.events.EventMessages;
-import dev.warren.messaging.events.UnreadableMessageException;
-import dev.warren.messaging.registry.RegistryEvent.Heartbeat;
-import dev.warren.messaging.registry.RegistryEvent.Left;
-import dev.warren.messaging.topology.Definitions;
-import dev.warren.messaging.topology.ExclusiveQueue;
+import dev.warren.internal.amqp.Delivery;
+import dev.warren.internal.amqp.BrokerConnections;
+import dev.warren.internal.amqp.QueueReader;
+import dev.warren.internal.amqp.QueueReader.Upkeep;
+import dev.warren.internal.support.Waits;
+import dev.warren.internal.events.EventMessages;
+import dev.warren.internal.events.UnreadableMessageException;
+import dev.warren.internal.requests.RegistryEvent.Heartbeat;
+import dev.warren.internal.requests.RegistryEvent.Left;
+import dev.warren.internal.amqp.Definitions;
+import dev.warren.internal.amqp.ExclusiveQueue;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
@@ -33,7 +37,6 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
-import org.apiguardian.api.API;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,7 +50,6 @@ import org.slf4j.LoggerFactory;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class Registry implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Registry.class);
@@ -56,7 +58,7 @@ public final class Registry implements AutoCloseable {
     private static final int LONGEST_QUEUE = 10_000;
 
     /** An answer to a newcomer comes within so much for each instance, and at the latest when it was due anyway. */
-    static final Duration ANSWER_EACH = Duration.ofMillis(5);
+    public static final Duration ANSWER_EACH = Duration.ofMillis(5);
 
     /** For a goodbye to come back; without a broker nobody hears it. */
     private static final Duration HEARD = Duration.ofSeconds(1);
@@ -69,11 +71,11 @@ public final class Registry implements AutoCloseable {
     private final RegistryConfiguration configuration;
     private final Clock clock;
     private final long started = System.nanoTime();
-    private final View view;
-    private final Beats beats;
+    private final KnownInstances view;
+    private final HeartbeatSender beats;
     private final EventMessages<RegistryEvent> messages;
     private final ExclusiveQueue queue;
-    private final Listener ear;
+    private final QueueReader ear;
     private final LongAdder heard = new LongAdder();
     private final LongAdder refused = new LongAdder();
     private final InstanceGauges gauges;
@@ -88,24 +90,23 @@ public final class Registry implements AutoCloseable {
      *
      * @hidden
      */
-    @API(status = API.Status.INTERNAL)
     public Registry(
-            String service, Links links, RegistryConfiguration configuration, MeterRegistry meters, Clock clock) {
+            String service, BrokerConnections links, RegistryConfiguration configuration, MeterRegistry meters, Clock clock) {
         this.service = service;
         this.configuration = configuration;
         this.clock = clock;
-        this.view = new View(id, configuration.expiry());
+        this.view = new KnownInstances(id, configuration.expiry());
         this.messages = new EventMessages<>(
                 new Participant(service, "registry", RegistryContract.types()), RegistryContract.contract());
-        this.beats = new Beats(links.publishing(), messages, clock, () -> each(links));
+        this.beats = new HeartbeatSender(links.publishing(), messages, clock, () -> each(links));
         this.queue = new ExclusiveQueue(
                 "The service registry",
                 Definitions.REGISTRY,
                 name -> "",
                 Map.of("x-message-ttl", configuration.expiry().toMillis(), "x-max-length", LONGEST_QUEUE));
-        this.ear = new Listener(links.consuming(), "registry." + service, 0, new Ear(), this::hear);
+        this.ear = new QueueReader(links.consuming(), "registry." + service, 0, new Ear(), this::hear);
         this.gauges = new InstanceGauges(meters);
-        count(meters, "said", beats, Beats::said);
+        count(meters, "said", beats, HeartbeatSender::said);
         count(meters, "heard", heard, LongAdder::sum);
         count(meters, "refused", refused, LongAdder::sum);
     }
@@ -175,7 +176,6 @@ public final class Registry implements AutoCloseable {
      *
      * @hidden
      */
-    @API(status = API.Status.INTERNAL)
     public void reportDeadLetters(LongSupplier parked) {
         deadLetters = parked;
     }
@@ -185,7 +185,6 @@ public final class Registry implements AutoCloseable {
      *
      * @hidden
      */
-    @API(status = API.Status.INTERNAL)
     public Map<String, Long> deadLetters() {
         return view.deadLetters(clock.instant());
     }
@@ -234,7 +233,6 @@ public final class Registry implements AutoCloseable {
      *
      * @hidden
      */
-    @API(status = API.Status.INTERNAL)
     public List<Instance> missing() {
         return view.missing(clock.instant());
     }
@@ -244,13 +242,12 @@ public final class Registry implements AutoCloseable {
      *
      * @hidden
      */
-    @API(status = API.Status.INTERNAL)
     public Optional<String> problem() {
         return queue.problem().or(beats::problem);
     }
 
     /** While the broker takes no messages the silence of the others says nothing about them. */
-    private void each(Links links) {
+    private void each(BrokerConnections links) {
         if (links.publishing().isBlocked()) {
             view.deaf(clock.instant());
         }

@@ -1,13 +1,11 @@
 package dev.warren.messaging.requests;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
-import dev.warren.messaging.encoding.ContentTypes;
+import dev.warren.internal.codec.ContentTypes;
 import dev.warren.messaging.encoding.Encoding;
-import dev.warren.messaging.encoding.Encodings;
+import dev.warren.internal.codec.Encodings;
 import java.util.Arrays;
 import java.util.Optional;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public enum Format {
     JSON("application/json"),
     CBOR("application/cbor"),

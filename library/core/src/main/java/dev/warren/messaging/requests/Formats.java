@@ -1,6 +1,5 @@
 package dev.warren.messaging.requests;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
@@ -15,13 +14,12 @@ import com.fasterxml.jackson.databind.cfg.MapperBuilder;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
-import dev.warren.messaging.database.Failures;
+import dev.warren.internal.jdbc.Failures;
 import dev.warren.messaging.encoding.Encoding;
-import dev.warren.messaging.encoding.Encodings;
-import dev.warren.messaging.encoding.ZoneIds;
+import dev.warren.internal.codec.Encodings;
+import dev.warren.internal.codec.ZoneIds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import org.apiguardian.api.API;
 
 /**
  * Serializes and deserializes request and reply bodies in each {@link Format}. All formats follow the same rules:
@@ -30,7 +28,6 @@ import org.apiguardian.api.API;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class Formats {
 
     static final String IS_NULL = "is null";
@@ -141,7 +138,7 @@ public final class Formats {
     }
 
     /** @throws RequestException if bodies of this schema cannot be in this format here */
-    static void require(Format format, String schema) {
+    public static void require(Format format, String schema) {
         if (format == Format.PROTOBUF) {
             protobuf(schema);
         }

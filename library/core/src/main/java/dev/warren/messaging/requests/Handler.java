@@ -1,8 +1,6 @@
 package dev.warren.messaging.requests;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
-import org.apiguardian.api.API;
 
 /**
  * Handles one type of request. It is called on virtual threads, up to {@code messaging.requests.concurrency} (default
@@ -12,7 +10,6 @@ import org.apiguardian.api.API;
  * @since 0.1.0
  */
 @FunctionalInterface
-@API(status = STABLE)
 public interface Handler<Q, A> {
 
     /**

@@ -1,10 +1,8 @@
 package dev.warren.messaging.requests;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.util.Map;
 import java.util.TreeMap;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class RequestException extends RuntimeException {
 
     /** Why a request failed. */
@@ -47,7 +44,7 @@ public final class RequestException extends RuntimeException {
         }
 
         /** Above 500 it is the way to the service that has failed. */
-        boolean isAnswered() {
+        public boolean isAnswered() {
             return status <= 500;
         }
     }

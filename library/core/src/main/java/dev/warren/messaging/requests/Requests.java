@@ -1,22 +1,24 @@
 package dev.warren.messaging.requests;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
+import dev.warren.internal.requests.PendingRequests;
+import dev.warren.internal.requests.RequestMessages;
+import dev.warren.internal.requests.RequestSettings;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ShutdownSignalException;
-import dev.warren.messaging.broker.Delivery;
-import dev.warren.messaging.broker.Link;
-import dev.warren.messaging.broker.Listener;
-import dev.warren.messaging.broker.Listener.Upkeep;
-import dev.warren.messaging.database.Failures;
-import dev.warren.messaging.events.Traces;
+import dev.warren.internal.amqp.Delivery;
+import dev.warren.internal.amqp.ReconnectingConnection;
+import dev.warren.internal.amqp.QueueReader;
+import dev.warren.internal.amqp.QueueReader.Upkeep;
+import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.events.Traces;
 import dev.warren.messaging.requests.Formats.UnreadableBodyException;
 import dev.warren.messaging.requests.RequestException.Reason;
-import dev.warren.messaging.requests.RequestMessages.Refusal;
-import dev.warren.messaging.topology.Definitions;
-import dev.warren.messaging.topology.ExclusiveQueue;
-import dev.warren.messaging.tracing.Tracing;
+import dev.warren.internal.requests.RequestMessages.Refusal;
+import dev.warren.internal.amqp.Definitions;
+import dev.warren.internal.amqp.ExclusiveQueue;
+import dev.warren.internal.events.Tracing;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -33,7 +35,6 @@ import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,16 +46,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class Requests implements AutoCloseable {
 
-    private final Link link;
+    private final ReconnectingConnection link;
     private final Formats formats;
-    private final Outstanding outstanding;
+    private final PendingRequests outstanding;
     private final Tracing tracing;
     private final ExclusiveQueue replyQueue =
             new ExclusiveQueue("Sending requests", Definitions.REPLIES, name -> name, Map.of());
-    private final Listener replies;
+    private final QueueReader replies;
     private volatile MeterRegistry meters = new CompositeMeterRegistry();
     private volatile boolean stopped;
     private volatile @Nullable Line line;
@@ -67,14 +67,13 @@ public final class Requests implements AutoCloseable {
      *
      * @hidden
      */
-    @API(status = API.Status.INTERNAL)
-    public Requests(String service, Link link, Formats formats, RequestSettings settings, Tracing tracing) {
+    public Requests(String service, ReconnectingConnection link, Formats formats, RequestSettings settings, Tracing tracing) {
         this.link = link;
         this.formats = formats;
-        this.outstanding = new Outstanding(settings.outstanding());
+        this.outstanding = new PendingRequests(settings.outstanding());
         this.tracing = tracing;
         this.replies =
-                new Listener(link, RequestMessages.REPLIES_PREFIX + service, 0, new Replies(), outstanding::settle);
+                new QueueReader(link, RequestMessages.REPLIES_PREFIX + service, 0, new Replies(), outstanding::settle);
     }
 
     /** Replies need no acknowledgement, so they may come on the publishing connection: that it is blocked stops no reply. */
@@ -234,7 +233,6 @@ public final class Requests implements AutoCloseable {
      *
      * @hidden
      */
-    @API(status = API.Status.INTERNAL)
     public Optional<String> problem() {
         return replyQueue.problem();
     }
@@ -252,10 +250,10 @@ public final class Requests implements AutoCloseable {
     /** Registers the {@code warren.requests} metrics. Called by Warren. */
     public void measure(MeterRegistry meters) {
         this.meters = meters;
-        Gauge.builder("warren.requests.outstanding", outstanding, Outstanding::count)
+        Gauge.builder("warren.requests.outstanding", outstanding, PendingRequests::count)
                 .description("Requests that are waiting for a reply")
                 .register(meters);
-        FunctionCounter.builder("warren.requests.late", outstanding, Outstanding::late)
+        FunctionCounter.builder("warren.requests.late", outstanding, PendingRequests::late)
                 .description("Replies that arrived after the caller had stopped waiting")
                 .register(meters);
     }

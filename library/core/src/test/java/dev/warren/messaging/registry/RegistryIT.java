@@ -3,13 +3,13 @@ package dev.warren.messaging.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.warren.messaging.MessagingConfiguration.RegistryConfiguration;
-import dev.warren.messaging.broker.Links;
+import dev.warren.internal.jdbc.MessagingConfiguration.RegistryConfiguration;
+import dev.warren.internal.amqp.BrokerConnections;
 import dev.warren.messaging.registry.Instance.State;
-import dev.warren.messaging.tally.Doorway;
-import dev.warren.messaging.tally.Surroundings;
-import dev.warren.messaging.tally.TallyWorld;
-import dev.warren.messaging.time.DatabaseClock;
+import dev.warren.tally.Doorway;
+import dev.warren.tally.Infrastructure;
+import dev.warren.tally.TallyWorld;
+import dev.warren.internal.jdbc.DatabaseClock;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
@@ -42,11 +42,11 @@ class RegistryIT {
     private Node witness;
 
     /** One instance with its connections. */
-    private record Node(Registry registry, Links links) {
+    private record Node(Registry registry, BrokerConnections links) {
 
         /** Starts to listen, and announces nothing yet. */
-        static Node start(Surroundings surroundings, String service, RegistryConfiguration configuration, Clock clock) {
-            var links = new Links(surroundings.link(service + " publishes"), surroundings.link(service + " consumes"));
+        static Node start(Infrastructure surroundings, String service, RegistryConfiguration configuration, Clock clock) {
+            var links = new BrokerConnections(surroundings.link(service + " publishes"), surroundings.link(service + " consumes"));
             var registry = new Registry(service, links, configuration, new SimpleMeterRegistry(), clock);
             links.publishing().start();
             links.consuming().start();
@@ -83,11 +83,11 @@ class RegistryIT {
         });
     }
 
-    private Node node(Surroundings surroundings, String service, int port) {
+    private Node node(Infrastructure surroundings, String service, int port) {
         return node(surroundings, service, port, Clock.systemUTC());
     }
 
-    private Node node(Surroundings surroundings, String service, int port, Clock clock) {
+    private Node node(Infrastructure surroundings, String service, int port, Clock clock) {
         var node = Node.start(surroundings, service, new RegistryConfiguration(INTERVAL, EXPIRY), clock);
         nodes.add(node);
         node.announce(service, port);

@@ -1,6 +1,6 @@
 package dev.warren.saga.crash;
 
-import static dev.warren.messaging.FailPoint.*;
+import static dev.warren.internal.support.FailPoint.*;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,7 +12,7 @@ import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestSeed;
 import dev.warren.local.TestVhost;
-import dev.warren.messaging.FailPoint;
+import dev.warren.internal.support.FailPoint;
 import dev.warren.messaging.database.Sql;
 import java.io.IOException;
 import java.nio.file.Files;

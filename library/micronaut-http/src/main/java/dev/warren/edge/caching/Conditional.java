@@ -1,6 +1,5 @@
 package dev.warren.edge.caching;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.edge.cbor.Accept;
 import dev.warren.edge.problem.ProblemException;
@@ -9,10 +8,8 @@ import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MutableHttpResponse;
-import org.apiguardian.api.API;
 
 /** Answers that tell their version, as a strong {@code ETag}, and leave out what their caller has already. For single resources. */
-@API(status = INTERNAL)
 public final class Conditional {
 
     private Conditional() {}

@@ -1,6 +1,5 @@
 package dev.warren.edge.caching;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.edge.problem.ProblemException;
 import io.micronaut.http.HttpRequest;
@@ -9,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apiguardian.api.API;
 
 /**
  * The entity tags of a condition.
@@ -17,7 +15,6 @@ import org.apiguardian.api.API;
  * @param any whether the condition is {@code *}
  * @param tags as they stand in the header, quotes and {@code W/} included
  */
-@API(status = INTERNAL)
 public record EntityTags(boolean any, Set<String> tags) {
 
     public EntityTags {

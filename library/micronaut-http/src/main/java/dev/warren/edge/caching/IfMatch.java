@@ -1,6 +1,5 @@
 package dev.warren.edge.caching;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.edge.cbor.Accept;
 import dev.warren.edge.problem.Codes;
@@ -9,13 +8,11 @@ import io.micronaut.http.HttpHeaders;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpStatus;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * The versions that somebody has seen who asks for a change: the header {@code If-Match}. A command carries it to where it is decided,
  * so that nothing can change in between.
  */
-@API(status = INTERNAL)
 public record IfMatch(Optional<EntityTags> tags) {
 
     /** Changes whatever is there. */

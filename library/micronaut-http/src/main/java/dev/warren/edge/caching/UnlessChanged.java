@@ -1,6 +1,5 @@
 package dev.warren.edge.caching;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.enums.ParameterIn;
@@ -9,7 +8,6 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import org.apiguardian.api.API;
 
 /** Says of an operation, to readers of the OpenAPI document, that it heeds {@link IfMatch}. */
 @Retention(RetentionPolicy.CLASS)
@@ -18,5 +16,4 @@ import org.apiguardian.api.API;
 @ApiResponse(
         responseCode = "412",
         description = "The resource has changed and no longer matches If-Match. Read it again.")
-@API(status = INTERNAL)
 public @interface UnlessChanged {}

@@ -1,6 +1,5 @@
 package dev.warren.edge.caching;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.enums.ParameterIn;
@@ -10,7 +9,6 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import org.apiguardian.api.API;
 
 /** Says of an operation, to readers of the OpenAPI document, that it answers by {@link Conditional}. */
 @Retention(RetentionPolicy.CLASS)
@@ -25,5 +23,4 @@ import org.apiguardian.api.API;
         responseCode = "304",
         description = "The resource has not changed since the version in If-None-Match.",
         headers = @Header(name = "ETag"))
-@API(status = INTERNAL)
 public @interface UnlessKnown {}

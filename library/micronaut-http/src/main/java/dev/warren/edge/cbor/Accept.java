@@ -1,15 +1,12 @@
 package dev.warren.edge.cbor;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.requests.Format;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.MediaType;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /** Which format a caller wants, of those that a controller produces. */
-@API(status = INTERNAL)
 public final class Accept {
 
     /** Attribute of a request whose answer is turned from JSON into CBOR. */

@@ -1,7 +1,7 @@
 package dev.warren.edge.cbor;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.warren.messaging.encoding.Cbor;
+import dev.warren.internal.codec.Cbor;
 import io.micronaut.core.type.Argument;
 import io.micronaut.core.type.MutableHeaders;
 import io.micronaut.http.HttpHeaders;

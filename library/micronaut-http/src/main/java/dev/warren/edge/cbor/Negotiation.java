@@ -1,9 +1,8 @@
 package dev.warren.edge.cbor;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.fasterxml.jackson.databind.util.RawValue;
-import dev.warren.messaging.encoding.Cbor;
+import dev.warren.internal.codec.Cbor;
 import dev.warren.messaging.requests.Format;
 import io.micronaut.core.async.publisher.Publishers;
 import io.micronaut.core.order.Ordered;
@@ -26,14 +25,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import org.apiguardian.api.API;
 
 /**
  * Has every route of JSON take and answer CBOR, too: the router is shown a request in JSON. Routes that name CBOR themselves, what is passed on
  * to other services, problems and streams stay as they are.
  */
 @ServerFilter(ServerFilter.MATCH_ALL_PATTERN)
-@API(status = INTERNAL)
 public final class Negotiation implements Ordered {
 
     /** The content type under which a body in CBOR comes to the reader of JSON. */

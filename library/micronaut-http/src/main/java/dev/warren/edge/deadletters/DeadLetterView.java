@@ -2,7 +2,7 @@ package dev.warren.edge.deadletters;
 
 import dev.warren.messaging.deadletters.Audit;
 import dev.warren.messaging.deadletters.DeadLetter;
-import dev.warren.messaging.deadletters.DisplayedBody;
+import dev.warren.internal.deadletters.DisplayedBody;
 import io.micronaut.core.annotation.Introspected;
 import java.time.Instant;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.warren.edge.discovery;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.registry.Instance;
 import io.micronaut.context.annotation.Value;
@@ -11,11 +10,9 @@ import jakarta.inject.Singleton;
 import java.net.URI;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.apiguardian.api.API;
 
 /** Where instances are reached: by HTTPS if this one is, whatever they say of themselves. */
 @Singleton
-@API(status = INTERNAL)
 public final class Addresses {
 
     private static final Pattern CONSOLE_PATH = Pattern.compile("(/[\\w-]{1,100}){1,10}");

@@ -1,10 +1,8 @@
 package dev.warren.edge.discovery;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.registry.Instance;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * An additional source for service discovery. Declare a bean of this type to add instances that do not publish
@@ -13,7 +11,6 @@ import org.apiguardian.api.API;
  * @since 0.1.0
  */
 @FunctionalInterface
-@API(status = STABLE)
 public interface InstanceSource {
 
     /**

@@ -1,11 +1,10 @@
 package dev.warren.edge.discovery;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.edge.discovery.Balancer.Strategy;
-import dev.warren.messaging.Settings;
+import dev.warren.internal.support.Settings;
 import dev.warren.messaging.registry.Instance;
-import dev.warren.messaging.time.OnwardClock;
+import dev.warren.internal.support.MonotonicClock;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -19,7 +18,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,7 +27,6 @@ import org.slf4j.LoggerFactory;
  * Never blocks. Thread-safe.
  */
 @Singleton
-@API(status = INTERNAL)
 public final class Instances {
 
     private static final Logger log = LoggerFactory.getLogger(Instances.class);
@@ -45,7 +42,7 @@ public final class Instances {
         this.ejections = new Ejections(settings.ejection(), settings.longestEjection());
         this.balancer = new Balancer(settings.strategy(), ejections);
         this.meters = meters;
-        this.clock = new OnwardClock(clock);
+        this.clock = new MonotonicClock(clock);
         Gauge.builder("warren.gateway.ejected", ejections, it -> it.count(this.clock.instant()))
                 .description("Instances that are currently ejected from load balancing after a failure")
                 .register(meters);

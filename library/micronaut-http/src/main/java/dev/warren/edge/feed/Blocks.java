@@ -1,7 +1,7 @@
 package dev.warren.edge.feed;
 
 import dev.warren.edge.problem.ProblemException;
-import dev.warren.messaging.journal.Mark;
+import dev.warren.internal.journal.JournalPosition;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -15,28 +15,28 @@ final class Blocks {
             Pattern.compile("(0|[1-9][0-9]{0,17})-([0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12})");
 
     /** Precedes the first entry of the journal. No entry has its id. */
-    static final Mark START = new Mark(0, new UUID(0, 0).toString());
+    static final JournalPosition START = new JournalPosition(0, new UUID(0, 0).toString());
 
     static final String LIVE = notice("live", "LIVE", "The recent events end here");
 
     private Blocks() {}
 
-    static String text(Mark mark) {
+    static String text(JournalPosition mark) {
         return mark.offset() + "-" + mark.id();
     }
 
     /** @throws ProblemException 400 {@code INVALID_VALUE} */
-    static Mark mark(String parameter, String text) {
+    static JournalPosition mark(String parameter, String text) {
         var parts = MARK.matcher(text);
         if (!parts.matches()) {
             throw ProblemException.invalid(
                     parameter, text, "must be the unmodified id of an event received from this feed");
         }
-        return new Mark(Long.parseLong(parts.group(1)), parts.group(2));
+        return new JournalPosition(Long.parseLong(parts.group(1)), parts.group(2));
     }
 
     /** @param type and data without line breaks */
-    static byte[] event(Mark mark, String type, byte[] data) {
+    static byte[] event(JournalPosition mark, String type, byte[] data) {
         byte[] head = "id: %s\nevent: %s\ndata: ".formatted(text(mark), type).getBytes(StandardCharsets.UTF_8);
         byte[] block = new byte[head.length + data.length + 2];
         System.arraycopy(head, 0, block, 0, head.length);
@@ -61,12 +61,12 @@ final class Blocks {
      *
      * @param passed null if there was none yet
      */
-    static String heartbeat(@Nullable Mark passed) {
+    static String heartbeat(@Nullable JournalPosition passed) {
         return passed == null ? ": here\n\n" : ": here\nid: " + text(passed) + "\n\n";
     }
 
     /** A heartbeat for clients that ignore the id of a block without data. */
-    static String position(Mark passed) {
+    static String position(JournalPosition passed) {
         return "id: " + text(passed) + "\n" + notice("position", "POSITION", "Resume from this event's id");
     }
 

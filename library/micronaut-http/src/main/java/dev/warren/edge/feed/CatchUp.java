@@ -1,11 +1,11 @@
 package dev.warren.edge.feed;
 
 import dev.warren.messaging.Messaging;
-import dev.warren.messaging.journal.Entry;
-import dev.warren.messaging.journal.JournalReader;
-import dev.warren.messaging.journal.Mark;
-import dev.warren.messaging.journal.Receiver;
-import dev.warren.messaging.journal.Start.After;
+import dev.warren.internal.journal.JournalEntry;
+import dev.warren.internal.journal.JournalReader;
+import dev.warren.internal.journal.JournalPosition;
+import dev.warren.internal.journal.JournalListener;
+import dev.warren.internal.journal.StartPosition.After;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Reads the journal for one reader of the feed that was away for longer than the window reaches, at the reader's pace, until somebody
  * closes it because it has reached the window. Thread-safe.
  */
-final class CatchUp implements Receiver, AutoCloseable {
+final class CatchUp implements JournalListener, AutoCloseable {
 
     private static final int READ_AHEAD = 100;
     private static final int READY = 64;
@@ -27,17 +27,17 @@ final class CatchUp implements Receiver, AutoCloseable {
 
     private final FeedEvents events;
     private final Selection selection;
-    private final Mark from;
+    private final JournalPosition from;
     private final Runnable wake;
     private final ArrayBlockingQueue<FeedEvent> ready = new ArrayBlockingQueue<>(READY);
     private final JournalReader journal;
     private volatile long since;
-    private volatile @Nullable Mark read;
+    private volatile @Nullable JournalPosition read;
     private volatile long reached = NOWHERE;
     private volatile boolean isReset;
 
     /** @param wake called when there is something to give */
-    CatchUp(Messaging messaging, FeedEvents events, Selection selection, Mark from, Runnable wake) {
+    CatchUp(Messaging messaging, FeedEvents events, Selection selection, JournalPosition from, Runnable wake) {
         this.events = events;
         this.selection = selection;
         this.from = from;
@@ -46,7 +46,7 @@ final class CatchUp implements Receiver, AutoCloseable {
     }
 
     @Override
-    public void accept(Entry entry) throws InterruptedException {
+    public void accept(JournalEntry entry) throws InterruptedException {
         if (read == null) {
             since = System.nanoTime();
         }
@@ -90,8 +90,8 @@ final class CatchUp implements Receiver, AutoCloseable {
 
     /** Where to go on later: behind what was given or passed over so far. */
     @Nullable
-    Mark place(@Nullable Mark given) {
-        Mark at = read;
+    JournalPosition place(@Nullable JournalPosition given) {
+        JournalPosition at = read;
         return at != null && ready.isEmpty() ? at : given;
     }
 

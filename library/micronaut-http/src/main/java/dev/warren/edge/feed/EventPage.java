@@ -1,11 +1,9 @@
 package dev.warren.edge.feed;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.micronaut.core.annotation.Introspected;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * A page of events, oldest first.
@@ -16,5 +14,4 @@ import org.apiguardian.api.API;
  * @since 0.1.0
  */
 @Introspected
-@API(status = STABLE)
 public record EventPage(List<JsonNode> items, String position, boolean more) {}

@@ -2,13 +2,13 @@ package dev.warren.edge.feed;
 
 import dev.warren.edge.feed.Feed.CutOff;
 import dev.warren.messaging.Messaging;
-import dev.warren.messaging.journal.Entry;
-import dev.warren.messaging.journal.JournalReader;
-import dev.warren.messaging.journal.Mark;
-import dev.warren.messaging.journal.Receiver;
-import dev.warren.messaging.journal.Start.Tail;
-import dev.warren.messaging.topology.Definitions;
-import dev.warren.messaging.tracing.Tracing;
+import dev.warren.internal.journal.JournalEntry;
+import dev.warren.internal.journal.JournalReader;
+import dev.warren.internal.journal.JournalPosition;
+import dev.warren.internal.journal.JournalListener;
+import dev.warren.internal.journal.StartPosition.Tail;
+import dev.warren.internal.amqp.Definitions;
+import dev.warren.internal.events.Tracing;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -185,17 +185,17 @@ final class FanOut {
         left.accept(reader);
     }
 
-    private Optional<CatchUp> catchUp(Selection selection, Mark from) {
+    private Optional<CatchUp> catchUp(Selection selection, JournalPosition from) {
         boolean isFree = present.stream().filter(FeedReader::isCatchingUp).count() < CATCH_UPS;
         somebodyWaits |= !isFree;
         return isFree ? Optional.of(new CatchUp(messaging, events, selection, from, this::wake)) : Optional.empty();
     }
 
     /** On the journal's thread. */
-    private final class IntoWindow implements Receiver {
+    private final class IntoWindow implements JournalListener {
 
         @Override
-        public void accept(Entry entry) {
+        public void accept(JournalEntry entry) {
             if (isLive) {
                 tracing.reading(Definitions.JOURNAL, entry.properties(), entry.body())
                         .end();

@@ -1,13 +1,12 @@
 package dev.warren.edge.feed;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Caller;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.UnavailableException;
-import dev.warren.messaging.journal.Mark;
-import dev.warren.messaging.tracing.Tracing;
+import dev.warren.internal.journal.JournalPosition;
+import dev.warren.internal.events.Tracing;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micronaut.context.annotation.Requires;
@@ -30,8 +29,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import org.apiguardian.api.API;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
@@ -42,7 +39,6 @@ import reactor.core.publisher.Flux;
  */
 @Singleton
 @Requires(beans = {Messaging.class, Owners.class, SelectionCheck.class})
-@API(status = INTERNAL)
 public final class Feed implements GracefulShutdownCapable {
 
     private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
@@ -118,7 +114,7 @@ public final class Feed implements GracefulShutdownCapable {
             Caller caller, Selection selection, @Nullable String lastEventId, int recent, boolean positions) {
         return CompletableFuture.supplyAsync(
                         () -> {
-                            Mark wanted = lastEventId == null ? null : Blocks.mark("Last-Event-ID", lastEventId);
+                            JournalPosition wanted = lastEventId == null ? null : Blocks.mark("Last-Event-ID", lastEventId);
                             check.requireMatchable(selection);
                             return enter(caller, selection, wanted, recent, positions);
                         },
@@ -156,16 +152,15 @@ public final class Feed implements GracefulShutdownCapable {
      * @throws ProblemException 410 {@code POSITION_NOT_RETAINED}, 400 {@code INVALID_VALUE}
      * @throws UnavailableException if the journal cannot be read, or has too many readers
      */
-    @ApiStatus.Internal
     public EventPage page(@Nullable String after, Selection selection, int limit) throws InterruptedException {
-        Mark mark = after == null ? null : Blocks.mark("after", after);
+        JournalPosition mark = after == null ? null : Blocks.mark("after", after);
         check.requireMatchable(selection);
         var reader = new PageReader(messaging, events, selection, limit);
         return excerpts.run(selection.owner().isPresent(), () -> reader.read(mark));
     }
 
     private synchronized FeedReader enter(
-            Caller caller, Selection selection, @Nullable Mark wanted, int recent, boolean positions) {
+            Caller caller, Selection selection, @Nullable JournalPosition wanted, int recent, boolean positions) {
         if (stopping || readers >= settings.readers()) {
             throw new UnavailableException(
                     stopping

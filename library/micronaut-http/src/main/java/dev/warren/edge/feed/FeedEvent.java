@@ -1,6 +1,6 @@
 package dev.warren.edge.feed;
 
-import dev.warren.messaging.journal.Mark;
+import dev.warren.internal.journal.JournalPosition;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param block as it goes over the wire
  */
 record FeedEvent(
-        Mark mark,
+        JournalPosition mark,
         String type,
         @Nullable String subject,
         @Nullable String order,

@@ -6,9 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.warren.edge.problem.Ids;
-import dev.warren.messaging.events.EventMessages;
-import dev.warren.messaging.events.UnreadableMessageException;
-import dev.warren.messaging.journal.Entry;
+import dev.warren.internal.events.EventMessages;
+import dev.warren.internal.events.UnreadableMessageException;
+import dev.warren.internal.journal.JournalEntry;
 import io.cloudevents.CloudEvent;
 import io.cloudevents.core.builder.CloudEventBuilder;
 import io.cloudevents.core.format.EventSerializationException;
@@ -48,7 +48,7 @@ final class FeedEvents {
     }
 
     /** Empty if it is none that a listener could read. */
-    Optional<FeedEvent> of(Entry entry) {
+    Optional<FeedEvent> of(JournalEntry entry) {
         try {
             CloudEvent event = EventMessages.inJson(entry.event());
             JsonNode data = JSON.readTree(

@@ -2,7 +2,7 @@ package dev.warren.edge.feed;
 
 import dev.warren.edge.feed.Feed.CutOff;
 import dev.warren.edge.security.Caller;
-import dev.warren.messaging.journal.Mark;
+import dev.warren.internal.journal.JournalPosition;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -48,7 +48,7 @@ final class FeedReader {
     private volatile boolean hasEnded;
 
     private final Piece piece = new Piece();
-    private @Nullable Mark wanted;
+    private @Nullable JournalPosition wanted;
     private boolean isPlaced;
     private long passed;
     private long lastRecent = -1;
@@ -70,7 +70,7 @@ final class FeedReader {
     FeedReader(
             Caller caller,
             Selection selection,
-            @Nullable Mark wanted,
+            @Nullable JournalPosition wanted,
             int recent,
             boolean sendsPositions,
             InstantSource clock,
@@ -123,7 +123,7 @@ final class FeedReader {
      * @return why it was cut off now, if it was
      */
     Optional<CutOff> step(
-            Window window, boolean isLive, int epoch, BiFunction<Selection, Mark, Optional<CatchUp>> catchUps) {
+            Window window, boolean isLive, int epoch, BiFunction<Selection, JournalPosition, Optional<CatchUp>> catchUps) {
         long now = System.nanoTime();
         if (!isPlaced && catchUp == null && isLive) {
             place(window, epoch, now, catchUps);
@@ -143,7 +143,7 @@ final class FeedReader {
         return isNew ? Optional.ofNullable(cutOff) : Optional.empty();
     }
 
-    private void place(Window window, int epoch, long now, BiFunction<Selection, Mark, Optional<CatchUp>> catchUps) {
+    private void place(Window window, int epoch, long now, BiFunction<Selection, JournalPosition, Optional<CatchUp>> catchUps) {
         this.epoch = epoch;
         boolean isAhead = wanted != null && !window.reaches(wanted.offset());
         if (wanted == null) {
@@ -180,7 +180,7 @@ final class FeedReader {
     }
 
     private String heartbeat(Window window) {
-        Mark mark = isPlaced ? window.markUpTo(passed) : null;
+        JournalPosition mark = isPlaced ? window.markUpTo(passed) : null;
         if (isPlaced && passed < 0) {
             mark = Blocks.START;
         }

@@ -1,12 +1,10 @@
 package dev.warren.edge.feed;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
-import dev.warren.messaging.Settings;
+import dev.warren.internal.support.Settings;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.core.bind.annotation.Bindable;
 import java.time.Duration;
-import org.apiguardian.api.API;
 
 /**
  * Limits and timeouts of the live feed, under {@code edge.feed}.
@@ -23,7 +21,6 @@ import org.apiguardian.api.API;
  * @param linger How long the instance keeps reading the journal after the last client disconnects.
  */
 @ConfigurationProperties("edge.feed")
-@API(status = INTERNAL)
 public record FeedSettings(
         @Bindable(defaultValue = "2000") int readers,
         @Bindable(defaultValue = "20") int readersEach,

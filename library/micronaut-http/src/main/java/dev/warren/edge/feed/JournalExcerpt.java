@@ -3,9 +3,9 @@ package dev.warren.edge.feed;
 import dev.warren.edge.feed.Feed.Excerpt;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.UnavailableException;
-import dev.warren.messaging.journal.Entry;
-import dev.warren.messaging.journal.Receiver;
-import dev.warren.messaging.journal.Start;
+import dev.warren.internal.journal.JournalEntry;
+import dev.warren.internal.journal.JournalListener;
+import dev.warren.internal.journal.StartPosition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -77,7 +77,7 @@ final class JournalExcerpt {
     private boolean read(Period period, long deadline) throws InterruptedException {
         var reading = new Reading(period.to());
         try (var journal = messaging
-                .journal(new Start.Since(period.from()), PREFETCH, reading)
+                .journal(new StartPosition.Since(period.from()), PREFETCH, reading)
                 .start()) {
             try {
                 return reading.done.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
@@ -91,14 +91,14 @@ final class JournalExcerpt {
     }
 
     /** Returns false once a limit is reached. */
-    private synchronized boolean add(Entry entry) {
+    private synchronized boolean add(JournalEntry entry) {
         events.of(entry)
                 .filter(selection)
                 .ifPresent(it -> found.putIfAbsent(it.mark().id(), it));
         return ++entries < MOST_ENTRIES && found.size() < MOST_EVENTS;
     }
 
-    private final class Reading implements Receiver {
+    private final class Reading implements JournalListener {
 
         final CompletableFuture<Boolean> done = new CompletableFuture<>();
         private final Instant end;
@@ -109,7 +109,7 @@ final class JournalExcerpt {
         }
 
         @Override
-        public void accept(Entry entry) {
+        public void accept(JournalEntry entry) {
             if (done.isDone()) {
                 return;
             }

@@ -1,15 +1,12 @@
 package dev.warren.edge.feed;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
 import java.util.UUID;
-import org.apiguardian.api.API;
 
 /** Tells whose an event is. A service that has a feed brings one as a bean; what is nobody's is the operators'. */
 @FunctionalInterface
-@API(status = INTERNAL)
 public interface Owners {
 
     /** Never fails, whatever the type and the JSON are. */

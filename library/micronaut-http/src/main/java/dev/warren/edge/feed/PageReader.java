@@ -6,11 +6,11 @@ import dev.warren.edge.problem.Ids;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.UnavailableException;
-import dev.warren.messaging.broker.Connections;
-import dev.warren.messaging.broker.Delivery;
-import dev.warren.messaging.journal.Entry;
-import dev.warren.messaging.journal.JournalScan;
-import dev.warren.messaging.journal.Mark;
+import dev.warren.internal.amqp.Connections;
+import dev.warren.internal.amqp.Delivery;
+import dev.warren.internal.journal.JournalEntry;
+import dev.warren.internal.journal.JournalScan;
+import dev.warren.internal.journal.JournalPosition;
 import io.micronaut.http.HttpStatus;
 import java.io.IOException;
 import java.time.Duration;
@@ -40,7 +40,7 @@ record PageReader(Messaging messaging, FeedEvents events, Selection selection, i
     private static final int CLOSE_MILLIS = 2_000;
 
     /** @param after null for the oldest retained event */
-    EventPage read(@Nullable Mark after) throws InterruptedException {
+    EventPage read(@Nullable JournalPosition after) throws InterruptedException {
         var infrastructure = messaging.infrastructure();
         String name = messaging.participant().name() + " scans the journal";
         try {
@@ -56,8 +56,8 @@ record PageReader(Messaging messaging, FeedEvents events, Selection selection, i
         }
     }
 
-    private EventPage read(Connection broker, @Nullable Mark after) throws IOException, InterruptedException {
-        Mark from = Objects.requireNonNullElse(after, Blocks.START);
+    private EventPage read(Connection broker, @Nullable JournalPosition after) throws IOException, InterruptedException {
+        JournalPosition from = Objects.requireNonNullElse(after, Blocks.START);
         boolean isStart = from.equals(Blocks.START);
         long end = end(broker, isStart ? -1 : from.offset());
         if (isStart && end < 0) {
@@ -68,7 +68,7 @@ record PageReader(Messaging messaging, FeedEvents events, Selection selection, i
         }
         try (var scan = new JournalScan(broker, from.offset(), end)) {
             // For an offset that it no longer has, the broker begins with its oldest entry.
-            Entry first = next(scan);
+            JournalEntry first = next(scan);
             boolean isRetained = first != null
                     && (isStart ? first.offset() == 0 : first.mark().equals(from));
             if (after != null && !isRetained) {
@@ -88,12 +88,12 @@ record PageReader(Messaging messaging, FeedEvents events, Selection selection, i
         return end;
     }
 
-    private EventPage read(@Nullable Entry first, JournalScan scan, Mark after)
+    private EventPage read(@Nullable JournalEntry first, JournalScan scan, JournalPosition after)
             throws IOException, InterruptedException {
         var found = new LinkedHashMap<String, FeedEvent>();
-        Mark position = after;
+        JournalPosition position = after;
         long bytes = 0;
-        Entry entry = first;
+        JournalEntry entry = first;
         for (int read = 0; entry != null; read++, entry = next(scan)) {
             boolean isFull = found.size() == limit || bytes >= MOST_BYTES || read >= MOST_ENTRIES;
             if (isFull && !position.equals(after)) {
@@ -113,12 +113,12 @@ record PageReader(Messaging messaging, FeedEvents events, Selection selection, i
                 found.values().stream().map(FeedEvents::json).toList(), Blocks.text(position), entry != null);
     }
 
-    private static @Nullable Entry next(JournalScan scan) throws IOException, InterruptedException {
+    private static @Nullable JournalEntry next(JournalScan scan) throws IOException, InterruptedException {
         Delivery next = scan.next();
-        return next == null ? null : new Entry(JournalScan.offset(next), next.properties(), next.body());
+        return next == null ? null : new JournalEntry(JournalScan.offset(next), next.properties(), next.body());
     }
 
-    private static ProblemException notRetained(Mark after) {
+    private static ProblemException notRetained(JournalPosition after) {
         return new ProblemException(
                         HttpStatus.GONE,
                         "POSITION_NOT_RETAINED",

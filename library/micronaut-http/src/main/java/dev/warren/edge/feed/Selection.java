@@ -1,6 +1,5 @@
 package dev.warren.edge.feed;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.edge.problem.ProblemException;
 import java.util.Arrays;
@@ -9,7 +8,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param types all of them if it is empty; {@code order.placed.v1}, {@code order.placed} in every version, or {@code order.*}
  * @param owner whose events alone; of everybody, and nobody, if it is empty
  */
-@API(status = INTERNAL)
 public record Selection(List<String> types, Optional<UUID> subject, Optional<UUID> order, Optional<UUID> owner)
         implements Predicate<FeedEvent> {
 

@@ -1,14 +1,11 @@
 package dev.warren.edge.feed;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.edge.problem.ProblemException;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;
 
 /** Refuses a filter whose reader would wait in vain. A service that has a feed provides one as a bean. */
 @FunctionalInterface
-@API(status = INTERNAL)
 @NullMarked
 public interface SelectionCheck {
 

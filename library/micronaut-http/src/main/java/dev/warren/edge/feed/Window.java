@@ -1,6 +1,6 @@
 package dev.warren.edge.feed;
 
-import dev.warren.messaging.journal.Mark;
+import dev.warren.internal.journal.JournalPosition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -64,7 +64,7 @@ final class Window {
     }
 
     /** Of those that are not here the answer is no. */
-    synchronized boolean has(Mark mark) {
+    synchronized boolean has(JournalPosition mark) {
         int index = firstAfter(mark.offset() - 1);
         return index < events.size() && events.get(index).mark().equals(mark);
     }
@@ -75,7 +75,7 @@ final class Window {
     }
 
     /** Returns the latest event up to this offset, or null if there is none or the window has not read that far. */
-    synchronized @Nullable Mark markUpTo(long offset) {
+    synchronized @Nullable JournalPosition markUpTo(long offset) {
         int index = firstAfter(offset) - 1;
         return index < 0 || !reaches(offset) ? null : events.get(index).mark();
     }

@@ -1,7 +1,7 @@
 package dev.warren.edge.gateway;
 
 import dev.warren.edge.gateway.Passage.Outcome;
-import dev.warren.messaging.time.OnwardClock;
+import dev.warren.internal.support.MonotonicClock;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker.State;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
@@ -43,7 +43,7 @@ final class Breakers {
                 .waitDurationInOpenState(Duration.ofSeconds(2))
                 .permittedNumberOfCallsInHalfOpenState(1)
                 .recordResult(Boolean.FALSE::equals)
-                .clock(new OnwardClock(clock))
+                .clock(new MonotonicClock(clock))
                 .build();
     }
 

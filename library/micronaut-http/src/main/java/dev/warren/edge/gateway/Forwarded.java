@@ -1,12 +1,9 @@
 package dev.warren.edge.gateway;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.edge.proxies.Asked;
-import org.apiguardian.api.API;
 
 /** Tells the owner of a path who asked, and for which host (RFC 7239). Pure. */
-@API(status = INTERNAL)
 public final class Forwarded {
 
     static final String HEADER = "Forwarded";

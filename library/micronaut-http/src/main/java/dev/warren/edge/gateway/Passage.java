@@ -3,7 +3,7 @@ package dev.warren.edge.gateway;
 import dev.warren.edge.discovery.Instances;
 import dev.warren.edge.gateway.Targets.Target;
 import dev.warren.edge.tracing.RequestContext;
-import dev.warren.messaging.UntrustedPeerException;
+import dev.warren.internal.support.UntrustedPeerException;
 import dev.warren.messaging.registry.Instance;
 import io.micronaut.http.ByteBodyHttpResponse;
 import io.micronaut.http.HttpMethod;

@@ -1,8 +1,6 @@
 package dev.warren.edge.idempotency;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
-import org.apiguardian.api.API;
 
 /**
  * An idempotency key of one caller. Everybody has keys of their own: the same text from somebody else is another key, so nobody is
@@ -11,5 +9,4 @@ import org.apiguardian.api.API;
  * @param caller the token's subject; one for all while the service is unsecured
  * @param key as it was sent
  */
-@API(status = INTERNAL)
 public record CallersKey(String caller, String key) {}

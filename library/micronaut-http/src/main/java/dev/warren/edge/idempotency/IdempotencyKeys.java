@@ -1,6 +1,5 @@
 package dev.warren.edge.idempotency;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Caller;
@@ -8,11 +7,9 @@ import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpStatus;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** The header {@code Idempotency-Key}, and what is answered about it. */
-@API(status = INTERNAL)
 public final class IdempotencyKeys {
 
     private static final String HEADER = "Idempotency-Key";

@@ -1,6 +1,5 @@
 package dev.warren.edge.idempotency;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.enums.ParameterIn;
@@ -9,12 +8,10 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import org.apiguardian.api.API;
 
 /** Says of an operation, to readers of the OpenAPI document, that it heeds {@link IdempotencyKeys}. */
 @Retention(RetentionPolicy.CLASS)
 @Target(ElementType.METHOD)
 @Parameter(name = "Idempotency-Key", in = ParameterIn.HEADER)
 @ApiResponse(responseCode = "422", description = "The idempotency key was already used for a different request.")
-@API(status = INTERNAL)
 public @interface KeyedOnce {}

@@ -1,13 +1,11 @@
 package dev.warren.edge.idempotency;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import org.apiguardian.api.API;
 
 /**
  * Requests under one key that meet while the first of them is under way: the others wait and share its answer, which is a commit
@@ -19,7 +17,6 @@ import org.apiguardian.api.API;
  * @param <K> a key, whole: with its user where every user has keys of its own
  * @param <V> an answer
  */
-@API(status = INTERNAL)
 public final class UnderWay<K, V> {
 
     private final Map<K, CompletableFuture<V>> answers = new ConcurrentHashMap<>();

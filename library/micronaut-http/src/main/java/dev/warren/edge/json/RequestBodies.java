@@ -8,7 +8,7 @@ import dev.warren.edge.cbor.Negotiation;
 import dev.warren.edge.problem.Codes;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.problem.Shown;
-import dev.warren.messaging.encoding.Cbor;
+import dev.warren.internal.codec.Cbor;
 import io.micronaut.core.annotation.Order;
 import io.micronaut.core.io.buffer.ByteBuffer;
 import io.micronaut.core.io.buffer.ReferenceCounted;

@@ -6,7 +6,7 @@ import dev.warren.edge.cbor.Negotiation;
 import dev.warren.edge.problem.Codes;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.problem.Shown;
-import dev.warren.messaging.encoding.Cbor;
+import dev.warren.internal.codec.Cbor;
 import io.micronaut.core.order.Ordered;
 import io.micronaut.core.type.Argument;
 import io.micronaut.http.HttpHeaders;

@@ -1,11 +1,9 @@
 package dev.warren.edge.logging;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import ch.qos.logback.classic.pattern.ClassicConverter;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import java.util.Map;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  * question marks, so that text from a client can neither start a line nor move a terminal's cursor. Logback's {@code
  * %replace} would need four regular expressions for each line.
  */
-@API(status = INTERNAL)
 public final class MessageConverter extends ClassicConverter {
 
     @Override

@@ -1,13 +1,11 @@
 package dev.warren.edge.logging;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
 import java.util.List;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Marker;
 
@@ -18,7 +16,6 @@ import org.slf4j.Marker;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class SensitiveLoggers extends TurboFilter {
 
     private static final List<String> LIBRARIES = List.of(

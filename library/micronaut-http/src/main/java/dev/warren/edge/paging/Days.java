@@ -1,6 +1,5 @@
 package dev.warren.edge.paging;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.problem.Shown;
@@ -10,7 +9,6 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
 import java.util.UUID;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param end the lowest id after the range; null if it has no last day
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record Days(@Nullable UUID first, @Nullable UUID end) {
 
     private static final int UUID_TIME_SHIFT = 16;

@@ -1,6 +1,5 @@
 package dev.warren.edge.paging;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.warren.edge.paging.PageRequest.Cursors;
@@ -8,7 +7,6 @@ import io.micronaut.core.annotation.Introspected;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  */
 @Introspected
 @JsonInclude(JsonInclude.Include.ALWAYS)
-@API(status = INTERNAL)
 public record Page<T>(List<T> items, @Nullable String nextCursor) {
 
     public Page {

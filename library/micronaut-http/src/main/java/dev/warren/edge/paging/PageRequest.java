@@ -1,6 +1,5 @@
 package dev.warren.edge.paging;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.edge.problem.Codes;
 import dev.warren.edge.problem.ProblemException;
@@ -16,7 +15,6 @@ import java.util.Base64;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  * @param limit how many items at most; ask the database for one more, see {@link Page#of}
  * @param after the last id of the page before: the page has the ids below it; empty for the first page
  */
-@API(status = INTERNAL)
 public record PageRequest(int limit, Optional<UUID> after) {
 
     /** In the query. */

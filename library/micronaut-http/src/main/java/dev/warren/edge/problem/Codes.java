@@ -1,11 +1,8 @@
 package dev.warren.edge.problem;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
-import org.apiguardian.api.API;
 
 /** The codes of problems that any service may answer; a service adds its own. Stable: programs decide by them. */
-@API(status = INTERNAL)
 public final class Codes {
 
     public static final String MALFORMED_JSON = "MALFORMED_JSON";

@@ -1,14 +1,11 @@
 package dev.warren.edge.problem;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.util.Arrays;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.apiguardian.api.API;
 
 /** The one form that a value of each type has in a query; the framework's own conversions take many, and {@code yes} for false. */
-@API(status = INTERNAL)
 public final class Forms {
 
     private static final Set<Class<?>> WHOLE = Set.of(int.class, long.class, Integer.class, Long.class);

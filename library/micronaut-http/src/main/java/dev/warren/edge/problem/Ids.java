@@ -1,14 +1,11 @@
 package dev.warren.edge.problem;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import io.micronaut.http.HttpStatus;
 import java.util.UUID;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** Ids as they stand in paths and queries. */
-@API(status = INTERNAL)
 public final class Ids {
 
     private static final String EXAMPLE = "019a0b1c-2d3e-7f40-8a1b-2c3d4e5f6071";

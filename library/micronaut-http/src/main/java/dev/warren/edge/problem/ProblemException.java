@@ -1,16 +1,13 @@
 package dev.warren.edge.problem;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import io.micronaut.http.HttpStatus;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Ends a request with a problem: whoever throws it decides status, code and text, and the caller reads them as they stand.
  * So they hold nothing internal and no personal data. Not logged: it is the caller's to act on.
  */
-@API(status = INTERNAL)
 public final class ProblemException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

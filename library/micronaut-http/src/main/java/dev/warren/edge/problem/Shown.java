@@ -1,15 +1,12 @@
 package dev.warren.edge.problem;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** Values as problems show them: short, and never personal data. */
-@API(status = INTERNAL)
 public final class Shown {
 
     private static final int LONGEST = 100;

@@ -1,8 +1,6 @@
 package dev.warren.edge.proxies;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,5 +11,4 @@ import org.jspecify.annotations.Nullable;
  * @param host with its port, if that is not the scheme's own; null if an old client did not say
  * @param prefix of the path, which a proxy has taken off; empty, or as in {@code /warren}
  */
-@API(status = INTERNAL)
 public record Asked(String address, String scheme, @Nullable String host, String prefix) {}

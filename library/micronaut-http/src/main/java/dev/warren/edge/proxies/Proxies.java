@@ -1,6 +1,5 @@
 package dev.warren.edge.proxies;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.edge.discovery.LiveInstances;
 import dev.warren.edge.proxies.ProxySettings.Network;
@@ -21,7 +20,6 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  * Never blocks. Thread-safe.
  */
 @Singleton
-@API(status = INTERNAL)
 public final class Proxies {
 
     private static final Pattern SCHEME = Pattern.compile("https?");

@@ -1,6 +1,5 @@
 package dev.warren.edge.security;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.edge.problem.ProblemException;
 import io.micronaut.http.HttpStatus;
@@ -8,7 +7,6 @@ import java.security.Principal;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
-import org.apiguardian.api.API;
 
 /**
  * Who asks. A controller's method takes one as a parameter; while the service is unsecured it is {@link #ANYBODY}.
@@ -17,7 +15,6 @@ import org.apiguardian.api.API;
  * @param only the user whose things alone the caller may see and touch, for the WHERE clause; empty if it may see everybody's
  * @param until when its token is good no more, for answers that go on
  */
-@API(status = INTERNAL)
 public record Caller(String name, Optional<UUID> only, Instant until) implements Principal {
 
     /** Of an unsecured service: nobody says who it is, and everybody may do everything. */

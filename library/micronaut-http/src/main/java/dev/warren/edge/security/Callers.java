@@ -1,6 +1,5 @@
 package dev.warren.edge.security;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import io.micronaut.core.convert.ArgumentConversionContext;
 import io.micronaut.core.type.Argument;
@@ -13,12 +12,10 @@ import jakarta.inject.Singleton;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** Tells who sent a request. */
 @Singleton
-@API(status = INTERNAL)
 public final class Callers {
 
     private final boolean secured;

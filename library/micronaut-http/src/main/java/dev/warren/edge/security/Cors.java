@@ -1,6 +1,5 @@
 package dev.warren.edge.security;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import io.micronaut.core.order.Ordered;
 import io.micronaut.http.HttpHeaders;
@@ -15,7 +14,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  * and it repeats the headers that the owner has set, which browsers reject.
  */
 @ServerFilter(ServerFilter.MATCH_ALL_PATTERN)
-@API(status = INTERNAL)
 public final class Cors implements Ordered {
 
     private static final Duration PREFLIGHT_LIFETIME = Duration.ofMinutes(10);

@@ -1,6 +1,5 @@
 package dev.warren.edge.security;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.edge.problem.ProblemException;
 import io.micronaut.context.annotation.Requires;
@@ -9,13 +8,11 @@ import io.micronaut.http.HttpStatus;
 import io.micronaut.security.token.bearer.BearerTokenReader;
 import jakarta.inject.Singleton;
 import java.util.concurrent.CompletionStage;
-import org.apiguardian.api.API;
 import reactor.core.publisher.Mono;
 
 /** Requires an operator's token for a request that the gateway forwards to a service that checks no tokens. */
 @Singleton
 @Requires(beans = SecuritySettings.class)
-@API(status = INTERNAL)
 public final class ForwardedOperators {
 
     private static final String REFUSAL = "Only an operator may call %s by this path, because the service has not"

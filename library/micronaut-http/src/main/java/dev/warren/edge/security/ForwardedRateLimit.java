@@ -1,6 +1,5 @@
 package dev.warren.edge.security;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.edge.problem.ProblemException;
 import io.micronaut.context.annotation.Requires;
@@ -10,7 +9,6 @@ import io.micronaut.security.token.bearer.BearerTokenReader;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import org.apiguardian.api.API;
 import reactor.core.publisher.Mono;
 
 /**
@@ -19,14 +17,13 @@ import reactor.core.publisher.Mono;
  */
 @Singleton
 @Requires(beans = SecuritySettings.class)
-@API(status = INTERNAL)
 public final class ForwardedRateLimit {
 
     private final BearerTokenReader reader;
     private final BearerTokens tokens;
-    private final Allowances allowances;
+    private final RateLimiter allowances;
 
-    ForwardedRateLimit(BearerTokenReader reader, BearerTokens tokens, Allowances allowances) {
+    ForwardedRateLimit(BearerTokenReader reader, BearerTokens tokens, RateLimiter allowances) {
         this.reader = reader;
         this.tokens = tokens;
         this.allowances = allowances;

@@ -23,7 +23,7 @@ import com.nimbusds.jose.jwk.source.URLBasedJWKSetSource;
 import com.nimbusds.jose.proc.SecurityContext;
 import com.nimbusds.jose.util.DefaultResourceRetriever;
 import com.nimbusds.jose.util.health.HealthReport;
-import dev.warren.messaging.database.Failures;
+import dev.warren.internal.jdbc.Failures;
 import io.github.bucket4j.Bucket;
 import io.micronaut.context.annotation.Property;
 import io.micronaut.context.annotation.Requires;

@@ -1,6 +1,5 @@
 package dev.warren.edge.security;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import io.micronaut.context.annotation.Requires;
 import io.micronaut.core.async.publisher.Publishers;
@@ -14,14 +13,12 @@ import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 
 /** Roles that open a few operations and nothing else. A rule, because {@code @Secured} would also let them in wherever any token will do. */
 @Singleton
 @Requires(beans = SecuritySettings.class)
-@API(status = INTERNAL)
 public final class NarrowRoles implements SecurityRule<HttpRequest<?>> {
 
     private static final Map<String, Pattern> OPENS = Map.of(

@@ -1,13 +1,11 @@
 package dev.warren.edge.security;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import org.apiguardian.api.API;
 
 /**
  * Of a controller that answers the parts of a page. A browser asks for dozens of them at once, so they are limited as everything is, but
@@ -16,5 +14,4 @@ import org.apiguardian.api.API;
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
-@API(status = INTERNAL)
 public @interface PartsOfPage {}

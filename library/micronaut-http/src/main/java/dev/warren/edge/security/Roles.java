@@ -1,14 +1,11 @@
 package dev.warren.edge.security;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
-import org.apiguardian.api.API;
 
 /**
  * The roles that a caller may have, for {@code @Secured}. A route that names none is refused to everybody. What the tokens' issuer calls them,
  * and where it names them, is up to {@code edge.security.claims}.
  */
-@API(status = INTERNAL)
 public final class Roles {
 
     /** Sees and does what is its own; the token names the user's id. */

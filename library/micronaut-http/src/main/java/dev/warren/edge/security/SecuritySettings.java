@@ -1,9 +1,8 @@
 package dev.warren.edge.security;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.nimbusds.jwt.JWTClaimsSet;
-import dev.warren.messaging.database.Failures;
+import dev.warren.internal.jdbc.Failures;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.context.annotation.Requires;
 import io.micronaut.context.exceptions.ConfigurationException;
@@ -17,7 +16,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +32,6 @@ import org.jspecify.annotations.Nullable;
  */
 @ConfigurationProperties("edge.security")
 @Requires(beans = SecurityConfiguration.class)
-@API(status = INTERNAL)
 public record SecuritySettings(
         @Nullable String secret,
         @Nullable Path secretFile,

@@ -1,6 +1,5 @@
 package dev.warren.edge.security;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import io.micronaut.context.exceptions.ConfigurationException;
 import java.nio.charset.StandardCharsets;
@@ -10,10 +9,8 @@ import java.util.Locale;
 import java.util.Set;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import org.apiguardian.api.API;
 
 /** A secret that tokens are signed with by HS256. Refuses what others could guess. */
-@API(status = INTERNAL)
 public final class SigningSecret {
 
     /** As many bits as the hash has (RFC 7518, 3.2). */

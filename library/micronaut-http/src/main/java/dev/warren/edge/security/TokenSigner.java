@@ -1,6 +1,5 @@
 package dev.warren.edge.security;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
@@ -14,13 +13,11 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.List;
 import java.util.UUID;
-import org.apiguardian.api.API;
 
 /**
  * Signs tokens with the secret that services check them by: for systems without an issuer of their own, such as a local one. Issuer
  * and audience are the defaults of {@link SecuritySettings}. Thread-safe.
  */
-@API(status = INTERNAL)
 public final class TokenSigner {
 
     private final SigningSecret secret;

@@ -1,12 +1,9 @@
 package dev.warren.edge.services;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.util.List;
-import org.apiguardian.api.API;
 
 /** What every instance of every service answers itself: it is never asked elsewhere, and is no part of what a service is for. */
-@API(status = INTERNAL)
 public final class EveryEdge {
 
     /** Where those controllers live. */

@@ -1,6 +1,5 @@
 package dev.warren.edge.services;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.edge.discovery.LiveInstances;
 import dev.warren.edge.paging.Page;
@@ -18,12 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Predicate;
-import org.apiguardian.api.API;
 
 /** Answers who is alive. Never blocks: what is known is in memory. */
 @Controller("/services")
 @Secured(Roles.OPERATOR)
-@API(status = INTERNAL)
 public final class ServicesController {
 
     private final LiveInstances instances;

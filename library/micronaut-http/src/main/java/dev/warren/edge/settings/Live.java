@@ -1,13 +1,11 @@
 package dev.warren.edge.settings;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import io.micronaut.core.annotation.Introspected;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import org.apiguardian.api.API;
 
 /**
  * Marks a top-level {@code @ConfigurationProperties} record whose values can change at runtime. Read the current values
@@ -19,5 +17,4 @@ import org.apiguardian.api.API;
 @Introspected
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
-@API(status = STABLE)
 public @interface Live {}

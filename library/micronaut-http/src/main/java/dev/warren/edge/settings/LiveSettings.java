@@ -1,9 +1,7 @@
 package dev.warren.edge.settings;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.util.function.Supplier;
-import org.apiguardian.api.API;
 
 /**
  * Provides the current values of {@link Live} records. Without the warren-settings module and its
@@ -11,7 +9,6 @@ import org.apiguardian.api.API;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public interface LiveSettings {
 
     /**

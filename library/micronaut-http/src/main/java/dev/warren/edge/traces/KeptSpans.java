@@ -1,7 +1,7 @@
 package dev.warren.edge.traces;
 
 import dev.warren.edge.traces.Trace.Step;
-import dev.warren.messaging.Settings;
+import dev.warren.internal.support.Settings;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.context.annotation.Value;
 import io.micronaut.core.bind.annotation.Bindable;

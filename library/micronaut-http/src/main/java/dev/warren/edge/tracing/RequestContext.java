@@ -1,6 +1,5 @@
 package dev.warren.edge.tracing;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.fasterxml.uuid.Generators;
 import com.fasterxml.uuid.NoArgGenerator;
@@ -21,7 +20,6 @@ import io.opentelemetry.context.Scope;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.apiguardian.api.API;
 
 /**
  * Gives every request its id and its trace: those of {@code X-Request-Id} and {@code traceparent} when the caller brings them, new
@@ -29,7 +27,6 @@ import org.apiguardian.api.API;
  * for it; the id goes back with the answer.
  */
 @ServerFilter(ServerFilter.MATCH_ALL_PATTERN)
-@API(status = INTERNAL)
 public final class RequestContext implements Ordered {
 
     /** The name of the request, here and in every service that works for it. */

@@ -1,8 +1,8 @@
 package dev.warren.edge.tracing;
 
 import dev.warren.edge.services.EveryEdge;
-import dev.warren.messaging.events.Traces;
-import dev.warren.messaging.tracing.Tracing;
+import dev.warren.internal.events.Traces;
+import dev.warren.internal.events.Tracing;
 import io.micronaut.http.HttpMethod;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;

@@ -3,8 +3,8 @@ package dev.warren.edge.feed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.messaging.encoding.Cbor;
-import dev.warren.messaging.journal.Entry;
+import dev.warren.internal.codec.Cbor;
+import dev.warren.internal.journal.JournalEntry;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -57,27 +57,27 @@ class FeedEventsTest {
 
     @Test
     void another_encoding_is_given_as_json() {
-        Entry json = entry(Map.of(), "{\"a\":1}");
+        JournalEntry json = entry(Map.of(), "{\"a\":1}");
         var cbor = json.properties().builder().contentType(Cbor.MEDIA_TYPE).build();
 
-        assertThat(events.of(new Entry(7, cbor, Cbor.encode(json.body())))
+        assertThat(events.of(new JournalEntry(7, cbor, Cbor.encode(json.body())))
                         .orElseThrow()
                         .block())
                 .isEqualTo(events.of(json).orElseThrow().block());
-        assertThat(events.of(new Entry(7, cbor, json.body()))).isEmpty();
+        assertThat(events.of(new JournalEntry(7, cbor, json.body()))).isEmpty();
     }
 
     @Test
     void json_of_another_type_is_given_as_json() {
         var properties = entry(Map.of(), "").properties().builder().contentType("application/vnd.a.b+json");
-        var entry = new Entry(7, properties.build(), "{\"a\":\"ü\"}".getBytes(StandardCharsets.UTF_8));
+        var entry = new JournalEntry(7, properties.build(), "{\"a\":\"ü\"}".getBytes(StandardCharsets.UTF_8));
 
         assertThat(events.of(entry).orElseThrow().block())
                 .asString(StandardCharsets.UTF_8)
                 .contains("\"data\":{\"a\":\"ü\"}");
     }
 
-    private static Entry entry(Map<String, Object> others, String body) {
+    private static JournalEntry entry(Map<String, Object> others, String body) {
         var headers = new HashMap<String, Object>(Map.of(
                 "cloudEvents:specversion", "1.0",
                 "cloudEvents:id", ID,
@@ -89,6 +89,6 @@ class FeedEventsTest {
                 .contentType("application/json")
                 .headers(headers)
                 .build();
-        return new Entry(7, properties, body.getBytes(StandardCharsets.UTF_8));
+        return new JournalEntry(7, properties, body.getBytes(StandardCharsets.UTF_8));
     }
 }

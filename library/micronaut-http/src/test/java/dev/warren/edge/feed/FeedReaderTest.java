@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.warren.edge.feed.Feed.CutOff;
 import dev.warren.edge.security.Caller;
-import dev.warren.messaging.journal.Mark;
+import dev.warren.internal.journal.JournalPosition;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -91,7 +91,7 @@ class FeedReaderTest {
     }
 
     private static FeedEvent event(long offset, String text) {
-        var mark = new Mark(offset, new UUID(0, offset).toString());
+        var mark = new JournalPosition(offset, new UUID(0, offset).toString());
         return new FeedEvent(
                 mark,
                 "order.placed.v2",

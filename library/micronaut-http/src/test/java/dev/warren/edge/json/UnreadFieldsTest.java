@@ -6,7 +6,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.warren.edge.testing.Wire;
 import dev.warren.local.TestClient;
 import dev.warren.local.TestClient.Answer;
-import dev.warren.messaging.encoding.Cbor;
+import dev.warren.internal.codec.Cbor;
 import io.micronaut.context.annotation.Property;
 import io.micronaut.context.annotation.Requires;
 import io.micronaut.core.annotation.Introspected;

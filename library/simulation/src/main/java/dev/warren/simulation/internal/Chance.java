@@ -1,11 +1,8 @@
 package dev.warren.simulation.internal;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
-import org.apiguardian.api.API;
 
 /** Everything that is left to chance in a world: the next step, and whether it goes wrong. The same answers give the same world. */
-@API(status = INTERNAL)
 public interface Chance {
 
     /** One of {@code n} alternatives, from 0; the first if there is but one. */

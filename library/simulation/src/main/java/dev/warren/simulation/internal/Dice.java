@@ -1,14 +1,11 @@
 package dev.warren.simulation.internal;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
-import org.apiguardian.api.API;
 
 /** Chance by a seed: how often each fault happens is itself thrown first. */
-@API(status = INTERNAL)
 public final class Dice implements Chance {
 
     private final SplittableRandom random;

@@ -1,11 +1,8 @@
 package dev.warren.simulation.internal;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
-import org.apiguardian.api.API;
 
 /** What may go wrong in a world. Each happens by chance, more or less often from world to world; many worlds are spared most of them. */
-@API(status = INTERNAL)
 public enum Fault {
     CRASH_BEFORE_COMMIT(30),
     CRASH_AFTER_COMMIT(30),

@@ -1,16 +1,15 @@
 package dev.warren.simulation.internal;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
-import dev.warren.messaging.batch.Database;
+import dev.warren.internal.decider.Database;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Transactions;
-import dev.warren.messaging.events.Message;
-import dev.warren.messaging.inbox.Inbox;
-import dev.warren.messaging.inbox.Suspects;
-import dev.warren.messaging.outbox.Outbox;
-import dev.warren.messaging.outbox.Outbox.Backlog;
-import dev.warren.messaging.outbox.Publishing;
+import dev.warren.internal.events.Message;
+import dev.warren.internal.consume.Inbox;
+import dev.warren.internal.consume.CrashCounters;
+import dev.warren.internal.publish.Outbox;
+import dev.warren.internal.publish.Outbox.Backlog;
+import dev.warren.internal.publish.LastPublish;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -28,7 +27,6 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.core.BaseConnection;
 import org.postgresql.core.TransactionState;
@@ -37,7 +35,6 @@ import org.postgresql.core.TransactionState;
  * The database of a service, in memory, and the runtime's own tables in it. In one thread no two transactions overlap, so one is
  * a list of changes that its commit makes; that another one was faster is a fault like others.
  */
-@API(status = INTERNAL)
 public final class MemoryDatabase {
 
     /** A message and since when somebody claims to relay it. */
@@ -209,7 +206,7 @@ public final class MemoryDatabase {
         }
     }
 
-    private final class MemorySuspects extends Suspects {
+    private final class MemorySuspects extends CrashCounters {
         private static final int MOST_ATTEMPTS = 3;
 
         @Override
@@ -223,7 +220,7 @@ public final class MemoryDatabase {
         }
     }
 
-    private final class MemoryPublishing extends Publishing {
+    private final class MemoryPublishing extends LastPublish {
         @Override
         public Instant lastAt(Connection transaction) {
             return publishedAt;

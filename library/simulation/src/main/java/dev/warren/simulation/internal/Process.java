@@ -1,6 +1,5 @@
 package dev.warren.simulation.internal;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.Contract;
@@ -8,13 +7,13 @@ import dev.warren.messaging.Decider;
 import dev.warren.messaging.Effects;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.States;
-import dev.warren.messaging.batch.BatchLoop;
-import dev.warren.messaging.batch.BatchLoop.Surroundings;
-import dev.warren.messaging.batch.Database;
-import dev.warren.messaging.batch.ServiceRuntime.Service;
-import dev.warren.messaging.registry.RegistryEvent.Heartbeat;
-import dev.warren.messaging.registry.View;
-import dev.warren.messaging.time.Machine;
+import dev.warren.internal.decider.BatchLoop;
+import dev.warren.internal.decider.BatchLoop.Surroundings;
+import dev.warren.internal.decider.Database;
+import dev.warren.internal.decider.ServiceRuntime.Service;
+import dev.warren.internal.requests.RegistryEvent.Heartbeat;
+import dev.warren.internal.requests.KnownInstances;
+import dev.warren.internal.events.Machine;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import java.time.Clock;
@@ -30,10 +29,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** One process of a service: production's core over simulated surroundings. It can crash at any step, and start again. */
-@API(status = INTERNAL)
 public final class Process<K extends Comparable<K>, S, I, F> implements Machine {
 
     /**
@@ -107,7 +104,7 @@ public final class Process<K extends Comparable<K>, S, I, F> implements Machine 
     private List<Runnable> tasks;
 
     private Heartbeat heartbeat;
-    private View view;
+    private KnownInstances view;
     private Instant looksAt = Instant.MIN;
     private Instant bindsAt = Instant.MIN;
 
@@ -307,7 +304,7 @@ public final class Process<K extends Comparable<K>, S, I, F> implements Machine 
         var id = world.newId();
         heartbeat = new Heartbeat(
                 id, kind.participant().name(), "127.0.0.1", world.newPort(), "0", now(), BEATS_EVERY, List.of());
-        view = new View(id, EXPIRY);
+        view = new KnownInstances(id, EXPIRY);
         waiting = 0;
         core = new BatchLoop<>(
                 new Service<>(

@@ -1,14 +1,13 @@
 package dev.warren.simulation.internal;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Envelope;
 import dev.warren.messaging.Participant;
-import dev.warren.messaging.broker.Delivery;
-import dev.warren.messaging.events.Message;
-import dev.warren.messaging.retry.FailedMessages;
+import dev.warren.internal.amqp.Delivery;
+import dev.warren.internal.events.Message;
+import dev.warren.internal.consume.FailedMessages;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -23,13 +22,11 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A broker that keeps its promises and no more: at least once, in any order, confirmed when taken, returned when nobody is bound.
  */
-@API(status = INTERNAL)
 public final class SimulatedBroker {
 
     public record Parked(String service, String messageId, String reason) {}

@@ -1,16 +1,13 @@
 package dev.warren.simulation.internal;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import org.apiguardian.api.API;
 
 /** The world's only clock, in whole milliseconds; it moves when the world says so. */
-@API(status = INTERNAL)
 public final class SimulatedClock extends Clock {
 
     private static final Instant BEGINNING = Instant.parse("2030-01-01T00:00:00Z");

@@ -1,19 +1,16 @@
 package dev.warren.simulation.internal;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
-import dev.warren.messaging.events.Message;
-import dev.warren.messaging.outbox.Flight;
-import dev.warren.messaging.outbox.Outgoing;
+import dev.warren.internal.events.Message;
+import dev.warren.internal.publish.PendingConfirms;
+import dev.warren.internal.publish.Outgoing;
 import io.opentelemetry.api.trace.Span;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import org.apiguardian.api.API;
 
 /** Production's relay step by step: its bookkeeping of what is held, in flight and confirmed, over channels of the simulated broker. */
-@API(status = INTERNAL)
 public class SimulatedRelay extends Outgoing {
 
     private static final int CAPACITY = 100;
@@ -22,7 +19,7 @@ public class SimulatedRelay extends Outgoing {
     private final Chance chance;
     private final SimulatedBroker broker;
 
-    private Flight flight = new Flight(WINDOW, this::landed);
+    private PendingConfirms flight = new PendingConfirms(WINDOW, this::landed);
 
     /** Not between two channels. */
     private boolean connected = true;
@@ -46,7 +43,7 @@ public class SimulatedRelay extends Outgoing {
     }
 
     public void connect() {
-        flight = new Flight(WINDOW, this::landed);
+        flight = new PendingConfirms(WINDOW, this::landed);
         connected = true;
         number = 0;
         dead = false;
@@ -113,7 +110,7 @@ public class SimulatedRelay extends Outgoing {
         chance.crashIf(Fault.CRASH_AFTER_CONFIRM);
     }
 
-    protected void returned(Flight current, Message message) {
+    protected void returned(PendingConfirms current, Message message) {
         current.returned(message.properties().getMessageId());
     }
 

@@ -1,6 +1,5 @@
 package dev.warren.simulation.internal;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.time.Instant;
 import java.util.Comparator;
@@ -9,10 +8,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** Rows that wait for a time, and what it means when that has passed. */
-@API(status = INTERNAL)
 public record Waiting<R, I>(Map<?, R> rows, Function<R, Instant> deadline, Function<R, I> passed) {
 
     public Stream<Instant> deadlines() {

@@ -1,13 +1,10 @@
 package dev.warren.simulation.internal;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.Participant;
-import dev.warren.messaging.batch.Database;
-import org.apiguardian.api.API;
+import dev.warren.internal.decider.Database;
 
 /** How a process meets database and broker: as in production. Whoever wants to know whether a broken part is noticed replaces it. */
-@API(status = INTERNAL)
 public class Wiring {
 
     public Database tables(MemoryDatabase database, SimulatedBroker broker) {

@@ -1,12 +1,11 @@
 package dev.warren.simulation.internal;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.messaging.MessagingConfiguration;
-import dev.warren.messaging.MessagingConfiguration.MigrationsConfiguration;
-import dev.warren.messaging.MessagingConfiguration.OutboxConfiguration;
-import dev.warren.messaging.MessagingConfiguration.RegistryConfiguration;
+import dev.warren.internal.jdbc.MessagingConfiguration;
+import dev.warren.internal.jdbc.MessagingConfiguration.MigrationsConfiguration;
+import dev.warren.internal.jdbc.MessagingConfiguration.OutboxConfiguration;
+import dev.warren.internal.jdbc.MessagingConfiguration.RegistryConfiguration;
 import dev.warren.messaging.Participant;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,13 +21,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * Services, their clients and everything around them, in one thread: each step is one delivery, batch, publish, confirm or
  * call of one process, as chance has it. First things go wrong; then they stop to, and the world must come to rest.
  */
-@API(status = INTERNAL)
 public abstract class World {
 
     /** Rounds further apart than this would look like an outage, and move deadlines. */

@@ -1,12 +1,10 @@
 package dev.warren.spring.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.springframework.boot.actuate.endpoint.annotation.Selector.Match.ALL_REMAINING;
 
 import dev.warren.console.ConsoleResponse;
 import dev.warren.console.WarrenConsole;
-import org.apiguardian.api.API;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
@@ -20,7 +18,6 @@ import org.springframework.web.context.request.ServletRequestAttributes;
  * the body of a request, so all parameters are in the query.
  */
 @WebEndpoint(id = "warren")
-@API(status = INTERNAL)
 public final class WarrenEndpoint {
 
     private static final String JSON = "application/json";

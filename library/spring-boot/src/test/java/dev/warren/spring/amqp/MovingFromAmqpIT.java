@@ -11,7 +11,7 @@ import dev.warren.local.RabbitAdminException;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
-import dev.warren.messaging.events.PlainMessages;
+import dev.warren.internal.events.PlainMessages;
 import dev.warren.spring.WarrenTemplate;
 import java.util.List;
 import java.util.Map;

@@ -21,11 +21,9 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.ObjIntConsumer;
 import java.util.regex.Pattern;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** Reads structured-mode CloudEvents from a file, for fixtures and for replays. Holds one event in memory at a time. */
-@ApiStatus.Internal
 public final class EventFile {
 
     static final String NO_EVENT = "is not a structured-mode CloudEvent: ";

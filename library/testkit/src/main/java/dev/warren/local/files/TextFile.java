@@ -18,14 +18,12 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a text file in UTF-8 or UTF-16, with or without a byte-order mark, and with any line endings. Holds one line in
  * memory at a time.
  */
-@ApiStatus.Internal
 public record TextFile(Path path) {
 
     /** In characters; as much as a message may hold in bytes. */

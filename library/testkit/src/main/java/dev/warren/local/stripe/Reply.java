@@ -1,13 +1,11 @@
 package dev.warren.local.stripe;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param status 0 if the connection is cut in its place
  * @param isReplayed whether it is the stored answer of its idempotency key
  */
-@API(status = INTERNAL)
 public record Reply(int status, String body, boolean isReplayed) {
     static final Reply CUT = new Reply(0, "", false);
     static final Reply BROKEN = error(500, "api_error", "internal");

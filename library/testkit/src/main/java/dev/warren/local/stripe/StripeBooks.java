@@ -2,7 +2,6 @@ package dev.warren.local.stripe;
 
 import static dev.warren.local.stripe.StripeObjects.text;
 import static dev.warren.local.stripe.StripeObjects.withMetadata;
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -17,7 +16,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +34,6 @@ import org.jspecify.annotations.Nullable;
  *
  * Whatever waits goes on by {@link #decide}. Thread-safe.
  */
-@API(status = INTERNAL)
 public final class StripeBooks {
 
     private final InstantSource clock;

@@ -1,6 +1,5 @@
 package dev.warren.local.stripe;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.net.URI;
 import java.net.URLDecoder;
@@ -20,11 +19,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** What stands before the books: the API key, idempotency keys, and bad luck. No network and no threads of its own; thread-safe. */
-@API(status = INTERNAL)
 public final class StripeGate {
     /** The only one that it knows. */
     public static final String KEY = "rk_test_standin";

@@ -1,6 +1,5 @@
 package dev.warren.local.stripe;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -26,7 +25,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +37,6 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  */
-@API(status = INTERNAL)
 public final class StripeStandIn implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
 

@@ -1,6 +1,5 @@
 package dev.warren.local.stripe;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
@@ -18,11 +17,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** Delivers every event twice: at once, which may be before the answer, and seconds later, behind newer ones. Thread-safe. */
-@API(status = INTERNAL)
 public final class Webhooks {
     /** The endpoint's. */
     public static final String SECRET = "whsec_standin";

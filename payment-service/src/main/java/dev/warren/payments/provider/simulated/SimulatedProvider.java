@@ -1,6 +1,6 @@
 package dev.warren.payments.provider.simulated;
 
-import dev.warren.messaging.FailPoint;
+import dev.warren.internal.support.FailPoint;
 import dev.warren.payments.provider.CaptureAnswer;
 import dev.warren.payments.provider.Charge;
 import dev.warren.payments.provider.NextAction;

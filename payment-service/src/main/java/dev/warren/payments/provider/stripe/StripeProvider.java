@@ -12,7 +12,7 @@ import com.stripe.param.PaymentIntentUpdateParams;
 import com.stripe.service.PaymentIntentService;
 import dev.warren.events.OrderId;
 import dev.warren.events.Provider;
-import dev.warren.messaging.FailPoint;
+import dev.warren.internal.support.FailPoint;
 import dev.warren.payments.provider.CaptureAnswer;
 import dev.warren.payments.provider.CaptureAnswer.Opened;
 import dev.warren.payments.provider.CaptureAnswer.Refused;

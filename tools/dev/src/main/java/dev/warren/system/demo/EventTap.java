@@ -9,7 +9,7 @@ import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.DefaultConsumer;
 import com.rabbitmq.client.Envelope;
 import dev.warren.messaging.Participant;
-import dev.warren.messaging.broker.Sight;
+import dev.warren.internal.amqp.DeclareResult;
 import dev.warren.system.replay.AnswerEnvelope;
 import dev.warren.system.replay.Told;
 import dev.warren.system.topology.ApprovalAnswers;
@@ -38,7 +38,7 @@ public final class EventTap implements AutoCloseable {
             channel.queueBind(queue, participant.exchange(), "#");
         }
         // The definitions of earlier releases lack this exchange.
-        if (Sight.ofExchange(connection, ApprovalAnswers.EXCHANGE).outcome() == Sight.Outcome.THERE) {
+        if (DeclareResult.ofExchange(connection, ApprovalAnswers.EXCHANGE).outcome() == DeclareResult.Outcome.THERE) {
             channel.queueBind(queue, ApprovalAnswers.EXCHANGE, "#");
         }
         channel.basicConsume(queue, true, new DefaultConsumer(channel) {

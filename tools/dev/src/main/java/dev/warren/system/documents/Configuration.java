@@ -3,7 +3,7 @@ package dev.warren.system.documents;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.messaging.Messaging;
-import dev.warren.messaging.Settings;
+import dev.warren.internal.support.Settings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URL;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.warren.local.LocalException;
-import dev.warren.messaging.database.Failures;
+import dev.warren.internal.jdbc.Failures;
 import dev.warren.messaging.deadletters.Filter;
 import java.io.IOException;
 import java.net.CookieManager;

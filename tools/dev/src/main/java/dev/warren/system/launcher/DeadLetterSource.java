@@ -1,6 +1,6 @@
 package dev.warren.system.launcher;
 
-import dev.warren.messaging.recovery.StoredGap;
+import dev.warren.internal.recovery.StoredGap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.warren.system.launcher;
 
-import static dev.warren.messaging.topology.Definitions.JOURNAL;
+import static dev.warren.internal.amqp.Definitions.JOURNAL;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;

@@ -3,7 +3,7 @@ package dev.warren.system.launcher;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.edge.problem.Shown;
 import dev.warren.local.LocalException;
-import dev.warren.messaging.database.Failures;
+import dev.warren.internal.jdbc.Failures;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;

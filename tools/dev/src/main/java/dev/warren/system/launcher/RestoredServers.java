@@ -4,7 +4,7 @@ import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.local.DatabaseRole;
 import dev.warren.local.LocalException;
 import dev.warren.local.RabbitAdmin;
-import dev.warren.messaging.database.Failures;
+import dev.warren.internal.jdbc.Failures;
 import dev.warren.messaging.database.Sql;
 import dev.warren.system.launcher.DatabasePart.JdbcUrl;
 import dev.warren.system.restore.RestoredShop;

@@ -1,7 +1,7 @@
 package dev.warren.system.launcher;
 
 import dev.warren.local.stripe.StripeStandIn;
-import dev.warren.messaging.topology.ServiceNeeds;
+import dev.warren.internal.amqp.ServiceNeeds;
 import java.util.HashMap;
 import java.util.Map;
 

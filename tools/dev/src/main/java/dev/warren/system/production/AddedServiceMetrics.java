@@ -2,9 +2,9 @@ package dev.warren.system.production;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.warren.messaging.database.Failures;
+import dev.warren.internal.jdbc.Failures;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.recovery.StoredGap;
+import dev.warren.internal.recovery.StoredGap;
 import dev.warren.system.load.Edge;
 import java.io.IOException;
 import java.net.InetSocketAddress;

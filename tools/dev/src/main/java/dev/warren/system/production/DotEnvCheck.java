@@ -1,6 +1,6 @@
 package dev.warren.system.production;
 
-import dev.warren.messaging.settings.Misspellings;
+import dev.warren.edge.configuration.Misspellings;
 import dev.warren.system.launcher.LaunchSettings;
 import dev.warren.system.launcher.Service;
 import java.io.IOException;

@@ -4,12 +4,12 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.local.LocalException;
-import dev.warren.messaging.broker.Connections;
-import dev.warren.messaging.broker.Link;
-import dev.warren.messaging.journal.Entry;
-import dev.warren.messaging.journal.JournalReader;
-import dev.warren.messaging.journal.Receiver;
-import dev.warren.messaging.journal.Start;
+import dev.warren.internal.amqp.Connections;
+import dev.warren.internal.amqp.ReconnectingConnection;
+import dev.warren.internal.journal.JournalEntry;
+import dev.warren.internal.journal.JournalReader;
+import dev.warren.internal.journal.JournalListener;
+import dev.warren.internal.journal.StartPosition;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,12 +52,12 @@ public final class JournalSource implements Source {
     @Override
     public void each(Consumer<Told> consumer) throws InterruptedException {
         var end = new CompletableFuture<Void>();
-        read(new Start.Since(from.minus(MARGIN)), PREFETCH, end, new Receiver() {
+        read(new StartPosition.Since(from.minus(MARGIN)), PREFETCH, end, new JournalListener() {
             /** The time of the preceding event, for an answer that has none. */
             private Instant latest = from;
 
             @Override
-            public void accept(Entry entry) {
+            public void accept(JournalEntry entry) {
                 if (!end.isDone()) {
                     Told sent = told(entry);
                     Told message = AnswerEnvelope.complete(sent, latest).orElse(sent);
@@ -76,14 +76,14 @@ public final class JournalSource implements Source {
     @Override
     public Optional<Instant> completeSince() throws InterruptedException {
         var beginning = new Beginning();
-        read(new Start.First(), 2, beginning.completeSince(), beginning);
+        read(new StartPosition.First(), 2, beginning.completeSince(), beginning);
         return beginning.completeSince().join();
     }
 
-    private <T> void read(Start start, int prefetch, CompletableFuture<T> end, Receiver receiver)
+    private <T> void read(StartPosition start, int prefetch, CompletableFuture<T> end, JournalListener receiver)
             throws InterruptedException {
         var opened = new AtomicBoolean();
-        var link = new Link("replay reads the journal", name -> {
+        var link = new ReconnectingConnection("replay reads the journal", name -> {
             try {
                 Connection connection = Connections.open(administrator, name);
                 opened.set(true);
@@ -115,7 +115,7 @@ public final class JournalSource implements Source {
     }
 
     /** As it was published: where it was in the stream is nobody else's business. */
-    private static Told told(Entry entry) {
+    private static Told told(JournalEntry entry) {
         BasicProperties properties = entry.properties();
         var headers = new HashMap<>(properties.getHeaders());
         headers.remove("x-stream-offset");
@@ -123,7 +123,7 @@ public final class JournalSource implements Source {
     }
 
     /** Finds out from when on a journal is complete, given its entries from the first that is kept. */
-    static final class Beginning implements Receiver {
+    static final class Beginning implements JournalListener {
 
         private final CompletableFuture<Optional<Instant>> completeSince = new CompletableFuture<>();
         private boolean isCut;
@@ -134,7 +134,7 @@ public final class JournalSource implements Source {
         }
 
         @Override
-        public void accept(Entry entry) {
+        public void accept(JournalEntry entry) {
             // Offset 0 is the first there ever was.
             if (entry.offset() == 0) {
                 completeSince.complete(Optional.empty());

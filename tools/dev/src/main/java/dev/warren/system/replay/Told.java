@@ -1,7 +1,7 @@
 package dev.warren.system.replay;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.messaging.encoding.Encodings;
+import dev.warren.internal.codec.Encodings;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Optional;

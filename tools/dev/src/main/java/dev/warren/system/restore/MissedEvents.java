@@ -4,8 +4,8 @@ import static dev.warren.system.restore.AfterRestore.NOTIFICATIONS;
 import static dev.warren.system.restore.AfterRestore.ORDERS;
 
 import dev.warren.local.RabbitAdmin.BindingView;
-import dev.warren.messaging.broker.Headers;
-import dev.warren.messaging.consume.SagaOrigin;
+import dev.warren.internal.amqp.Headers;
+import dev.warren.internal.consume.SagaOrigin;
 import dev.warren.system.replay.JournalSource;
 import dev.warren.system.replay.Told;
 import dev.warren.system.topology.SystemTopology;

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.warren.local.LocalException;
 import dev.warren.local.files.TextFile;
 import dev.warren.messaging.Participant;
-import dev.warren.messaging.Routes;
+import dev.warren.internal.support.Routes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Field;

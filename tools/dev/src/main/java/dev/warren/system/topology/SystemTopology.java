@@ -3,7 +3,7 @@ package dev.warren.system.topology;
 import dev.warren.events.EventType;
 import dev.warren.events.ShopEvents;
 import dev.warren.messaging.Participant;
-import dev.warren.messaging.topology.Definitions;
+import dev.warren.internal.amqp.Definitions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;

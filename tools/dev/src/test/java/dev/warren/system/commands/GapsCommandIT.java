@@ -9,7 +9,7 @@ import dev.warren.local.Await;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.recovery.StoredGap;
+import dev.warren.internal.recovery.StoredGap;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.PrintWriter;
 import java.io.StringWriter;

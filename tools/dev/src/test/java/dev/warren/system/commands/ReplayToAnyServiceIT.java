@@ -13,7 +13,7 @@ import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.recovery.Marker;
+import dev.warren.internal.recovery.Marker;
 import dev.warren.system.replay.Target;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.PrintWriter;

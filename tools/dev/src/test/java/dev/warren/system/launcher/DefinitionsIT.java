@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.local.RabbitAdmin;
-import dev.warren.local.TestSurroundings;
+import dev.warren.local.TestInfrastructure;
 import dev.warren.local.TestVhost;
 import dev.warren.local.WithBrokerAndDatabase;
 import dev.warren.system.topology.SystemTopology;
@@ -20,7 +20,7 @@ class DefinitionsIT {
     void an_import_keeps_a_raised_journal_limit_and_repairs_other_policies(TestVhost vhost) {
         RabbitAdmin admin = vhost.admin();
         String policies = "policies/" + RabbitAdmin.encoded(vhost.name());
-        String definitions = TestSurroundings.withoutUsers(SystemTopology.definitions(vhost.name()));
+        String definitions = TestInfrastructure.withoutUsers(SystemTopology.definitions(vhost.name()));
         var raised = Map.of("pattern", "^events\\.journal$", "definition", Map.of("max-age", "90D"));
         Definitions.importInto(admin, definitions, user -> "unused");
         assertThat(admin.get(policies + "/events.journal")

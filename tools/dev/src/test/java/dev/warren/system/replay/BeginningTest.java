@@ -3,7 +3,7 @@ package dev.warren.system.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.messaging.journal.Entry;
+import dev.warren.internal.journal.JournalEntry;
 import dev.warren.system.replay.JournalSource.Beginning;
 import java.time.Instant;
 import java.util.Map;
@@ -17,8 +17,8 @@ class BeginningTest {
 
     private final Beginning beginning = new Beginning();
 
-    private static Entry event(long offset, Instant said) {
-        return new Entry(
+    private static JournalEntry event(long offset, Instant said) {
+        return new JournalEntry(
                 offset,
                 new BasicProperties.Builder()
                         .headers(Map.of("cloudEvents:time", said.toString()))
@@ -26,8 +26,8 @@ class BeginningTest {
                 new byte[0]);
     }
 
-    private static Entry bookmark(long offset) {
-        return new Entry(
+    private static JournalEntry bookmark(long offset) {
+        return new JournalEntry(
                 offset, new BasicProperties.Builder().type("journal.bookmark").build(), new byte[0]);
     }
 

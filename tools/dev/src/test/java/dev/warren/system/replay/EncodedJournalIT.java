@@ -11,11 +11,11 @@ import dev.warren.events.OrderId;
 import dev.warren.events.ShopEvents;
 import dev.warren.events.UserId;
 import dev.warren.local.Await;
-import dev.warren.local.TestSurroundings;
+import dev.warren.local.TestInfrastructure;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.PublishedEvent;
-import dev.warren.messaging.events.EventMessages;
-import dev.warren.messaging.topology.Definitions;
+import dev.warren.internal.events.EventMessages;
+import dev.warren.internal.amqp.Definitions;
 import dev.warren.system.demo.EventTap;
 import dev.warren.system.topology.SystemTopology;
 import io.opentelemetry.api.trace.SpanContext;
@@ -40,7 +40,7 @@ class EncodedJournalIT {
         var event = new OrderEvent.OrderConfirmed(order, new UserId(order.value()), Money.parse("EUR 1.00"));
         var orders = new Participant("order-service", "order", Set.of());
         var watched = new CopyOnWriteArrayList<JsonNode>();
-        try (var world = new TestSurroundings(vhost ->
+        try (var world = new TestInfrastructure(vhost ->
                 Definitions.of(vhost, SystemTopology.PARTICIPANTS, Set.copyOf(ShopEvents.names()), Set.of()))) {
             var broker = new ConnectionFactory();
             broker.setUri(world.vhost().amqpUri());

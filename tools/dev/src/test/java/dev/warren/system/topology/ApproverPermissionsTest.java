@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.events.ApprovalEvent;
-import dev.warren.messaging.topology.ServiceNeeds;
+import dev.warren.internal.amqp.ServiceNeeds;
 import dev.warren.system.launcher.Guests;
 import dev.warren.system.launcher.State;
 import dev.warren.system.launcher.StateFile;

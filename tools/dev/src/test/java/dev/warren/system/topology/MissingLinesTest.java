@@ -6,7 +6,7 @@ import dev.warren.Event;
 import dev.warren.Warren;
 import dev.warren.WarrenBuilder;
 import dev.warren.messaging.requests.Request;
-import dev.warren.messaging.topology.ServiceNeeds;
+import dev.warren.internal.amqp.ServiceNeeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

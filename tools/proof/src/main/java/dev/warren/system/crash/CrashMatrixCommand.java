@@ -2,7 +2,7 @@ package dev.warren.system.crash;
 
 import dev.warren.local.Folders;
 import dev.warren.local.PrivateFile;
-import dev.warren.messaging.FailPoint;
+import dev.warren.internal.support.FailPoint;
 import dev.warren.system.commands.WritingCommand;
 import dev.warren.system.crash.CrashMatrix.Result;
 import dev.warren.system.launcher.Home;

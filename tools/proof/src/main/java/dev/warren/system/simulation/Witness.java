@@ -7,7 +7,7 @@ import dev.warren.events.PaymentEvent;
 import dev.warren.events.PaymentStep;
 import dev.warren.events.ShopEvents;
 import dev.warren.events.UserEvent;
-import dev.warren.messaging.events.Message;
+import dev.warren.internal.events.Message;
 import dev.warren.notifications.domain.Contact;
 import dev.warren.notifications.domain.Notification;
 import dev.warren.orders.saga.Order;

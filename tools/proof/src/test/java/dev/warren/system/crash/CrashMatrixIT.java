@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.local.TestSeed;
 import dev.warren.local.Together;
-import dev.warren.messaging.FailPoint;
+import dev.warren.internal.support.FailPoint;
 import dev.warren.messaging.database.Sql;
 import dev.warren.system.crash.CrashMatrix.CrashPlan;
 import dev.warren.system.crash.CrashMatrix.CrashPlan.Crash;

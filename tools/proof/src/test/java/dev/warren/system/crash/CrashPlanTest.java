@@ -2,7 +2,7 @@ package dev.warren.system.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.messaging.FailPoint;
+import dev.warren.internal.support.FailPoint;
 import dev.warren.system.crash.CrashMatrix.CrashPlan;
 import dev.warren.system.crash.CrashMatrix.CrashPlan.Crash;
 import java.util.Collection;

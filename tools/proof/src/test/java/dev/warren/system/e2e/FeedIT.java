@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.rabbitmq.client.CancelCallback;
 import dev.warren.local.EventSource;
 import dev.warren.local.EventSource.Event;
-import dev.warren.messaging.topology.Definitions;
+import dev.warren.internal.amqp.Definitions;
 import dev.warren.system.load.Load;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.ServiceProcess;

@@ -3,7 +3,7 @@ package dev.warren.system.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.warren.messaging.database.Schema;
+import dev.warren.internal.jdbc.Schema;
 import dev.warren.messaging.database.Sql;
 import dev.warren.system.load.Edge;
 import dev.warren.system.load.Orders;

@@ -9,7 +9,7 @@ import dev.warren.events.UserEvent;
 import dev.warren.events.UserId;
 import dev.warren.local.NeedsLocalNode;
 import dev.warren.messaging.PublishedEvent;
-import dev.warren.messaging.events.EventMessages;
+import dev.warren.internal.events.EventMessages;
 import dev.warren.system.load.Edge;
 import dev.warren.system.load.Orders;
 import dev.warren.system.rig.Rig;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.local.EventSource;
 import dev.warren.local.EventSource.Event;
 import dev.warren.local.RabbitAdmin;
-import dev.warren.messaging.events.Traces;
+import dev.warren.internal.events.Traces;
 import dev.warren.system.load.Edge;
 import dev.warren.system.load.Orders;
 import dev.warren.system.rig.Rig;

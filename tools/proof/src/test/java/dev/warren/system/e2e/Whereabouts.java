@@ -4,7 +4,7 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.GetResponse;
 import dev.warren.local.Await;
 import dev.warren.local.RabbitAdmin;
-import dev.warren.messaging.topology.Definitions;
+import dev.warren.internal.amqp.Definitions;
 import dev.warren.system.rig.Rig;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

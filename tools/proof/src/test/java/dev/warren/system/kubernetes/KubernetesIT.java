@@ -8,7 +8,7 @@ import dev.warren.local.Command;
 import dev.warren.local.Jvm;
 import dev.warren.local.TestDatabase;
 import dev.warren.messaging.Participant;
-import dev.warren.messaging.settings.Misspellings;
+import dev.warren.edge.configuration.Misspellings;
 import dev.warren.system.kubernetes.Operators.PostgresCluster;
 import dev.warren.system.kubernetes.Operators.RabbitmqCluster;
 import dev.warren.system.rig.NeedsNoSystem;

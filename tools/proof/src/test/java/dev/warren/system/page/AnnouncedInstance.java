@@ -3,9 +3,9 @@ package dev.warren.system.page;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.warren.messaging.MessagingConfiguration.RegistryConfiguration;
-import dev.warren.messaging.broker.Link;
-import dev.warren.messaging.broker.Links;
+import dev.warren.internal.jdbc.MessagingConfiguration.RegistryConfiguration;
+import dev.warren.internal.amqp.ReconnectingConnection;
+import dev.warren.internal.amqp.BrokerConnections;
 import dev.warren.messaging.registry.Registry;
 import dev.warren.system.rig.Rig;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -27,7 +27,7 @@ final class AnnouncedInstance implements AutoCloseable {
     /** The Authorization headers that it has received. */
     final Set<String> tokens = ConcurrentHashMap.newKeySet();
 
-    private final Links links;
+    private final BrokerConnections links;
     private final Registry registry;
     private final HttpServer server;
 
@@ -47,8 +47,8 @@ final class AnnouncedInstance implements AutoCloseable {
         });
         server.start();
         var broker = system.broker().administrator();
-        links = new Links(
-                new Link("unwell publishes", broker::newConnection), new Link("unwell hears", broker::newConnection));
+        links = new BrokerConnections(
+                new ReconnectingConnection("unwell publishes", broker::newConnection), new ReconnectingConnection("unwell hears", broker::newConnection));
         links.publishing().start();
         links.consuming().start();
         var beats = new RegistryConfiguration(Duration.ofMillis(500), Duration.ofMillis(1500));

@@ -16,7 +16,7 @@ import dev.warren.local.Secrets;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestVhost;
 import dev.warren.messaging.Participant;
-import dev.warren.messaging.topology.Definitions;
+import dev.warren.internal.amqp.Definitions;
 import dev.warren.system.rig.NeedsNoSystem;
 import dev.warren.system.topology.SystemTopology;
 import java.util.ArrayList;

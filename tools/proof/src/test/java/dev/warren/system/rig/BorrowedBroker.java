@@ -1,7 +1,7 @@
 package dev.warren.system.rig;
 
 import dev.warren.local.TestBroker;
-import dev.warren.local.TestSurroundings;
+import dev.warren.local.TestInfrastructure;
 import dev.warren.local.TestVhost;
 import dev.warren.system.launcher.BrokerPart;
 import dev.warren.system.topology.SystemTopology;
@@ -17,7 +17,7 @@ final class BorrowedBroker implements RigBroker {
 
     @Override
     public void start() {
-        vhost.admin().importDefinitions(TestSurroundings.withoutUsers(SystemTopology.definitions(vhost.name())));
+        vhost.admin().importDefinitions(TestInfrastructure.withoutUsers(SystemTopology.definitions(vhost.name())));
     }
 
     @Override

@@ -11,13 +11,13 @@ import dev.warren.messaging.Decision.Decided;
 import dev.warren.messaging.Effects;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.PublishedEvent;
-import dev.warren.messaging.batch.Database;
+import dev.warren.internal.decider.Database;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.events.Message;
-import dev.warren.messaging.inbox.Inbox;
-import dev.warren.messaging.outbox.Flight;
-import dev.warren.messaging.outbox.Outbox;
-import dev.warren.messaging.outbox.Outbox.Backlog;
+import dev.warren.internal.events.Message;
+import dev.warren.internal.consume.Inbox;
+import dev.warren.internal.publish.PendingConfirms;
+import dev.warren.internal.publish.Outbox;
+import dev.warren.internal.publish.Outbox.Backlog;
 import dev.warren.notifications.domain.NotificationInput;
 import dev.warren.notifications.domain.Notify;
 import dev.warren.notifications.domain.Recipient;
@@ -93,7 +93,7 @@ enum Mutant {
         public SimulatedRelay relay(Chance chance, SimulatedBroker broker) {
             return new SimulatedRelay(chance, broker) {
                 @Override
-                protected void returned(Flight current, Message message) {}
+                protected void returned(PendingConfirms current, Message message) {}
             };
         }
     }),

@@ -1,14 +1,12 @@
 package dev.warren.extras.kubernetes;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
-import dev.warren.messaging.Settings;
+import dev.warren.internal.support.Settings;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.core.annotation.Nullable;
 import io.micronaut.core.bind.annotation.Bindable;
 import java.net.URI;
 import java.time.Duration;
-import org.apiguardian.api.API;
 
 /**
  * Service discovery through the Kubernetes API, under {@code warren.kubernetes}.
@@ -20,7 +18,6 @@ import org.apiguardian.api.API;
  * @param interval How often the API server is polled, 100 ms to 1 min.
  */
 @ConfigurationProperties("warren.kubernetes")
-@API(status = INTERNAL)
 public record KubernetesSettings(
         @Nullable String selector,
 

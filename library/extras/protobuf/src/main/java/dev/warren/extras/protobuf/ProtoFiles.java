@@ -1,6 +1,5 @@
 package dev.warren.extras.protobuf;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -11,10 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.apiguardian.api.API;
 
 /** Writes a {@code .proto} file for each JSON Schema, and gives new fields their numbers. */
-@API(status = INTERNAL)
 public final class ProtoFiles {
 
     private static final ObjectMapper JSON = new ObjectMapper();

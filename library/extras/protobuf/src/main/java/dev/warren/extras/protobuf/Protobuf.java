@@ -1,6 +1,5 @@
 package dev.warren.extras.protobuf;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -11,10 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import org.apiguardian.api.API;
 
 /** Protobuf for every type that has {@code schemas/TYPE.json} and the numbers that {@link ProtoFiles} gave it on the class path. Thread-safe. */
-@API(status = INTERNAL)
 public final class Protobuf implements Encoding {
 
     /** Two bytes can be a message, which takes a hundred times as many once it is read. */

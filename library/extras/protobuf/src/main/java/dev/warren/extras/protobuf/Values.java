@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
-import dev.warren.messaging.encoding.ZoneIds;
+import dev.warren.internal.codec.ZoneIds;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -10,7 +10,7 @@ import com.squareup.wire.schema.Location;
 import com.squareup.wire.schema.Schema;
 import com.squareup.wire.schema.SchemaLoader;
 import dev.warren.messaging.encoding.Encoding;
-import dev.warren.messaging.encoding.Encodings;
+import dev.warren.internal.codec.Encodings;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package dev.warren.extras.registry;
 import dev.warren.edge.discovery.InstanceSource;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.messaging.registry.Profile;
-import dev.warren.messaging.registry.RegistryEvent.Heartbeat;
+import dev.warren.internal.requests.RegistryEvent.Heartbeat;
 import io.micronaut.core.annotation.Introspected;
 import io.micronaut.core.annotation.Nullable;
 import io.swagger.v3.oas.annotations.media.ArraySchema;

@@ -1,9 +1,7 @@
 package dev.warren.extras.settings;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.time.Instant;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  * @param service the only one that it is for; null for all
  * @param value null takes the earlier changes back
  */
-@API(status = INTERNAL)
 public record Change(
         Instant at,
         String by,

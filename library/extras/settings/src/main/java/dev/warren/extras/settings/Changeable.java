@@ -1,6 +1,5 @@
 package dev.warren.extras.settings;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.edge.settings.Live;
 import io.micronaut.context.annotation.ConfigurationProperties;
@@ -17,10 +16,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** What can change while running: the levels of loggers, and the components of the {@link Live} records on the class path. */
-@API(status = INTERNAL)
 public final class Changeable {
 
     private static final Map<String, BeanIntrospection<?>> RECORDS = new TreeMap<>();

@@ -1,6 +1,5 @@
 package dev.warren.extras.settings;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -21,14 +20,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /**
  * The file: a change a line, in JSON, the oldest first. Settings and their history are the same lines, so they cannot disagree.
  *
  * @param refused a sentence about each line that is left out. The others hold, for an instance that runs as for one that starts
  */
-@API(status = INTERNAL)
 public record Changes(List<Change> history, List<String> refused) {
 
     private static final ObjectMapper JSON = JsonMapper.builder()

@@ -8,7 +8,7 @@ import dev.warren.edge.settings.Live;
 import dev.warren.local.Ports;
 import dev.warren.local.TestClient;
 import dev.warren.local.TestTokens;
-import dev.warren.messaging.Settings;
+import dev.warren.internal.support.Settings;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.core.bind.annotation.Bindable;

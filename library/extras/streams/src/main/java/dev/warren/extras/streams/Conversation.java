@@ -1,10 +1,9 @@
 package dev.warren.extras.streams;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.extras.streams.StreamType.End;
-import dev.warren.messaging.broker.Delivery;
-import dev.warren.messaging.broker.Headers;
+import dev.warren.internal.amqp.Delivery;
+import dev.warren.internal.amqp.Headers;
 import dev.warren.messaging.requests.Format;
 import dev.warren.messaging.requests.Formats;
 import dev.warren.messaging.requests.RequestException;
@@ -20,7 +19,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +33,6 @@ import org.jspecify.annotations.Nullable;
  * @param <O> the type of the parts sent
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class Conversation<I, O> implements AutoCloseable {
 
     /** Parts that may wait for a reader. */

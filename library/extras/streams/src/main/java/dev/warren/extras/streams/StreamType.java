@@ -1,10 +1,8 @@
 package dev.warren.extras.streams;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.requests.Format;
 import dev.warren.messaging.requests.Request;
-import org.apiguardian.api.API;
 
 /**
  * Defines a stream by its name and the types of its parts. The caller and the service use the same definition.
@@ -14,7 +12,6 @@ import org.apiguardian.api.API;
  * @param answer the type of the parts that the service sends
  * @since 0.1.0
  */
-@API(status = STABLE)
 public record StreamType<Q, A>(String name, Class<Q> question, Class<A> answer) {
 
     /** Returns the request that opens this stream. A service handles it with {@link Streams#handler}. */

@@ -1,6 +1,5 @@
 package dev.warren.extras.streams;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import com.rabbitmq.client.AMQP.BasicProperties;
@@ -9,20 +8,20 @@ import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.extras.streams.Conversation.Kind;
 import dev.warren.extras.streams.StreamType.End;
-import dev.warren.messaging.broker.Connections;
-import dev.warren.messaging.broker.Delivery;
-import dev.warren.messaging.broker.Link;
-import dev.warren.messaging.broker.Listener;
-import dev.warren.messaging.database.Failures;
+import dev.warren.internal.amqp.Connections;
+import dev.warren.internal.amqp.Delivery;
+import dev.warren.internal.amqp.ReconnectingConnection;
+import dev.warren.internal.amqp.QueueReader;
+import dev.warren.internal.jdbc.Failures;
 import dev.warren.messaging.requests.Format;
 import dev.warren.messaging.requests.Formats;
 import dev.warren.messaging.requests.Handler;
 import dev.warren.messaging.requests.RequestException;
 import dev.warren.messaging.requests.RequestException.Reason;
-import dev.warren.messaging.requests.RequestSettings;
+import dev.warren.internal.requests.RequestSettings;
 import dev.warren.messaging.requests.Requests;
-import dev.warren.messaging.topology.Definitions;
-import dev.warren.messaging.tracing.Tracing;
+import dev.warren.internal.amqp.Definitions;
+import dev.warren.internal.events.Tracing;
 import io.opentelemetry.context.Context;
 import java.io.IOException;
 import java.time.Duration;
@@ -34,7 +33,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,7 +46,6 @@ import org.slf4j.LoggerFactory;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class Streams implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Streams.class);
@@ -71,10 +68,10 @@ public final class Streams implements AutoCloseable {
 
     private record Line(Channel channel, String queue) {}
 
-    private final Link link;
+    private final ReconnectingConnection link;
     private final Formats formats;
     private final Requests requests;
-    private final Listener listener;
+    private final QueueReader listener;
     private final Map<String, Conversation<?, ?>> open = new ConcurrentHashMap<>();
     private final ReentrantLock publishing = new ReentrantLock();
     private volatile @Nullable Line line;
@@ -99,11 +96,11 @@ public final class Streams implements AutoCloseable {
     /**
      * Connects in the background with a custom connection opener (for a cluster), custom Jackson formats or tracing.
      */
-    public Streams(String service, Link.Opener broker, Formats formats, Tracing tracing) {
+    public Streams(String service, ReconnectingConnection.Opener broker, Formats formats, Tracing tracing) {
         this.formats = formats;
-        link = new Link(service + " streams", broker);
+        link = new ReconnectingConnection(service + " streams", broker);
         requests = new Requests(service, link, formats, new RequestSettings(MOST, 1), tracing);
-        listener = new Listener(link, "replies." + service, 0, new OwnQueue(), this::take);
+        listener = new QueueReader(link, "replies." + service, 0, new OwnQueue(), this::take);
         link.start();
         requests.start();
         listener.start();
@@ -229,7 +226,7 @@ public final class Streams implements AutoCloseable {
         open.values().stream().filter(which).forEach(it -> it.fail(new RequestException(reason, why)));
     }
 
-    private final class OwnQueue implements Listener.Upkeep {
+    private final class OwnQueue implements QueueReader.Upkeep {
 
         @Override
         public String queue(String name, Channel channel) throws IOException {

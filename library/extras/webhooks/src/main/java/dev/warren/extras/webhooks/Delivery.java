@@ -1,15 +1,12 @@
 package dev.warren.extras.webhooks;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
-import org.apiguardian.api.API;
 
 /**
  * The result of one attempt to send a webhook.
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public enum Delivery {
     /** The receiver accepted the webhook (status 2xx). */
     ACCEPTED,

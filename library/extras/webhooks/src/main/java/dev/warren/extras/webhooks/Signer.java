@@ -1,6 +1,5 @@
 package dev.warren.extras.webhooks;
 
-import static org.apiguardian.api.API.Status.STABLE;
 
 import com.standardwebhooks.Webhook;
 import com.standardwebhooks.exceptions.EmptyWebhookSecretException;
@@ -10,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * Signs webhooks as defined by the Standard Webhooks specification. With several secrets, each webhook carries one
@@ -18,7 +16,6 @@ import org.apiguardian.api.API;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class Signer {
 
     private static final String PREFIX = "whsec_";

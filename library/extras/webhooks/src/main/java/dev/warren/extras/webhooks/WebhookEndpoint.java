@@ -1,9 +1,7 @@
 package dev.warren.extras.webhooks;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-import static org.apiguardian.api.API.Status.STABLE;
 
-import dev.warren.messaging.UntrustedPeerException;
+import dev.warren.internal.support.UntrustedPeerException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -22,7 +20,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
-import org.apiguardian.api.API;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +32,6 @@ import org.slf4j.LoggerFactory;
  *
  * @since 0.1.0
  */
-@API(status = STABLE)
 public final class WebhookEndpoint implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(WebhookEndpoint.class);
@@ -83,7 +79,6 @@ public final class WebhookEndpoint implements AutoCloseable {
      * @param isServerError whether the receiver answered this request with a 5xx status, which the body may have caused
      * @hidden
      */
-    @API(status = INTERNAL)
     public record Attempt(Delivery delivery, boolean isServerError) {}
 
     /**
@@ -91,7 +86,6 @@ public final class WebhookEndpoint implements AutoCloseable {
      *
      * @hidden
      */
-    @API(status = INTERNAL)
     public Attempt attempt(String id, String json) {
         if (rests()) {
             return new Attempt(Delivery.UNAVAILABLE, false);

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.events.ApprovalEvent;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.messaging.Participant;
-import dev.warren.messaging.topology.Definitions;
+import dev.warren.internal.amqp.Definitions;
 import dev.warren.system.check.Evidence.Broker;
 import dev.warren.system.check.Evidence.Broker.Binding;
 import dev.warren.system.check.Evidence.Broker.Queue;

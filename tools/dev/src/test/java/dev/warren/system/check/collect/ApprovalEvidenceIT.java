@@ -12,13 +12,13 @@ import dev.warren.Warren;
 import dev.warren.events.ApprovalEvent;
 import dev.warren.events.Catalogue;
 import dev.warren.local.Await;
-import dev.warren.local.TestSurroundings;
+import dev.warren.local.TestInfrastructure;
 import dev.warren.local.TestVhost;
 import dev.warren.local.WithBrokerAndDatabase;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.inbox.Recipient;
-import dev.warren.messaging.topology.Definitions;
+import dev.warren.internal.consume.Recipient;
+import dev.warren.internal.amqp.Definitions;
 import dev.warren.system.check.Books;
 import dev.warren.system.check.Evidence;
 import dev.warren.system.check.Limits;
@@ -180,7 +180,7 @@ class ApprovalEvidenceIT {
     }
 
     private void importDefinitions(String definitions) {
-        vhost.admin().importDefinitions(TestSurroundings.withoutUsers(definitions));
+        vhost.admin().importDefinitions(TestInfrastructure.withoutUsers(definitions));
     }
 
     private void run(String sql) throws SQLException {

@@ -1,0 +1,239 @@
+package dev.warren.internal.consume;
+
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.Retries;
+import dev.warren.internal.support.Versions;
+import dev.warren.internal.amqp.Delivery;
+import dev.warren.internal.amqp.Headers;
+import dev.warren.internal.consume.Dispatch.Origin;
+import dev.warren.internal.consume.Dispatch.Target;
+import dev.warren.internal.events.EventMessages;
+import dev.warren.internal.events.ReceivedEvent;
+import dev.warren.internal.events.Replays;
+import dev.warren.internal.events.UnreadableMessageException;
+import dev.warren.internal.events.VersionsHeader;
+import dev.warren.internal.consume.FailedMessages.Failure;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/**
+ * Makes every decision about a delivery, which the {@link Router} then performs. It also reports a delivery that has
+ * waited long for another instance. Never blocks. Thread-safe.
+ */
+record Dispatcher(
+        Participant service,
+        RouteTable table,
+        PeerRouting peers,
+        RequiredOrder order,
+        EventMessages<?> messages,
+        UnknownTypes unknownTypes) {
+    private static final Failure FOR_PEER = Failure.postponed("another instance has its handler");
+
+    Action decide(String queue, Delivery delivered) {
+        boolean isReplay = Replays.run(delivered.properties()).isPresent();
+        if (isReplay && !service.catchesUp()) {
+            return forUnwantedReplay(queue, delivered);
+        }
+        Delivery delivery = messages.identified(delivered);
+        String type = UnknownTypes.typeOf(delivery);
+        boolean isUnknown = type != null && !service.consumes().contains(type);
+        if (isUnknown && isSentInConsumedVersion(queue, delivery)) {
+            return new Action.SkipOtherVersion(delivery);
+        }
+        // A decider's contract may be able to read a type that only a newer release consumes.
+        Optional<Action> postponed =
+                isUnknown && table.hasRouteForAllTypes() ? postponement(queue, delivery) : Optional.empty();
+        if (postponed.isPresent()) {
+            return postponed.get();
+        }
+        ReceivedEvent event;
+        try {
+            event = messages.read(delivery.properties(), delivery.body());
+        } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
+            return forUnreadable(queue, delivery, isUnknown, e);
+        }
+        return Redeliveries.needsCopy(delivery)
+                ? new Action.Replace(delivery)
+                : new Action.AwaitCopies(delivery, () -> forEvent(queue, delivery, event, isReplay));
+    }
+
+    /**
+     * An older version is never skipped, because an earlier release may have skipped the newer one in its favour. An
+     * ordered event is postponed first, until the other instances are known. One that has just begun to consume the type
+     * would wait for it.
+     */
+    private boolean isSentInConsumedVersion(String queue, Delivery delivery) {
+        var properties = delivery.properties();
+        return VersionsHeader.older(properties).stream().anyMatch(service.consumes()::contains)
+                && !Headers.of(properties).containsKey(FailedMessages.REDRIVEN)
+                && (table.isCopy(delivery) || !Predecessors.areNamed(properties))
+                && !peers.mayHandle(table.recipient(queue, delivery), delivery);
+    }
+
+    private Action forUnreadable(String queue, Delivery delivery, boolean isUnknown, Throwable thrown) {
+        if (peers.mayRead(delivery)) {
+            return leaveToPeer(queue, delivery, Optional.empty());
+        }
+        Optional<Action> postponed = isUnknown ? postponement(queue, delivery) : Optional.empty();
+        return postponed.orElseGet(() -> {
+            Throwable failure = isUnknown && thrown instanceof UnreadableMessageException
+                    ? new UnreadableMessageException(withRemedy(String.valueOf(thrown.getMessage()), queue, delivery))
+                    : thrown;
+            return new Action.Fail(delivery, Outcome.Failed.thrown(failure, Retries.DEFAULT));
+        });
+    }
+
+    private Action forEvent(String queue, Delivery delivery, ReceivedEvent event, boolean isReplay) {
+        var routes = receivers(queue, delivery, event.type(), isReplay);
+        if (routes.isEmpty()) {
+            return withoutHandler(queue, delivery, event, isReplay);
+        }
+        var here = routes.stream()
+                .filter(it -> !table.hasOwnQueue(it) || it.queue().equals(queue))
+                .findFirst();
+        var local = routes.stream()
+                .filter(it -> here.filter(it::equals).isEmpty())
+                .map(it -> new Destination(it.recipient(), it.queue()))
+                .toList();
+        var ofPeers = peers.sharing(delivery, event.type());
+        // Recognizing a foreign message can take a second parse, and matters only for peers.
+        Origin origin = isReplay
+                ? table.isCopy(delivery) ? Origin.REPLAY : Origin.CATCH_UP
+                : !ofPeers.isEmpty() && messages.isForeign(delivery) ? Origin.FOREIGN : Origin.EVENT;
+        return switch (Dispatch.decide(
+                origin, target(queue, delivery), table.unnamed(event.type()).isPresent(), local, ofPeers)) {
+            case Dispatch.Handle handle -> handle(delivery, event, here.orElseThrow());
+            case Dispatch.LeaveToPeer leave -> leaveToPeer(queue, delivery, Optional.empty());
+            case Dispatch.Forward(var destinations, var entry) -> {
+                UUID inboxId = switch (entry) {
+                    case NONE -> null;
+                    case EVENT -> event.id();
+                    case EVENT_AND_DESTINATIONS -> forwardedId(event, destinations);
+                };
+                yield new Action.Forward(delivery, event, destinations, inboxId, here);
+            }
+        };
+    }
+
+    private Action handle(Delivery delivery, ReceivedEvent event, Route route) {
+        for (String older : VersionsHeader.older(delivery.properties())) {
+            if (getsToo(route.recipient(), older, event.type())) {
+                String reason = ("This event was also sent as %s, which the same handler gets through an upcast or in"
+                                + " another release, so it would take effect twice. Consume or publish only one"
+                                + " version. Discard this copy if the other one was handled")
+                        .formatted(older);
+                return new Action.Fail(delivery, new Outcome.Failed(reason, null, Retries.NONE, false));
+            }
+        }
+        if (!order.isMissing(route.recipient(), event, delivery.properties()) || messages.isForeign(delivery)) {
+            return new Action.Handle(delivery, event, route);
+        }
+        String reason =
+                ("%s is ordered in %s, but its publisher has sent it without an order. Set ordered = true on the"
+                                + " publisher's class, or remove it here. A redrive handles this event in no particular order")
+                        .formatted(event.type(), service.name());
+        return new Action.Fail(delivery, new Outcome.Failed(reason, null, Retries.NONE, false));
+    }
+
+    private boolean getsToo(Recipient handler, String older, String type) {
+        return table.named(handler.name(), older).isPresent()
+                ? table.afterUpcasts(older).equals(table.afterUpcasts(type))
+                : peers.declare(handler, older);
+    }
+
+    private Action withoutHandler(String queue, Delivery delivery, ReceivedEvent event, boolean isReplay) {
+        String type = event.type();
+        if (isReplay && !table.routes(type).isEmpty()) {
+            // The handlers of the type have reserved queues, or the message names another one.
+            return forUnwantedReplay(queue, delivery);
+        }
+        Recipient recipient = table.recipient(queue, delivery);
+        // The queue was bound to this version while it was unknown, and a later release gave it to other handlers.
+        var successors = table.ofOtherVersion(recipient, type);
+        if (!successors.isEmpty() && !peers.mayHandle(recipient, delivery)) {
+            return new Action.Forward(delivery, event, successors, recipient.inboxId(event.id()), Optional.empty());
+        }
+        return postponement(queue, delivery).orElseGet(() -> {
+            String problem = noHandler(recipient.label(), type);
+            boolean needsBinding =
+                    table.routes(type).stream().anyMatch(it -> it.queue().equals(queue));
+            String reason = needsBinding ? problem : withRemedy(problem, queue, delivery);
+            return new Action.Fail(delivery, new Outcome.Failed(reason, null, Retries.NONE, false));
+        });
+    }
+
+    private Target target(String queue, Delivery delivery) {
+        if (table.recipient(queue, delivery).name() != null) {
+            return Target.NAMED_HANDLER;
+        }
+        return table.isAddressed(queue, delivery) ? Target.UNNAMED_HANDLER : Target.ALL_HANDLERS;
+    }
+
+    private UUID forwardedId(ReceivedEvent event, List<Destination> handlers) {
+        String queues = handlers.stream().map(Destination::queue).sorted().collect(Collectors.joining(" "));
+        return new Recipient(service, queues).inboxId(event.id());
+    }
+
+    /**
+     * Each handler normally gets its own copy from the broker. The service's queue also gets events for other queues:
+     * from the journal, from a release in which the type had a default handler, and from bindings made by hand.
+     */
+    private List<Route> receivers(String queue, Delivery delivery, String type, boolean isReplay) {
+        String name = table.recipient(queue, delivery).name();
+        var owner = table.ofReservedQueue(delivery, type);
+        if (name != null || owner.isPresent()) {
+            return table.named(name, type).filter(it -> name != null).or(() -> owner).stream()
+                    .toList();
+        }
+        var all = table.routes(type).stream()
+                .filter(it -> !service.routes().isReturnQueue(it.queue()))
+                .toList();
+        // No handler's queue is bound to the publishers of plain messages and aliases.
+        boolean isOnlyCopy = isReplay || (all.size() > 1 && messages.isForeign(delivery));
+        return table.unnamed(type)
+                .filter(it -> table.isAddressed(queue, delivery) || (!table.hasOwnQueue(it) && !isOnlyCopy))
+                .map(List::of)
+                .orElse(all);
+    }
+
+    /** Returns empty unless another instance or a newer release may have the handler. */
+    private Optional<Action> postponement(String queue, Delivery delivery) {
+        var returning = table.ofQueue(queue).flatMap(route -> route.returning(delivery));
+        return peers.mayHandle(table.recipient(queue, delivery), delivery)
+                ? Optional.of(leaveToPeer(queue, delivery, returning))
+                : unknownTypes.postponement(delivery).map(it -> new Action.Postpone(delivery, it, returning));
+    }
+
+    /** A retry or a redrive of a past event can reach any instance. */
+    private Action forUnwantedReplay(String queue, Delivery delivery) {
+        boolean mayBeFromJournal = service.catchesUp() && !table.isCopy(delivery);
+        return !mayBeFromJournal && peers.mayHandle(table.recipient(queue, delivery), delivery)
+                ? leaveToPeer(queue, delivery, Optional.empty())
+                : new Action.IgnoreReplay(delivery);
+    }
+
+    private Action leaveToPeer(String queue, Delivery delivery, Optional<ReturningMessage> returning) {
+        if (queue.equals(service.queue()) && peers.passesOn(table.recipient(queue, delivery), delivery)) {
+            return new Action.PassOn(delivery);
+        }
+        peers.reportIfLate(delivery);
+        return new Action.Postpone(delivery, FOR_PEER, returning);
+    }
+
+    private String withRemedy(String reason, String queue, Delivery delivery) {
+        String type = String.valueOf(UnknownTypes.typeOf(delivery));
+        if (service.consumes().stream()
+                .anyMatch(it -> Versions.after(it, service.consumes()).contains(type))) {
+            return reason + ". Release the service with a handler for this newer version, and then redrive the event";
+        }
+        return UnknownTypes.howToUnbind(delivery, queue)
+                .map(it -> reason + ". " + it)
+                .orElse(reason);
+    }
+
+    static String noHandler(String recipient, String type) {
+        return "%s has no handler for %s".formatted(recipient, type);
+    }
+}

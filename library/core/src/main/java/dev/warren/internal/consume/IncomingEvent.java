@@ -1,0 +1,55 @@
+package dev.warren.internal.consume;
+
+import dev.warren.messaging.MessageMetadata;
+import dev.warren.internal.amqp.Delivery;
+import dev.warren.internal.amqp.Headers;
+import dev.warren.internal.events.ApplicationHeaders;
+import dev.warren.internal.events.ReceivedEvent;
+import dev.warren.internal.events.Replays;
+import io.opentelemetry.api.trace.Span;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A decoded delivery on its way to one route.
+ *
+ * @param span lasts from its arrival until it is settled
+ */
+public record IncomingEvent(
+        Route route,
+        Delivery delivery,
+        ReceivedEvent event,
+        UUID inboxId,
+        Span span,
+        BiConsumer<IncomingEvent, Outcome> settlement) {
+
+    /** Ends the delivery. Never blocks. */
+    public void settle(Outcome outcome) {
+        settlement.accept(this, outcome);
+    }
+
+    /** Its channel is closed, so the broker delivers the message again. */
+    public boolean isStale() {
+        return !delivery.channel().isOpen();
+    }
+
+    public @Nullable String causationId() {
+        return Headers.text(delivery.properties(), "cloudEvents:causationid");
+    }
+
+    public MessageMetadata metadata() {
+        var properties = delivery.properties();
+        return new MessageMetadata(
+                event.id(),
+                event.type(),
+                event.at(),
+                FailedMessages.attempts(Headers.of(properties)) + 1,
+                causationId(),
+                ApplicationHeaders.of(properties));
+    }
+
+    public boolean isReplay() {
+        return Replays.run(delivery.properties()).isPresent();
+    }
+}

@@ -1,0 +1,347 @@
+package dev.warren.internal.deadletters;
+
+import dev.warren.messaging.deadletters.Audit;
+import dev.warren.messaging.deadletters.DeadLetter;
+import dev.warren.messaging.deadletters.Filter;
+import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.messaging.Participant;
+import dev.warren.internal.amqp.MessageSize;
+import dev.warren.internal.jdbc.GaugeCount;
+import dev.warren.internal.jdbc.Guests;
+import dev.warren.messaging.database.Row;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.deadletters.DeadLetter.Status;
+import dev.warren.internal.events.ForeignSubjects;
+import dev.warren.internal.events.Correlation;
+import dev.warren.internal.consume.Recipient;
+import dev.warren.internal.publish.WireProperties;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The table of dead letters. Stateless; the caller owns the transaction. */
+public final class DeadLetterRows {
+
+    private static final UUID ABOVE_ALL = new UUID(-1, -1);
+
+    private static final String REOPEN = """
+            insert into /*warren.*/dead_letters (id, message_id, body_hash, type, reason, handler, attempts,
+                                      first_failed_at, last_failed_at, status, version, properties, body)
+            values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+            on conflict (message_id, body_hash) do update
+            set reason = excluded.reason, handler = excluded.handler, properties = excluded.properties,
+                attempts = greatest(dead_letters.attempts, excluded.attempts),
+                last_failed_at = excluded.last_failed_at, status = 'PARKED', version = dead_letters.version + 1""";
+
+    /** A copy that arrives twice changes nothing; a failure after a redrive, or after anything else, opens the row again. */
+    private static final String STORE = REOPEN + " where excluded.last_failed_at > dead_letters.last_failed_at";
+
+    /** Leaves out the rows of other services in shared tables. A redrive would send them to this service's queue. */
+    static final String IS_OWN = """
+            not exists (select from /*warren.*/warren_services
+                        where warren_services.name = split_part(handler, '/', 1) and warren_services.name <> ?) and\s""";
+
+    /** With no more of the body than somebody wants to see. */
+    private static final String SELECT = """
+            select id, message_id, type, reason, handler, attempts, first_failed_at, last_failed_at, status, version, properties,
+                   substring(body, 1, %s) as shown, octet_length(body) as size
+            from /*warren.*/dead_letters where\s""" + IS_OWN;
+
+    private static final String ORIGINAL = """
+            select id, original_message_id as message_id, original_type as type, reason, handler, attempts, first_failed_at,
+                   last_failed_at, status, version, original_properties as properties,
+                   substring(original_body, 1, ?) as shown, octet_length(original_body) as size
+            from /*warren.*/dead_letters where %s id = ? and original_body is not null""".formatted(IS_OWN);
+
+    private static final String KEEP_ORIGINAL = """
+            update /*warren.*/dead_letters
+            set original_message_id = message_id, original_type = type, original_properties = properties, original_body = body
+            where id = ? and original_body is null""";
+
+    /** Their properties may have 128 KiB each. */
+    private static final int ROWS_AT_ONCE = 16;
+
+    /** Ids that are no UUID never get there. */
+    private static final String IS_IN_INBOX = """
+            exists (
+                select from /*warren.*/inbox where inbox.message_id = case
+                    when starts_with(handler, ?) then %s
+                    when dead_letters.message_id ~ '^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$'
+                    then dead_letters.message_id::uuid end)""".formatted(Recipient.INBOX_ID_SQL);
+
+    /** Of two dead letters with one message id, only the first that is redriven would reach the handler. */
+    private static final String IS_DUPLICATE = """
+            select from /*warren.*/dead_letters where id = ? and (%s or (length(message_id) = 36 and exists (
+                select from /*warren.*/dead_letters as other
+                where other.message_id = dead_letters.message_id and other.handler = dead_letters.handler
+                  and other.status = 'REDRIVEN')))""".formatted(IS_IN_INBOX);
+
+    /** What was sent back and is in the inbox was handled. So was an unpublished event that has left the outbox. */
+    private static final String SETTLE = """
+            update /*warren.*/dead_letters set status = 'HANDLED', version = version + 1
+            where %s status = 'REDRIVEN' and case when handler = ?
+                then not exists (select from /*warren.*/outbox where outbox.id = dead_letters.id) else %s end""".formatted(IS_OWN, IS_IN_INBOX);
+
+    private static final String MATCHING = """
+            (?::text is null or status = ?) and (?::text is null or type = ?)
+            and (?::text is null or position(lower(?) in lower(reason)) > 0)""";
+
+    private static final String DISCARD = """
+            with discarded as (
+                update /*warren.*/dead_letters
+                set status = 'DISCARDED', version = version + 1, indexed_version = indexed_version + 1
+                where id = any(?) and status = 'PARKED' returning id, message_id, handler),
+            audited as (
+                insert into /*warren.*/dead_letter_audit (dead_letter_id, message_id, action, by_whom, note, at)
+                select id, message_id, 'DISCARDED', ?, ?, ? from discarded)
+            select handler, message_id from discarded""";
+
+    private final Participant participant;
+    private final UnpublishedEvents unpublished;
+
+    public DeadLetterRows(Participant participant) {
+        this.participant = participant;
+        this.unpublished = new UnpublishedEvents(participant);
+    }
+
+    /** @param mayBeRepeat whether the same failure can arrive twice, as it can from the dead-letter queue */
+    void store(Connection transaction, DeadLetter letter, boolean mayBeRepeat) throws SQLException {
+        Sql.update(
+                transaction,
+                mayBeRepeat ? STORE : REOPEN,
+                letter.id(),
+                letter.messageId(),
+                hash(letter, letter.body()),
+                letter.type(),
+                letter.reason(),
+                letter.handler(),
+                letter.attempts(),
+                letter.firstFailedAt(),
+                letter.lastFailedAt(),
+                letter.status(),
+                letter.version(),
+                stored(letter, letter.properties(), letter.body()),
+                letter.body());
+    }
+
+    /**
+     * An older release would redrive an unpublished event to the service's own queue, so no other service would get it.
+     * That release refuses a dead letter that states the size of its whole body. {@link #whole} removes the header.
+     */
+    private byte[] stored(DeadLetter letter, BasicProperties properties, byte[] body) {
+        boolean isGuarded = unpublished.includes(letter)
+                && MessageSize.wholeBody(properties).isEmpty();
+        return WireProperties.write(isGuarded ? MessageSize.firstPartOf(body.length, properties) : properties);
+    }
+
+    /** Gives an unpublished event that an older release has stored the label by which {@link #settle} finds it. */
+    void labelUnpublished(Connection transaction, DeadLetter letter) throws SQLException {
+        Sql.update(
+                transaction,
+                "update /*warren.*/dead_letters set handler = ?, body_hash = ? where id = ? and handler = ?",
+                unpublished.label(),
+                Recipient.of(participant, unpublished.label()).bodyHash(letter.body()),
+                letter.id(),
+                participant.name());
+    }
+
+    void settle(Connection transaction) throws SQLException {
+        Sql.update(transaction, SETTLE, participant.name(), unpublished.label(), hashedLabels());
+    }
+
+    /** An unpublished event that is not settled is still in the outbox. */
+    public void parkRedriven(Connection transaction, @Nullable String handler, Set<String> types) throws SQLException {
+        settle(transaction);
+        String park = "update /*warren.*/dead_letters set status = 'PARKED', version = version + 1 where " + IS_OWN
+                + "status = 'REDRIVEN' and handler <> ? and handler = coalesce(?::text, handler) and (? or type = any(?))";
+        Sql.update(
+                transaction,
+                park,
+                participant.name(),
+                unpublished.label(),
+                handler,
+                types.isEmpty(),
+                new Sql.Values("text", types.toArray()));
+    }
+
+    public Optional<DeadLetter> find(Connection connection, UUID id, int shown) throws SQLException {
+        return select(connection, shown, "id = ?", DeadLetterRows::whole, id).stream()
+                .findFirst();
+    }
+
+    /** Returns whether the inbox would drop a dead letter's message instead of passing it to the handler. */
+    boolean isDuplicate(Connection connection, UUID id) throws SQLException {
+        return !Sql.select(connection, IS_DUPLICATE, row -> true, id, hashedLabels())
+                .isEmpty();
+    }
+
+    public Optional<DeadLetter> original(Connection connection, UUID id, int shown) throws SQLException {
+        return Sql.selectBytes(connection, ORIGINAL, 0, DeadLetterRows::whole, shown, participant.name(), id).stream()
+                .findFirst();
+    }
+
+    /** Returns how the labels begin whose inbox ids are derived from the message ids. */
+    private String hashedLabels() {
+        return Guests.include(participant) ? participant.name() : Recipient.labelPrefix(participant);
+    }
+
+    /** With its whole body, and so that nobody else changes it before the transaction ends. */
+    Optional<DeadLetter> lock(Connection transaction, UUID id) throws SQLException {
+        return select(transaction, Integer.MAX_VALUE, "id = ? for update", DeadLetterRows::whole, id).stream()
+                .findFirst();
+    }
+
+    /** Without their messages, however large those are: their correlation ids are all that is kept of them. */
+    public List<DeadLetter> list(Connection transaction, Filter filter, Optional<UUID> below, int limit) throws SQLException {
+        var values = matching(filter);
+        values.add(below.orElse(ABOVE_ALL));
+        values.add(limit);
+        String page = MATCHING + " and id < ? order by id desc limit ?";
+        return select(transaction, 0, page, DeadLetterRows::listed, values.toArray());
+    }
+
+    private List<DeadLetter> select(
+            Connection connection, int shown, String condition, Sql.Reader<DeadLetter> reader, Object... values)
+            throws SQLException {
+        return Sql.selectBytes(connection, SELECT.formatted(shown) + condition, ROWS_AT_ONCE, reader, own(values));
+    }
+
+    /** Returns the values for {@link #IS_OWN} and the condition after it. */
+    private Object[] own(Object... values) {
+        return Stream.concat(Stream.of(participant.name()), Stream.of(values)).toArray();
+    }
+
+    List<UUID> ids(Connection connection, Filter filter) throws SQLException {
+        String select = "select id from /*warren.*/dead_letters where " + IS_OWN + MATCHING + " order by id";
+        return Sql.select(
+                connection, select, row -> row.id("id"), own(matching(filter).toArray()));
+    }
+
+    /** Counts up to {@link GaugeCount#MOST}. Only a plain index scan is sure to stop there. */
+    long count(Connection connection, Status status) throws SQLException {
+        Sql.select(
+                connection,
+                "select set_config('enable_seqscan', 'off', true), set_config('enable_bitmapscan', 'off', true), set_config('jit', 'off', true)",
+                row -> true);
+        String count =
+                "select count(*) from (select from /*warren.*/dead_letters where %s status = ? limit %s) as found"
+                        .formatted(IS_OWN, GaugeCount.MOST);
+        return Sql.select(connection, count, row -> row.number("count"), own(status))
+                .getFirst();
+    }
+
+    Map<UUID, Status> statuses(Connection connection, List<UUID> ids) throws SQLException {
+        return Sql.select(
+                        connection,
+                        "select id, status from /*warren.*/dead_letters where id = any(?)",
+                        row -> Map.entry(row.id("id"), row.constant(Status.class, "status")),
+                        Sql.ids(ids))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    void set(Connection transaction, UUID id, Status status) throws SQLException {
+        Sql.update(
+                transaction,
+                "update /*warren.*/dead_letters set status = ?, version = version + 1 where id = ?",
+                status,
+                id);
+    }
+
+    /** Discards and audits those that are parked, and returns their message ids by handler. */
+    Map<String, List<String>> discard(Connection transaction, List<UUID> ids, Audit.Entry entry) throws SQLException {
+        return Sql.select(
+                        transaction,
+                        DISCARD,
+                        row -> Map.entry(row.text("handler"), row.text("message_id")),
+                        Sql.ids(ids),
+                        entry.actor(),
+                        entry.note(),
+                        entry.at())
+                .stream()
+                .collect(Collectors.groupingBy(
+                        Map.Entry::getKey, TreeMap::new, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
+    }
+
+    /** Keeps the first version of the message. Returns false if another row is the same message. */
+    boolean replace(
+            Connection transaction,
+            DeadLetter letter,
+            String messageId,
+            @Nullable String type,
+            BasicProperties properties,
+            byte[] body)
+            throws SQLException {
+        Sql.update(transaction, KEEP_ORIGINAL, letter.id());
+        byte[] hash = hash(letter, body);
+        int replaced = Sql.update(
+                transaction,
+                """
+                update /*warren.*/dead_letters
+                set message_id = ?, type = ?, properties = ?, body = ?, body_hash = ?, version = version + 1
+                where id = ? and not exists (
+                    select from /*warren.*/dead_letters other where other.message_id = ? and other.body_hash = ? and other.id <> ?)""",
+                messageId,
+                type,
+                stored(letter, ForeignSubjects.identified(properties, body), body),
+                body,
+                hash,
+                letter.id(),
+                messageId,
+                hash,
+                letter.id());
+        return replaced == 1;
+    }
+
+    private byte[] hash(DeadLetter letter, byte[] body) {
+        return Recipient.of(participant, letter.handler()).bodyHash(body);
+    }
+
+    private static List<Object> matching(Filter filter) {
+        var values = new ArrayList<>();
+        for (var part : List.of(filter.status().map(Enum::name), filter.type(), filter.reason())) {
+            values.add(part.orElse(null));
+            values.add(part.orElse(null));
+        }
+        return values;
+    }
+
+    private static DeadLetter whole(Row row) throws SQLException {
+        var properties = WireProperties.read(row.bytes("properties"));
+        boolean isGuarded = MessageSize.wholeBody(properties).equals(Optional.of(row.number("size")));
+        return letter(
+                row, isGuarded ? UnpublishedEvents.without(properties, List.of(MessageSize.WHOLE_BODY)) : properties);
+    }
+
+    private static DeadLetter listed(Row row) throws SQLException {
+        String correlation = Correlation.shown(WireProperties.read(row.bytes("properties")));
+        return letter(
+                row, new BasicProperties.Builder().correlationId(correlation).build());
+    }
+
+    private static DeadLetter letter(Row row, BasicProperties properties) throws SQLException {
+        return new DeadLetter(
+                row.id("id"),
+                row.text("message_id"),
+                row.text("type"),
+                row.text("reason"),
+                row.text("handler"),
+                row.number("attempts"),
+                row.time("first_failed_at"),
+                row.time("last_failed_at"),
+                row.constant(Status.class, "status"),
+                (int) row.number("version"),
+                properties,
+                row.bytes("shown"),
+                row.number("size"));
+    }
+}

@@ -1,0 +1,204 @@
+package dev.warren.internal.events;
+
+import dev.warren.messaging.Privacy;
+import dev.warren.internal.support.Versions;
+import dev.warren.messaging.database.Row;
+import dev.warren.messaging.database.Sql;
+import dev.warren.internal.jdbc.TransactionLease;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Searches the dead letters for an erased person, a page at a time. Stateless; the caller owns the transaction. */
+public record ErasedLetters(Privacy privacy) {
+
+    /** The most that an erasure's own transaction searches. */
+    private static final int FIRST_PAGE = 200;
+
+    private static final int PAGE = 1_000;
+    private static final int ROWS_AT_ONCE = 16;
+    private static final UUID BELOW_ALL = new UUID(0, 0);
+
+    private static final String NEXT_IDS = "select id from /*warren.*/dead_letters where id > ? order by id limit ?";
+
+    /** A body is read only for an id that was derived from a text (UUID version 3). The query finds any other. */
+    private static final String LETTERS = """
+        select id, type, handler, message_id, properties, case when ? then body else '' end as body
+        from %s
+        where id between ? and ? and coalesce(type, '') <> all(?::text[])
+          and (position(? in body) > 0 or position(? in body) > 0
+               or position(? in properties) > 0 or position(? in properties) > 0 or type = any(?::text[]))""";
+
+    private static final String ORIGINALS = """
+        (select id, original_type as type, handler, message_id, original_properties as properties, original_body as body
+         from /*warren.*/dead_letters where original_body is not null) as originals""";
+
+    /** For a dead letter that an edit has turned into the message of another person. Its reason may quote the original. */
+    private static final String FORGET_ORIGINALS = """
+        update /*warren.*/dead_letters
+        set original_message_id = null, original_type = null, original_properties = null, original_body = null,
+            reason = 'Erased with the original message', version = version + 1
+        where id = any(?)""";
+
+    /** An operator's notes may be personal as well. Earlier releases copied a dead letter's reason to its bulk redrive. */
+    private static final String FORGET = """
+        with forgotten as (delete from /*warren.*/dead_letters where id = any(?) returning id, message_id),
+        silenced as (
+            update /*warren.*/dead_letter_audit set note = null
+            where note is not null and dead_letter_id = any(array(select id from forgotten))),
+        shortened as (
+            update /*warren.*/redrives set outcome = substring(outcome from '^.*? failed again')
+            where strpos(outcome, ' failed again: ') > 0
+              and substring(outcome from 'dead letter (.{36}) failed again') in (select id::text from forgotten))
+        insert into /*warren.*/dead_letter_audit (dead_letter_id, message_id, action, by_whom, at)
+        select id, message_id, 'ERASED', ?, ? from forgotten""";
+
+    private static final String POSTPONE =
+            "insert into /*warren.*/warren_erasures (subject, erased_by, published_at, position) values (?, ?, ?, ?)";
+
+    /** With an equality, the planner may filter the primary key instead of using the index. */
+    private static final String PENDING = """
+        select id, subject, published_at, position from /*warren.*/warren_erasures
+        where erased_by between ? and ? order by erased_by, id""";
+
+    private record Letter(UUID id, String handler, String messageId, boolean isOrdered) {}
+
+    private record Search(long id, UUID subject, Instant publishedAt, UUID position) {}
+
+    /** Searches the first page, and leaves the others to {@link #continueSearch}. */
+    void begin(Connection transaction, UUID subject, Instant publishedAt, Instant now) throws SQLException {
+        UUID position = searchPage(transaction, new Search(0, subject, publishedAt, BELOW_ALL), FIRST_PAGE, now);
+        if (position != null) {
+            Sql.update(transaction, POSTPONE, subject, erasedBy(), publishedAt, position);
+        }
+    }
+
+    /** Searches one more page for the oldest erasure that no other instance is working on. Returns false if there is none. */
+    public boolean continueSearch(Connection transaction, Instant now) throws SQLException {
+        Sql.update(transaction, "set transaction isolation level read committed");
+        TransactionLease.begin(transaction);
+        List<Search> oldest = pending(transaction, " limit 1 for update skip locked");
+        for (Search search : oldest) {
+            UUID position = searchPage(transaction, search, PAGE, now);
+            if (position == null) {
+                Sql.update(transaction, "delete from /*warren.*/warren_erasures where id = ?", search.id());
+            } else {
+                Sql.update(
+                        transaction,
+                        "update /*warren.*/warren_erasures set position = ? where id = ?",
+                        position,
+                        search.id());
+            }
+        }
+        return !oldest.isEmpty();
+    }
+
+    /** Deletes a dead letter that an unfinished search would delete later, and returns whether it did. */
+    public boolean eraseEarly(Connection transaction, UUID letter, Instant now) throws SQLException {
+        for (Search search : pending(transaction, "")) {
+            if (erase(transaction, search, letter, letter, now)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Describes the oldest unfinished erasure, also if only other instances can continue it. */
+    public static Optional<String> unfinished(Connection connection) throws SQLException {
+        return Sql.select(
+                        connection,
+                        "select erased_by, published_at from /*warren.*/warren_erasures order by id limit 1",
+                        row ->
+                                "the search of the dead letters is unfinished for the erasure by %s at %s, and for any later ones"
+                                        .formatted(row.text("erased_by"), row.time("published_at")))
+                .stream()
+                .findFirst();
+    }
+
+    private List<Search> pending(Connection transaction, String clause) throws SQLException {
+        return privacy.erasedBy().isEmpty()
+                ? List.of()
+                : Sql.select(
+                        transaction,
+                        PENDING + clause,
+                        row -> new Search(
+                                row.number("id"), row.id("subject"), row.time("published_at"), row.id("position")),
+                        erasedBy(),
+                        erasedBy());
+    }
+
+    private String erasedBy() {
+        return Versions.unversioned(privacy.erasedBy().orElseThrow());
+    }
+
+    /** Returns the next position, or null after the last page. */
+    private @Nullable UUID searchPage(Connection transaction, Search search, int size, Instant now)
+            throws SQLException {
+        List<UUID> ids = Sql.select(transaction, NEXT_IDS, row -> row.id("id"), search.position(), size);
+        if (!ids.isEmpty()) {
+            erase(transaction, search, ids.getFirst(), ids.getLast(), now);
+        }
+        return ids.size() < size ? null : ids.getLast();
+    }
+
+    private List<Letter> find(Connection transaction, String table, Search search, UUID first, UUID last)
+            throws SQLException {
+        byte[] lower = search.subject().toString().getBytes(StandardCharsets.UTF_8);
+        byte[] upper = search.subject().toString().toUpperCase(Locale.ROOT).getBytes(StandardCharsets.UTF_8);
+        return Sql.selectBytes(
+                        transaction,
+                        LETTERS.formatted(table),
+                        ROWS_AT_ONCE,
+                        row -> letter(search, row),
+                        Subjects.isDerived(search.subject()),
+                        first,
+                        last,
+                        new Sql.Values("text", privacy.impersonal().toArray()),
+                        lower,
+                        upper,
+                        lower,
+                        upper,
+                        Erasures.typesToRead(privacy, search.subject()))
+                .stream()
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private boolean erase(Connection transaction, Search search, UUID first, UUID last, Instant now)
+            throws SQLException {
+        List<Letter> originals = find(transaction, ORIGINALS, search, first, last);
+        if (!originals.isEmpty()) {
+            Sql.update(transaction, FORGET_ORIGINALS, Sql.array("uuid", originals, Letter::id));
+        }
+        List<Letter> letters = find(transaction, "/*warren.*/dead_letters", search, first, last);
+        if (!letters.isEmpty()) {
+            Sql.update(
+                    transaction,
+                    FORGET,
+                    Sql.array("uuid", letters, Letter::id),
+                    privacy.erasedBy().orElseThrow(),
+                    now);
+        }
+        for (Letter letter : letters) {
+            if (letter.isOrdered()) {
+                ErasedEvents.finish(transaction, letter.handler(), letter.messageId(), now);
+            }
+        }
+        return !letters.isEmpty();
+    }
+
+    private Optional<Letter> letter(Search search, Row row) throws SQLException {
+        byte[] properties = row.bytes("properties");
+        return new Erasures(privacy)
+                        .finds(search.subject(), search.publishedAt(), row.text("type"), properties, row.bytes("body"))
+                ? Optional.of(new Letter(
+                        row.id("id"), row.text("handler"), row.text("message_id"), ErasedEvents.isOrdered(properties)))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,134 @@
+package dev.warren.internal.handlers;
+
+import dev.warren.internal.consume.IncomingEvent;
+import dev.warren.internal.consume.Outages.AbandonedException;
+import dev.warren.internal.consume.Outcome;
+import dev.warren.internal.consume.Guard;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the tasks of a handler that has a rate limit or a circuit breaker. Thread-safe. */
+final class GuardedExecution {
+
+    /** A thread then checks for a pause, a shutdown and a dry run. */
+    static final Duration LONGEST_WAIT = Duration.ofMillis(100);
+
+    private static final Logger log = LoggerFactory.getLogger(GuardedExecution.class);
+
+    /** Both times keep a message well within the broker's consumer timeout. */
+    private static final Duration LONGEST_UNDECIDED = Duration.ofMinutes(10);
+
+    private static final Duration LONGEST_IN_MEMORY = Duration.ofMinutes(1);
+
+    private static final Outcome POSTPONED = new Outcome.Postponed("its handler's circuit breaker is open");
+
+    private final Guard guard;
+    private final Executions executions;
+    private final HandlerMonitor monitor;
+    private final ProbeOrder probes;
+    private final long leastPrefetch;
+
+    /** @param prefetch the service's setting */
+    GuardedExecution(Guard guard, Executions executions, HandlerMonitor monitor, int prefetch) {
+        this.guard = guard;
+        this.executions = executions;
+        this.monitor = monitor;
+        probes = new ProbeOrder(task -> guard.hasFailed(task.inboxId()));
+        leastPrefetch = Math.min(guard.limits().mostWaiting(), Math.min(prefetch, HandlerQueues.PREFETCH_PER_THREAD));
+    }
+
+    /**
+     * Runs a task that this thread has taken, or a better probe in its place, or returns it to the backlog.
+     *
+     * @param starting is called with the task that runs
+     */
+    void run(Task next, Backlog backlog, ConnectionBudget.Share connections, Consumer<Task> starting) {
+        try (Guard.Permit permit = guard.tryReserve()) {
+            if (permit != null) {
+                boolean isOldest = permit.isProbe() && probes.nextProbe();
+                Task task = permit.isProbe() ? backlog.exchange(next, probes) : next;
+                starting.accept(task);
+                run(task, permit, connections);
+                backlog.finish(task);
+                // After the oldest, the most promising of these tasks has not been tried yet.
+                if (permit.isFailedProbe() && !isOldest) {
+                    makeRoomForOtherProbes(backlog);
+                }
+                return;
+            }
+        }
+        if (guard.isOpen() && System.nanoTime() - next.arrivedAt() > LONGEST_IN_MEMORY.toNanos()) {
+            postpone(next, backlog);
+            return;
+        }
+        // Before the wait, so that another thread can choose it as a probe.
+        backlog.putBack(next);
+        if (guard.isOpen()) {
+            LockSupport.parkNanos(LONGEST_WAIT.toNanos());
+        }
+    }
+
+    private void run(Task task, Guard.Permit permit, ConnectionBudget.Share connections) {
+        IncomingEvent it = task.incoming();
+        var reporting = new IncomingEvent(
+                it.route(),
+                it.delivery(),
+                it.event(),
+                it.inboxId(),
+                it.span(),
+                (event, outcome) -> settle(permit, task, outcome));
+        try {
+            executions.alone(
+                    new Task(task.number(), task.key(), reporting, task.handler(), task.arrivedAt(), permit::start),
+                    connections);
+        } catch (AbandonedException e) {
+            log.debug(
+                    "Stopped processing message {}; the broker will redeliver it",
+                    task.event().id());
+        }
+    }
+
+    /** The broker delivers nothing while the prefetch is used up, and all of these messages may be bad ones. */
+    private void makeRoomForOtherProbes(Backlog backlog) {
+        int waiting = backlog.waiting();
+        if (waiting + 1 < leastPrefetch) {
+            return;
+        }
+        for (int i = 0; i < waiting; i++) {
+            Task task = backlog.poll(any -> true);
+            if (task != null) {
+                postpone(task, backlog);
+            }
+        }
+    }
+
+    private static void postpone(Task task, Backlog backlog) {
+        task.incoming().settle(POSTPONED);
+        backlog.finish(task);
+    }
+
+    private void settle(Guard.Permit permit, Task task, Outcome outcome) {
+        IncomingEvent event = task.incoming();
+        if (outcome instanceof Outcome.Failed failed && failed.cause() != null) {
+            probes.failed(task);
+            var isAttempt = failed.isCausedByMessage()
+                    ? CompletableFuture.completedFuture(true)
+                    : permit.failed(event.inboxId(), failed.cause(), LONGEST_UNDECIDED);
+            var unused = isAttempt.thenAccept(counts -> {
+                if (counts) {
+                    monitor.countFailure(task);
+                }
+                event.settle(counts ? failed : POSTPONED);
+            });
+            return;
+        }
+        if (outcome == Outcome.Done.HANDLED) {
+            permit.succeeded(event.inboxId());
+        }
+        event.settle(outcome);
+    }
+}

@@ -1,0 +1,82 @@
+package dev.warren.internal.handlers;
+
+import dev.warren.internal.support.FailPoint;
+import dev.warren.internal.consume.Outages;
+import dev.warren.internal.consume.Outages.AbandonedException;
+import dev.warren.internal.consume.Outcome;
+import dev.warren.internal.jdbc.FailurePolicy;
+import dev.warren.internal.jdbc.FailurePolicy.Action;
+import dev.warren.internal.jdbc.FailurePolicy.Verdict;
+import dev.warren.internal.jdbc.FailurePolicy.Work;
+import dev.warren.internal.consume.Inbox;
+import dev.warren.internal.consume.Predecessors;
+import dev.warren.internal.consume.Resequencer;
+import java.time.Instant;
+import java.util.List;
+
+/** Calls a handler between two short transactions: one that checks the inbox, and one that records the message there. */
+record NonTransactionalExecution(HandlerEnvironment environment, Invoker invoker, Outages outages, Results results) {
+
+    void run(Task task, ConnectionBudget.Share connections) throws AbandonedException {
+        var turns = new Resequencer(environment.service(), task.handler().givenName());
+        boolean hasOrder = Predecessors.areNamed(task.delivery().properties());
+        Outcome.Done result = connections.transact(outages, task, transaction -> {
+            if (new Inbox().containsAll(transaction, List.of(task.inboxId()))) {
+                return Outcome.Done.DUPLICATE;
+            }
+            boolean held = hasOrder
+                    && task.handler().ordered()
+                    && turns.hold(
+                            transaction,
+                            task.event().id(),
+                            task.delivery(),
+                            environment.machine().now());
+            return held ? Outcome.Done.HELD : Outcome.Done.HANDLED;
+        });
+        if (result == Outcome.Done.HANDLED) {
+            if (!call(task, connections)) {
+                return;
+            }
+            FailPoint.BEFORE_HANDLERS_COMMIT.reached();
+            var released = connections.transact(outages, task, transaction -> {
+                Instant now = environment.machine().now();
+                new Inbox().insert(transaction, List.of(task.inboxId()), now);
+                return Attempt.release(
+                        turns, transaction, hasOrder ? List.of(task.event().id()) : List.of(), now);
+            });
+            FailPoint.AFTER_HANDLERS_COMMIT.reached();
+            results.committed(1, List.of(), released);
+        }
+        results.finish(task, result);
+    }
+
+    /** Calls a non-transactional handler; returns false if it failed. */
+    private boolean call(Task task, ConnectionBudget.Share connections) throws AbandonedException {
+        var policy = new FailurePolicy(Work.NON_TRANSACTIONAL_HANDLER, outages::testWrite);
+        while (!invoker.isStopping()) {
+            Throwable failure =
+                    invoker.intercepted(task, () -> invoker.call(task, new Invocation(task, null, List.of())));
+            if (failure == null) {
+                return true;
+            }
+            if (invoker.isAborted()) {
+                break;
+            }
+            connections.acquire();
+            try {
+                Verdict verdict = policy.classify(failure);
+                if (verdict.action() == Action.FAIL) {
+                    results.fail(task, failure, false);
+                    return false;
+                }
+                if (verdict.action() == Action.OUTAGE) {
+                    outages.await(task.delivery(), verdict, Outages.newBackoff());
+                }
+            } finally {
+                outages.stopWaiting();
+                connections.release();
+            }
+        }
+        throw new AbandonedException();
+    }
+}

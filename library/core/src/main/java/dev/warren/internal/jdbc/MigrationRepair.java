@@ -1,0 +1,98 @@
+package dev.warren.internal.jdbc;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.flywaydb.core.api.callback.Callback;
+import org.flywaydb.core.api.callback.Context;
+import org.flywaydb.core.api.callback.Event;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Clears away what a migration has left that was not in a transaction and ended half-way, so that it can simply run again: Flyway's note that it
+ * has failed, and the index that was not finished, which {@code if not exists} would take for a whole one.
+ */
+final class MigrationRepair {
+
+    private static final Logger log = LoggerFactory.getLogger(MigrationRepair.class);
+
+    private static final Pattern INDEX = Pattern.compile(
+            "\\bcreate\\s+(?:unique\\s+)?index\\s+concurrently\\s+if\\s+not\\s+exists\\s+(\\S+)",
+            Pattern.CASE_INSENSITIVE);
+
+    private MigrationRepair() {}
+
+    static Callback callback() {
+        return FlywayCallbacks.on(Set.of(Event.BEFORE_VALIDATE, Event.BEFORE_EACH_MIGRATE), MigrationRepair::clear);
+    }
+
+    private static void clear(Event event, Context context) {
+        try {
+            if (event == Event.BEFORE_VALIDATE) {
+                forgetFailures(
+                        context.getConnection(), context.getConfiguration().getTable());
+            } else {
+                for (String index : indexesOf(context)) {
+                    dropUnfinished(context.getConnection(), index);
+                }
+            }
+        } catch (SQLException | IOException e) {
+            throw new IllegalStateException("Could not clean up after an earlier migration that failed", e);
+        }
+    }
+
+    /** Deletes only where there is something: whoever has nothing to migrate may not be allowed to. */
+    private static void forgetFailures(Connection connection, String history) throws SQLException {
+        if (isTrue(connection, "select to_regclass('%s') is not null".formatted(history))
+                && isTrue(connection, "select exists (select from %s where not success)".formatted(history))) {
+            execute(connection, "delete from %s where not success".formatted(history));
+        }
+    }
+
+    private static List<String> indexesOf(Context context) throws IOException {
+        var configuration = context.getConfiguration();
+        String script = configuration.getLocations()[0].getRootPath() + "/"
+                + context.getMigrationInfo().getScript();
+        try (InputStream sql = configuration.getClassLoader().getResourceAsStream(script)) {
+            // A migration may be a Java class.
+            return sql == null
+                    ? List.of()
+                    : INDEX.matcher(new String(sql.readAllBytes(), StandardCharsets.UTF_8))
+                            .results()
+                            .map(it -> it.group(1))
+                            .toList();
+        }
+    }
+
+    /** Flyway's lock is held, by this connection: nobody is making it at this moment. */
+    private static void dropUnfinished(Connection connection, String index) throws SQLException {
+        if (isTrue(
+                connection,
+                "select exists (select from pg_index where indexrelid = to_regclass('%s') and not indisvalid)"
+                        .formatted(index))) {
+            log.info(
+                    "Index {} is invalid because an earlier migration was interrupted; it is dropped and created again",
+                    index);
+            execute(connection, "drop index concurrently " + index);
+        }
+    }
+
+    private static boolean isTrue(Connection connection, String question) throws SQLException {
+        try (var statement = connection.createStatement();
+                var answer = statement.executeQuery(question)) {
+            return answer.next() && answer.getBoolean(1);
+        }
+    }
+
+    private static void execute(Connection connection, String sql) throws SQLException {
+        try (var statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package dev.warren.internal.publish;
+
+import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.jdbc.Schema;
+import dev.warren.messaging.database.Sql;
+import dev.warren.internal.jdbc.TableOwner;
+import dev.warren.internal.events.Message;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Refuses a transaction of the application from which Warren would never send anything: one that is read-only, or that
+ * does not see the service's own tables. Thread-safe.
+ *
+ * @param location returns {@link TableOwner#location}
+ */
+public record CallersTransaction(Schema schema, Supplier<Optional<String>> location) {
+    private static final String READ_ONLY =
+            "Cannot write to Warren's tables, because the transaction is read-only. Use a read-write transaction on the primary";
+
+    private static final String ELSEWHERE = """
+            Cannot write to Warren's tables, because the transaction is on another database or schema than the one that \
+            Warren started on, for example behind a routing DataSource, so nothing would be sent. With a schema for \
+            each tenant, set messaging.schema. With a database for each tenant, start a Warren instance for each""";
+
+    /** Runs work on Warren's tables, and explains its failure if the transaction is the cause. */
+    public <T> T write(Connection transaction, Sql.Work<T> work) throws SQLException {
+        if (transaction.isReadOnly()) {
+            throw new IllegalStateException(READ_ONLY);
+        }
+        try {
+            return work.in(transaction);
+        } catch (SQLException e) {
+            if (Failures.isReadOnly(e)) {
+                throw new SQLException(READ_ONLY, e.getSQLState(), e);
+            }
+            if (List.of("42P01", "3F000").contains(String.valueOf(e.getSQLState()))
+                    && location.get().isPresent()) {
+                throw new SQLException(ELSEWHERE + " (" + Failures.reason(e) + ")", e.getSQLState(), e);
+            }
+            throw e;
+        }
+    }
+
+    /** Like {@link #write}, for work that does not end in {@link #insert}. The check takes a round trip. */
+    public <T> T checkAndWrite(Connection transaction, Sql.Work<T> work) throws SQLException {
+        return write(transaction, it -> {
+            String own = location.get().orElse(null);
+            String check = "select where " + TableOwner.IS_AT_LOCATION;
+            if (own != null
+                    && Sql.select(schema.on(it), check, row -> true, own).isEmpty()) {
+                throw new IllegalStateException(ELSEWHERE);
+            }
+            return work.in(it);
+        });
+    }
+
+    /**
+     * Checks the transaction and stores a message in one statement.
+     *
+     * @param returning SQL expressions, of which the first is a Boolean
+     * @return the value of the first expression
+     */
+    public boolean insert(Connection transaction, Message message, Instant now, String returning) throws SQLException {
+        Sql.Reader<Boolean> first = row -> row.columns().getBoolean(1);
+        String own = location.get().orElse(null);
+        return own == null
+                ? Outbox.insertReturning(schema.on(transaction), message, now, returning, first)
+                : Outbox.insertIf(
+                                schema.on(transaction), message, now, TableOwner.IS_AT_LOCATION, own, returning, first)
+                        .orElseThrow(() -> new IllegalStateException(ELSEWHERE));
+    }
+}

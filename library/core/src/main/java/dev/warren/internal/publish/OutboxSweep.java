@@ -1,0 +1,228 @@
+package dev.warren.internal.publish;
+
+import dev.warren.internal.jdbc.MessagingConfiguration.OutboxConfiguration;
+import dev.warren.internal.amqp.MessageSize;
+import dev.warren.internal.jdbc.FailurePolicy.Action;
+import dev.warren.messaging.database.Transactions;
+import dev.warren.internal.events.Message;
+import dev.warren.internal.publish.Outbox.Backlog;
+import dev.warren.internal.events.Machine;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Deletes the outbox rows that the broker has confirmed, measures the backlog, and claims the rows that no instance has
+ * relayed. {@link #runOnce} is for one thread at a time; the other methods are thread-safe.
+ */
+public final class OutboxSweep {
+    static final int MOST_CLAIMED = 1000;
+
+    final Outbox outbox;
+    final Outgoing outgoing;
+    final OutboxConfiguration settings;
+    final SweepTransactions transactions;
+    final RefusedMessages refused;
+
+    private final SweepSchedule schedule = new SweepSchedule();
+    private final CompletableFuture<Instant> stopBy = new CompletableFuture<>();
+    private final BlockingQueue<Boolean> wakeUps = new ArrayBlockingQueue<>(1);
+    private Set<UUID> heldAtLastPoll = Set.of();
+    private int claimLimit = MOST_CLAIMED;
+    private volatile Backlog backlog = new Backlog(0, null);
+
+    /** Moves an outbox row to the dead letters. */
+    public interface Parking {
+        void park(Connection transaction, UUID id, String reason, Instant now) throws SQLException;
+    }
+
+    /** Creates a sweep that leaves the messages that the broker cannot take in the outbox. */
+    public OutboxSweep(Transactions transactions, Outbox outbox, Outgoing outgoing, OutboxConfiguration settings) {
+        this(transactions, outbox, outgoing, settings, (transaction, id, reason, now) -> {
+            throw new IllegalStateException("this runtime has no dead-letter table");
+        });
+    }
+
+    public OutboxSweep(
+            Transactions transactions,
+            Outbox outbox,
+            Outgoing outgoing,
+            OutboxConfiguration settings,
+            Parking parking) {
+        this.outbox = outbox;
+        this.outgoing = outgoing;
+        this.settings = settings;
+        this.transactions = new SweepTransactions(transactions, outbox, outgoing, this::failed);
+        refused = new RefusedMessages(transactions, outbox, outgoing, parking);
+    }
+
+    /** Takes over messages that are committed to the outbox. Never blocks. */
+    public void relay(List<Message> messages) {
+        outgoing.offer(messages);
+        if (schedule.messagesCommitted(outgoing::isHalfEmpty)) {
+            wakeUps.offer(true);
+        }
+    }
+
+    /** Makes the sweep claim a committed message as soon as it is due, instead of at a regular poll. Never blocks. */
+    public void claimAt(Instant due) {
+        if (schedule.claimAt(due)) {
+            wakeUps.offer(true);
+        }
+    }
+
+    public Backlog backlog() {
+        return backlog;
+    }
+
+    public int capacity() {
+        return settings.capacity();
+    }
+
+    public boolean isFull() {
+        return backlog.messages() >= settings.capacity();
+    }
+
+    public boolean isIdle() {
+        return schedule.isIdle();
+    }
+
+    /**
+     * Checks that the outbox of an idle sweep is still empty, in a transaction that another job runs anyway. That saves the
+     * sweep's next poll. Without these calls, the sweep polls itself.
+     */
+    public void checkWhileIdle(Connection transaction, Instant now) throws SQLException {
+        if (!schedule.isIdle()) {
+            return;
+        }
+        if (outbox.backlog(transaction, 1).isEmpty()) {
+            schedule.foundEmpty(now);
+        } else {
+            schedule.wake();
+            wakeUps.offer(true);
+        }
+    }
+
+    /** Why the database cannot be used, or null. */
+    public @Nullable String outage() {
+        return transactions.outage();
+    }
+
+    /** Runs until {@link #stop}, and returns the deadline for the {@link OutboxDrain}. */
+    public Instant run(Machine machine) throws InterruptedException {
+        do {
+            runOnce(machine.now());
+            awaitWork(pause(machine.now()));
+        } while (!stopBy.isDone());
+        return stopBy.join();
+    }
+
+    Duration pause(Instant now) {
+        return schedule.pause(now, transactions.hasFailed(), outgoing.isHalfEmpty());
+    }
+
+    /** Returns true as soon as the next round is needed, and false after the pause. */
+    boolean awaitWork(Duration pause) throws InterruptedException {
+        return wakeUps.poll(pause.toNanos(), TimeUnit.NANOSECONDS) != null;
+    }
+
+    /** @param deadline when the outbox is left as it is */
+    public void stop(Instant deadline) {
+        stopBy.complete(deadline);
+        wakeUps.offer(true);
+    }
+
+    /** Does what is due. A failure is reported, and the work is repeated a second later. */
+    public void runOnce(Instant now) {
+        boolean isPublishing = outgoing.isPublishing();
+        boolean isPoll = schedule.beginRound(now, isPublishing);
+        if (transactions.hasFailed() && !isPoll) {
+            return;
+        }
+        refused.store(transactions, now);
+        boolean hasNewConfirms = transactions.collectConfirms();
+        if (schedule.deletesNow(isPoll, hasNewConfirms, transactions.confirmed(), outgoing.isHalfEmpty())) {
+            transactions.deleteConfirmed();
+        }
+        // A backlog drains as fast as it is confirmed.
+        if (isPoll || (isPublishing && schedule.expectsRows() && outgoing.isHalfEmpty())) {
+            transactions.attempt(() -> claim(now, isPublishing, isPoll));
+        }
+    }
+
+    /** Claims if a message that was due at {@code due} has a claim from {@code lastClaim} or earlier, and returns whether one has. */
+    boolean claimIfUnsent(Instant due, Instant lastClaim, Instant now) throws SQLException {
+        boolean isPublishing = outgoing.isPublishing();
+        boolean hasUnsent = transactions.run(transaction -> {
+            renewClaims(transaction, now, isPublishing);
+            return outbox.hasUnsent(transaction, due, lastClaim);
+        });
+        if (hasUnsent) {
+            schedule.expectRows(true);
+            claim(now, isPublishing, /* measures= */ false);
+        }
+        return hasUnsent;
+    }
+
+    private void claim(Instant now, boolean isPublishing, boolean measures) throws SQLException {
+        boolean expectsRows = schedule.expectsRows();
+        schedule.expectRows(false);
+        int room = isPublishing ? Math.min(outgoing.room(), claimLimit) : 0;
+        List<Message> claimed = transactions.run(transaction -> {
+            if (schedule.mayHaveFutureClaims()) {
+                outbox.correctFutureClaims(transaction, now);
+            }
+            if (measures) {
+                renewClaims(transaction, now, isPublishing);
+                measure(transaction, isPublishing);
+            }
+            return room == 0 || (!expectsRows && backlog.isEmpty())
+                    ? List.of()
+                    : outbox.claim(transaction, now, settings.claimAge(), room, outgoing.roomForLarge());
+        });
+        schedule.futureClaimsCorrected();
+        transactions.pollSucceeded();
+        claimLimit = Math.min(MOST_CLAIMED, claimLimit + 1 + claimLimit / 8);
+        // Large messages are claimed as others leave, so there may be more of them.
+        schedule.expectRows(room > 0
+                && (claimed.size() == room || claimed.stream().anyMatch(it -> it.body().length > MessageSize.SMALL)));
+        outgoing.offer(claimed);
+    }
+
+    private void measure(Connection transaction, boolean isPublishing) throws SQLException {
+        boolean wasQuiet = schedule.beginPoll();
+        backlog = outbox.backlog(transaction, settings.capacity());
+        if (wasQuiet && isPublishing && backlog.isEmpty()) {
+            schedule.becomeIdle();
+        }
+    }
+
+    /** An instance that cannot publish lets its claims expire, so that another one takes over. */
+    private void renewClaims(Connection transaction, Instant now, boolean isPublishing) throws SQLException {
+        Set<UUID> held = isPublishing ? outgoing.heldIds() : Set.of();
+        List<UUID> slow = heldAtLastPoll.stream().filter(held::contains).toList();
+        heldAtLastPoll = held;
+        if (!slow.isEmpty()) {
+            outbox.renewClaims(transaction, slow, now);
+        }
+    }
+
+    private void failed(Action action) {
+        schedule.wake();
+        if (action == Action.REPEAT) {
+            schedule.hurry();
+        } else if (action != Action.OUTAGE) {
+            // The statement may have exceeded its time limit.
+            claimLimit = Math.max(1, claimLimit / 4);
+        }
+    }
+}

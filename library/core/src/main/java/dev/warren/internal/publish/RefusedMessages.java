@@ -1,0 +1,77 @@
+package dev.warren.internal.publish;
+
+import dev.warren.internal.jdbc.Availability;
+import dev.warren.internal.jdbc.Failures;
+import dev.warren.messaging.database.Transactions;
+import dev.warren.internal.support.ProblemLog;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Stores what the broker has refused: it postpones a row, or moves it to the dead letters. Not thread-safe. */
+final class RefusedMessages {
+
+    private static final Logger log = LoggerFactory.getLogger(OutboxSweep.class);
+
+    private final Transactions transactions;
+    private final Outbox outbox;
+    private final Outgoing outgoing;
+    private final OutboxSweep.Parking parking;
+    private final ProblemLog problems = new ProblemLog(log);
+    private final Map<UUID, Duration> postponed = new HashMap<>();
+    private final Map<UUID, String> unpublishable = new HashMap<>();
+
+    RefusedMessages(Transactions transactions, Outbox outbox, Outgoing outgoing, OutboxSweep.Parking parking) {
+        this.transactions = transactions;
+        this.outbox = outbox;
+        this.outgoing = outgoing;
+        this.parking = parking;
+    }
+
+    void store(SweepTransactions sweep, Instant now) {
+        unpublishable.putAll(outgoing.takeUnpublishable());
+        postponed.putAll(outgoing.takePostponed());
+        if (!postponed.isEmpty()) {
+            sweep.attempt(() -> {
+                sweep.run(transaction -> {
+                    outbox.postpone(transaction, postponed, now);
+                    return true;
+                });
+                outgoing.forget(List.copyOf(postponed.keySet()));
+                postponed.clear();
+            });
+        }
+        if (postponed.isEmpty()) {
+            unpublishable.forEach((id, reason) -> park(id, reason, now));
+            unpublishable.clear();
+        }
+    }
+
+    /** After a failure, the row is published and refused again when its delay has passed. */
+    private void park(UUID id, String reason, Instant now) {
+        try {
+            Availability.call(transactions, transaction -> {
+                parking.park(transaction, id, reason, now);
+                return true;
+            });
+            log.error(
+                    "Message {} cannot be published and is parked as a dead letter: {}. Fix the cause, then redrive or"
+                            + " discard it",
+                    id,
+                    reason);
+            problems.ended("parking", "Messages that cannot be published are moved to the dead letters again");
+        } catch (SQLException | RuntimeException | OutOfMemoryError e) {
+            problems.occurred(
+                    "parking",
+                    ("Message %s cannot be published (%s) and stays in the outbox, because it cannot be parked: %s."
+                                    + " Warren retries both; if this persists, fix either cause")
+                            .formatted(id, reason, Failures.reason(e)));
+        }
+    }
+}

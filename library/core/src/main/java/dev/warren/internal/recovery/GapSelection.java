@@ -1,0 +1,83 @@
+package dev.warren.internal.recovery;
+
+import dev.warren.messaging.recovery.Gap;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+
+/** Selects the events of an open gap, whose period Warren has derived from the markers. */
+public record GapSelection(OpenGap gap, Scope scope) implements Selection {
+
+    /** The UUID version of the ids of sagas' commands. */
+    private static final int SAGA_COMMAND = 8;
+
+    public static GapSelection of(MarkerRow row) {
+        OpenGap gap = Objects.requireNonNull(row.gap());
+        boolean isOtherBroker = gap.broker() != null;
+        // The progress on the old broker does not apply to the journal of the new one.
+        Instant complete = isOtherBroker ? Instant.EPOCH : row.completeUntil();
+        Instant start =
+                Collections.max(List.of(complete, row.dismissedUntil().minus(MarkerTable.MARGIN), Instant.EPOCH));
+        return new GapSelection(
+                gap,
+                new Scope(
+                        start,
+                        row.completeUntil(),
+                        gap.noticedAt(),
+                        row.dismissedUntil(),
+                        isOtherBroker,
+                        gap.isUndone()));
+    }
+
+    /** The markers are equal then, so the database knows when each handler was added or removed. */
+    private boolean isRestart() {
+        return gap.cause() == Gap.Cause.DATABASE_RESTARTED;
+    }
+
+    @Override
+    public Instant neededSince(Instant firstSubscription) {
+        return Collections.max(List.of(scope.completeUntil(), firstSubscription, scope.dismissedUntil()));
+    }
+
+    @Override
+    public Instant handlersSince(Instant oldestInboxRow) {
+        return isRestart() ? scope.completeUntil().plus(MarkerTable.MARGIN) : oldestInboxRow;
+    }
+
+    @Override
+    public boolean reads(Subscriber subscriber) {
+        return gap.includes(subscriber);
+    }
+
+    @Override
+    public boolean includes(Subscriber subscriber) {
+        return gap.includes(subscriber);
+    }
+
+    @Override
+    public boolean includes(Instant time, boolean wasSubscribed) {
+        return time.isAfter(scope.dismissedUntil()) && (!isRestart() || wasSubscribed);
+    }
+
+    @Override
+    public boolean deliversUnsubscribed() {
+        return false;
+    }
+
+    @Override
+    public boolean keepsOrder() {
+        return false;
+    }
+
+    @Override
+    public boolean isUndone(UndoneWork work, Candidate event, Instant time) {
+        return work.isUndone(event, time, gap.noticedAt());
+    }
+
+    /** A saga sends its command again with the same id, which must not look handled. */
+    @Override
+    public boolean marksUndone(Candidate event) {
+        return event.id().version() != SAGA_COMMAND;
+    }
+}

@@ -1,0 +1,99 @@
+package dev.warren.internal.requests;
+
+import dev.warren.messaging.registry.Profile;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import dev.warren.messaging.Contract;
+import dev.warren.internal.requests.RegistryEvent.Heartbeat;
+import dev.warren.internal.requests.RegistryEvent.Left;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The only two events that the runtime itself says. */
+public final class RegistryContract {
+
+    private static final String HEARTBEAT = "registry.heartbeat.v1";
+
+    private static final String DEAD_LETTERS = "deadLetters";
+    private static final Map<String, Class<? extends RegistryEvent>> RECORDS =
+            Map.of(HEARTBEAT, Heartbeat.class, "registry.left.v1", Left.class);
+
+    private static final ObjectMapper JSON = JsonMapper.builder()
+            .addModule(new JavaTimeModule())
+            .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS, SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .enable(
+                    DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
+                    DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+            .build();
+
+    private RegistryContract() {}
+
+    public static Set<String> types() {
+        return RECORDS.keySet();
+    }
+
+    public static Contract<RegistryEvent> contract() {
+        return new Contract<>(
+                RegistryContract::type,
+                type -> URI.create("urn:warren:schema:" + type),
+                RegistryContract::read,
+                RegistryContract::write,
+                RegistryEvent::instanceId,
+                event -> Optional.empty());
+    }
+
+    private static String type(RegistryEvent event) {
+        return switch (event) {
+            case Heartbeat heartbeat -> HEARTBEAT;
+            case Left left -> "registry.left.v1";
+        };
+    }
+
+    private static RegistryEvent read(String type, byte[] body) {
+        try {
+            ObjectNode event = JSON.readValue(body, ObjectNode.class);
+            if (type.equals(HEARTBEAT) && !event.has("routes")) {
+                // Instances of the first release do not say what they answer.
+                event.putArray("routes");
+            }
+            if (type.equals(HEARTBEAT) && !event.has("profile")) {
+                event.set("profile", JSON.valueToTree(Profile.UNKNOWN));
+            }
+            if (type.equals(HEARTBEAT) && !event.has(DEAD_LETTERS)) {
+                event.put(DEAD_LETTERS, -1);
+            }
+            if (type.equals(HEARTBEAT) && event.path(DEAD_LETTERS).isNull()) {
+                throw new IOException(DEAD_LETTERS + " must be a number but was null");
+            }
+            if (event.get("profile") instanceof ObjectNode profile) {
+                profile.putIfAbsent("paused", BooleanNode.FALSE);
+                profile.putIfAbsent("checksTokens", BooleanNode.FALSE);
+            }
+            return JSON.treeToValue(event, RECORDS.get(type));
+        } catch (IOException e) {
+            throw new UncheckedIOException("The body is not a valid %s event".formatted(type), e);
+        }
+    }
+
+    private static byte[] write(RegistryEvent event) {
+        try {
+            ObjectNode tree = JSON.valueToTree(event);
+            if (tree.path(DEAD_LETTERS).asLong() < 0) {
+                tree.remove(DEAD_LETTERS);
+            }
+            return JSON.writeValueAsBytes(tree);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

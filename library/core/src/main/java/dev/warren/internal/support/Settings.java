@@ -1,0 +1,163 @@
+package dev.warren.internal.support;
+
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Makes settings records of what a configuration says, and checks its values, with messages that name the key, the bounds and the value. */
+public final class Settings {
+
+    private record Unit(String name, Duration length) {}
+
+    /** Of times in settings, the longest first. */
+    private static final List<Unit> UNITS = List.of(
+            new Unit("d", Duration.ofDays(1)),
+            new Unit("h", Duration.ofHours(1)),
+            new Unit("m", Duration.ofMinutes(1)),
+            new Unit("s", Duration.ofSeconds(1)),
+            new Unit("ms", Duration.ofMillis(1)),
+            new Unit("us", Duration.ofNanos(1_000)),
+            new Unit("ns", Duration.ofNanos(1)));
+
+    /** Set while all settings are checked together: what is wrong is told, and the next is looked at. */
+    private static final ThreadLocal<List<Bounds>> HEARD = new ThreadLocal<>();
+
+    private Settings() {}
+
+    /** Where an application's configuration is; each adapter has its own. */
+    @FunctionalInterface
+    public interface Source {
+
+        /** @return a value of this type; null where nobody set one */
+        @Nullable
+        Object find(String name, Type type);
+    }
+
+    /**
+     * One that a record asks for.
+     *
+     * @param name such as {@code messaging.batch-size}
+     * @param usual what holds where nobody sets it; empty for nothing
+     */
+    public record Known(String name, Type type, String usual, String meaning) {
+
+        private static Known of(RecordComponent component) {
+            String group = component
+                    .getDeclaringRecord()
+                    .getAnnotation(Setting.Group.class)
+                    .name();
+            String name = component.getName().replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT);
+            var setting = component.getAnnotation(Setting.class);
+            return new Known(group + '.' + name, component.getGenericType(), setting.usual(), setting.meaning());
+        }
+
+        private @Nullable Object in(Source configuration) {
+            Object set = configuration.find(name, type);
+            return set != null || usual.isEmpty() ? set : parsed(usual, type);
+        }
+    }
+
+    /** What this record asks for itself, without the groups within it. */
+    public static List<Known> of(Class<? extends Record> group) {
+        return Stream.of(group.getRecordComponents())
+                .filter(it -> it.isAnnotationPresent(Setting.class))
+                .map(Known::of)
+                .toList();
+    }
+
+    /**
+     * Makes a record of settings and of the groups within it.
+     *
+     * @throws IllegalArgumentException if a value is outside of its bounds
+     */
+    public static <R extends Record> R read(Class<R> group, Source configuration) {
+        var components = List.of(group.getRecordComponents());
+        var types = components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new);
+        var values = components.stream().map(it -> valueOf(it, configuration)).toArray();
+        try {
+            return group.getConstructor(types).newInstance(values);
+        } catch (InvocationTargetException e) {
+            throw e.getCause() instanceof RuntimeException refused ? refused : new IllegalStateException(e);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("%s must be a public record".formatted(group.getName()), e);
+        }
+    }
+
+    private static @Nullable Object valueOf(RecordComponent component, Source configuration) {
+        return component.getType().isRecord()
+                ? read(component.getType().asSubclass(Record.class), configuration)
+                : Known.of(component).in(configuration);
+    }
+
+    static Object parsed(String written, Type type) {
+        if (type == Duration.class) {
+            String unit = written.replaceFirst("\\d+", "");
+            long times = Long.parseLong(written.substring(0, written.length() - unit.length()));
+            return UNITS.stream()
+                    .filter(it -> it.name().equals(unit))
+                    .findFirst()
+                    .orElseThrow()
+                    .length()
+                    .multipliedBy(times);
+        }
+        if (type == int.class) {
+            return Integer.valueOf(written);
+        }
+        return type == boolean.class ? (Object) Boolean.valueOf(written) : written;
+    }
+
+    /**
+     * What was found of one value.
+     *
+     * @param refusal what is wrong, in a sentence; empty when nothing is
+     */
+    public record Bounds(String key, String least, String most, String refusal) {}
+
+    /** @throws IllegalArgumentException if the value is outside of the bounds, which are inclusive */
+    public static <T extends Comparable<T>> void between(String key, T value, T least, T most) {
+        boolean isWithin = value.compareTo(least) >= 0 && value.compareTo(most) <= 0;
+        String refusal = isWithin
+                ? ""
+                : "%s must be %s..%s but was %s".formatted(key, written(least), written(most), written(value));
+        List<Bounds> heard = HEARD.get();
+        if (heard != null) {
+            heard.add(new Bounds(key, written(least), written(most), refusal));
+        } else if (!isWithin) {
+            throw new IllegalArgumentException(refusal);
+        }
+    }
+
+    /** Runs what checks settings on this thread, and tells every check instead of ending at the first that fails. */
+    public static List<Bounds> heardOf(Runnable checks) {
+        var heard = new ArrayList<Bounds>();
+        HEARD.set(heard);
+        try {
+            checks.run();
+        } finally {
+            HEARD.remove();
+        }
+        return heard;
+    }
+
+    /** As it stands in a configuration: {@code 90d}, not {@code PT2160H}. */
+    public static String written(Object value) {
+        if (!(value instanceof Duration time)) {
+            return value.toString();
+        }
+        if (time.isZero()) {
+            return "0s";
+        }
+        return UNITS.stream()
+                .filter(unit -> time.equals(unit.length().multipliedBy(time.dividedBy(unit.length()))))
+                .findFirst()
+                .map(unit -> time.dividedBy(unit.length()) + unit.name())
+                .orElseThrow();
+    }
+}

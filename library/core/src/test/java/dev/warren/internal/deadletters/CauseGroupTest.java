@@ -1,0 +1,25 @@
+package dev.warren.internal.deadletters;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CauseGroupTest {
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            no rye for loaf 0198c0de-0000-7000-8000-000000000001 | no rye for loaf …
+            no mailbox for ana.lima@example.org                  | no mailbox for …
+            order A-404 is unknown                               | order … is unknown
+            voucher code 123456789 costs $5 \\ more             | voucher code … costs $… \\ more
+            HTTP 503 for order 4711                              | HTTP 503 for order …
+            the carrier responded with 401                       | the carrier responded with 401
+            Status Code: 429; Request ID: 4X7                    | Status Code: 429; Request ID: …
+            com.example.S3Exception: 404 for key 12              | com.example.S3Exception: 404 for key …
+            SQLSTATE 40P01, error E1042                          | SQLSTATE 40P01, error E1042
+            """)
+    void ids_are_left_out_and_codes_stay(String reason, String label) {
+        assertThat(CauseGroup.label(reason)).isEqualTo(label);
+    }
+}

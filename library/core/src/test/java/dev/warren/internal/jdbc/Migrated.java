@@ -1,0 +1,44 @@
+package dev.warren.internal.jdbc;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.local.DatabaseTemplate;
+import dev.warren.local.TestDatabase;
+import dev.warren.internal.jdbc.MessagingConfiguration.MigrationsConfiguration;
+
+/** Creates databases that are migrated already. A test of migrations uses {@link TestDatabase#fresh} instead. */
+public final class Migrated {
+
+    /** Otherwise a service would take the age of the template for an outage. */
+    private static final String AS_IF_JUST_MIGRATED = "update publishing set last_at = now()";
+
+    private static final DatabaseTemplate WARREN = template(false);
+    private static final DatabaseTemplate WITH_TALLIES = template(true);
+
+    private Migrated() {}
+
+    /** Returns a new database with Warren's tables. */
+    public static TestDatabase database() {
+        return WARREN.copy();
+    }
+
+    /** Returns the owner's pool of a new database with Warren's tables. */
+    public static HikariDataSource pool() {
+        return (HikariDataSource) database().pool();
+    }
+
+    /** Returns a new database with Warren's tables and those of {@code db/migration}. */
+    public static TestDatabase withTallies() {
+        return WITH_TALLIES.copy();
+    }
+
+    private static DatabaseTemplate template(boolean applicationScripts) {
+        var settings = new MigrationsConfiguration(null, null, false, false, applicationScripts);
+        return new DatabaseTemplate(
+                database -> {
+                    try (var pool = (HikariDataSource) database.pool()) {
+                        new Migrations(pool, settings).run();
+                    }
+                },
+                AS_IF_JUST_MIGRATED);
+    }
+}

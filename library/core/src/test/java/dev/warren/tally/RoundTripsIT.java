@@ -1,0 +1,116 @@
+package dev.warren.tally;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Envelope;
+import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.internal.jdbc.MessagingConfiguration;
+import dev.warren.internal.support.Settings;
+import dev.warren.internal.decider.BatchLoop;
+import dev.warren.internal.decider.Database;
+import dev.warren.internal.decider.ServiceRuntime.Service;
+import dev.warren.internal.amqp.Delivery;
+import dev.warren.internal.jdbc.Forwarding;
+import dev.warren.messaging.database.Transactions;
+import dev.warren.internal.events.Message;
+import dev.warren.internal.publish.Outgoing;
+import dev.warren.internal.events.Machine;
+import dev.warren.internal.events.Tracing;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.sql.Connection;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Optional;
+import java.util.UUID;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** Counts the round trips of a batch on the wire. The clock stands still, so nothing is polled in between. */
+class RoundTripsIT {
+
+    private final UUID tally = TallyWorld.aTally();
+    private final UUID other = TallyWorld.aTally();
+    private final Channel channel = Forwarding.to(this, Channel.class, call -> switch (call.name()) {
+        case "hashCode" -> 1;
+        case "isOpen" -> true;
+        default -> null;
+    });
+
+    @AutoClose
+    private final TallyWorld world = new TallyWorld();
+
+    @AutoClose
+    private final Doorway door = world.surroundings.databaseDoor();
+
+    @Test
+    void a_batch_takes_two_round_trips_and_three_under_a_transaction_manager() throws Exception {
+        try (var service = world.service()) {
+            service.path.migrate();
+        }
+        try (var pool = new HikariDataSource()) {
+            pool.setJdbcUrl(world.surroundings.withDatabase(door).jdbcUrl());
+            pool.setMaximumPoolSize(1);
+            try (var connection = pool.getConnection()) {
+                Transactions plain = Transactions.of(always(connection));
+                var loop = loop(plain);
+                // The driver and the server change how they run a statement after five and after ten executions.
+                for (int i = 0; i < 12; i++) {
+                    assertThat(roundTrips(loop, world.asked(tally, 1))).isEqualTo(2);
+                    assertThat(roundTrips(loop, world.asked(tally, 1), world.asked(other, 1)))
+                            .isEqualTo(2);
+                }
+                Message twice = world.asked(tally, 100);
+                roundTrips(loop, twice);
+                assertThat(roundTrips(loop, twice, world.asked(other, 100))).isEqualTo(2);
+
+                assertThat(roundTrips(loop(plain::run), world.asked(tally, 1000)))
+                        .isEqualTo(3);
+            }
+        }
+        assertThat(world.books.total(tally)).isEqualTo(1124);
+        assertThat(world.books.total(other)).isEqualTo(112);
+        assertThat(world.books.outbox()).isEqualTo(39);
+    }
+
+    /** Without the pool's validation, which depends on how much time has passed. */
+    private static DataSource always(Connection connection) {
+        var kept = Forwarding.to(
+                connection, Connection.class, call -> call.name().equals("close") ? null : call.proceed());
+        return Forwarding.to(connection, DataSource.class, call -> kept);
+    }
+
+    private BatchLoop<?, ?, ?, ?, ?> loop(Transactions transactions) throws InterruptedException {
+        var unconfirmed = new Outgoing(100) {
+            @Override
+            public boolean isPublishing() {
+                return true;
+            }
+        };
+        var loop = new BatchLoop<>(
+                new Service<>(
+                        TallyService.TALLY, TallyEvent.CONTRACT, new TallyDecider(), new Tallies(), Optional.empty()),
+                Settings.read(MessagingConfiguration.class, (name, type) -> null),
+                new BatchLoop.Surroundings(
+                        Database.of(transactions),
+                        unconfirmed,
+                        new Machine.Real(Clock.fixed(Instant.now(), ZoneOffset.UTC), Tracing.none()),
+                        new SimpleMeterRegistry()));
+        loop.open();
+        loop.round(Duration.ZERO);
+        return loop;
+    }
+
+    private long roundTrips(BatchLoop<?, ?, ?, ?, ?> loop, Message... batch) throws InterruptedException {
+        for (Message message : batch) {
+            var envelope = new Envelope(1, false, message.exchange(), message.routingKey());
+            loop.receive(new Delivery(channel, envelope, message.properties(), message.body()));
+        }
+        long before = door.roundTrips();
+        loop.round(Duration.ZERO);
+        return door.roundTrips() - before;
+    }
+}

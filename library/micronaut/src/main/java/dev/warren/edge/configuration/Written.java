@@ -1,0 +1,50 @@
+package dev.warren.edge.configuration;
+
+import io.micronaut.context.env.Environment;
+import io.micronaut.context.env.PropertySource;
+import io.micronaut.context.env.PropertySource.PropertyConvention;
+import io.micronaut.core.naming.NameUtils;
+import io.micronaut.core.order.OrderUtil;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.StreamSupport;
+
+/** How people write the names of settings: {@code ORDERS_CREDIT_DEADLINE} in an environment, {@code orders.creditDeadline} in a file. */
+final class Written {
+
+    private static final Pattern INDEX = Pattern.compile("(_|\\[)\\d+]?$");
+
+    private Written() {}
+
+    /** {@code orders.credit-deadline} is {@code ORDERS_CREDIT_DEADLINE} in an environment. */
+    static String variable(String name) {
+        return name.toUpperCase(Locale.ROOT).replace('.', '_').replace('-', '_');
+    }
+
+    static boolean areVariables(PropertySource source) {
+        return source.getConvention() == PropertyConvention.ENVIRONMENT_VARIABLE;
+    }
+
+    /** Whether that is the name of this setting, as Micronaut reads it. */
+    static boolean is(String name, boolean isList, String written, PropertySource source) {
+        return matches(name, written, source)
+                || isList && matches(name, INDEX.matcher(written).replaceFirst(""), source);
+    }
+
+    private static boolean matches(String name, String written, PropertySource source) {
+        return areVariables(source)
+                ? variable(name).equals(variable(written))
+                : name.equals(written)
+                        || name.equals(NameUtils.hyphenate(written, true).replace('_', '-'));
+    }
+
+    /** What whoever set it has written; empty if nobody did. Not Micronaut's own entry of it, which can be one that was overridden. */
+    static Optional<String> by(Environment environment, String name) {
+        return environment.getPropertySources().stream()
+                .sorted(OrderUtil.REVERSE_COMPARATOR)
+                .flatMap(source -> StreamSupport.stream(source.spliterator(), false)
+                        .filter(written -> is(name, true, written, source)))
+                .findFirst();
+    }
+}

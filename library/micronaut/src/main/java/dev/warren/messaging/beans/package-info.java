@@ -1,5 +1,0 @@
-/** What a Micronaut application gets of the runtime: {@link dev.warren.messaging.Messaging}, its health, its clock and its ids. */
-@NullMarked
-package dev.warren.messaging.beans;
-
-import org.jspecify.annotations.NullMarked;
