@@ -30,20 +30,19 @@
         <module>library/core</module>
         <module>library/minimal</module>
         <module>library/simulation</module>
-        <module>library/extras/protobuf</module>
-        <module>library/micronaut</module>
+        <module>library/protobuf</module>
         <module>library/micronaut-starter</module>
         <module>library/spring-boot</module>
         <module>library/console</module>
-        <module>library/micronaut-http</module>
-        <module>library/extras</module>
-        <module>library/extras/streams</module>
-        <module>library/extras/websocket</module>
-        <module>library/extras/kubernetes</module>
-        <module>library/extras/registry</module>
-        <module>library/extras/logs</module>
-        <module>library/extras/settings</module>
-        <module>library/extras/webhooks</module>
+        <module>library/streams</module>
+        <module>library/webhooks</module>
+        <module>service-support/http</module>
+        <module>service-support/extras</module>
+        <module>service-support/extras/websocket</module>
+        <module>service-support/extras/kubernetes</module>
+        <module>service-support/extras/registry</module>
+        <module>service-support/extras/logs</module>
+        <module>service-support/extras/settings</module>
         <module>library/bom</module>
     </modules>
 
@@ -157,7 +156,6 @@
             <!-- Warren's own artifacts. -->
             <dependency><groupId>dev.warren</groupId><artifactId>dev</artifactId><version>${project.version}</version></dependency>
             <dependency><groupId>dev.warren</groupId><artifactId>events-schema</artifactId><version>${project.version}</version></dependency>
-            <dependency><groupId>dev.warren</groupId><artifactId>messaging</artifactId><version>${project.version}</version></dependency>
             <dependency><groupId>dev.warren</groupId><artifactId>notification-service</artifactId><version>${project.version}</version></dependency>
             <dependency><groupId>dev.warren</groupId><artifactId>order-service</artifactId><version>${project.version}</version></dependency>
             <dependency><groupId>dev.warren</groupId><artifactId>payment-service</artifactId><version>${project.version}</version></dependency>

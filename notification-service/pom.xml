@@ -18,10 +18,6 @@
         </dependency>
         <dependency>
             <groupId>dev.warren</groupId>
-            <artifactId>messaging</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>dev.warren</groupId>
             <artifactId>events-schema</artifactId>
         </dependency>
         <dependency>

@@ -27,13 +27,6 @@
             <groupId>dev.warren</groupId>
             <artifactId>warren-webhooks</artifactId>
             <version>${warren.version}</version>
-            <exclusions>
-                <exclusion>
-                    <!-- The shop's HTTP layer, which WebhookEndpoint does not use. -->
-                    <groupId>dev.warren</groupId>
-                    <artifactId>warren-micronaut</artifactId>
-                </exclusion>
-            </exclusions>
         </dependency>
         <dependency>
             <groupId>ch.qos.logback</groupId>

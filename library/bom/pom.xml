@@ -22,11 +22,6 @@
             </dependency>
             <dependency>
                 <groupId>dev.warren</groupId>
-                <artifactId>messaging</artifactId>
-                <version>${project.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>dev.warren</groupId>
                 <artifactId>warren-console</artifactId>
                 <version>${project.version}</version>
             </dependency>

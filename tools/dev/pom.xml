@@ -44,7 +44,7 @@
         </dependency>
         <dependency>
             <groupId>dev.warren</groupId>
-            <artifactId>messaging</artifactId>
+            <artifactId>warren-micronaut</artifactId>
         </dependency>
         <dependency>
             <groupId>dev.warren</groupId>

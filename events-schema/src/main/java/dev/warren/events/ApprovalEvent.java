@@ -1,6 +1,5 @@
 package dev.warren.events;
 
-
 import java.util.List;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;

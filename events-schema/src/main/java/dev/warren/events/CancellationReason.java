@@ -1,7 +1,5 @@
 package dev.warren.events;
 
-
-
 /**
  * Why an order was cancelled.
  *

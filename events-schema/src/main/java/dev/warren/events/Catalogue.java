@@ -1,6 +1,5 @@
 package dev.warren.events;
 
-
 import dev.warren.events.NotificationEvent.NotificationFailed;
 import dev.warren.events.NotificationEvent.NotificationSent;
 import dev.warren.events.OrderEvent.OrderCancelled;

@@ -1,6 +1,5 @@
 package dev.warren.events;
 
-
 import java.util.Locale;
 
 /**

@@ -1,7 +1,5 @@
 package dev.warren.events;
 
-
-
 /**
  * Why no credit was reserved for an order.
  *

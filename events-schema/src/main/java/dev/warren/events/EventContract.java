@@ -1,6 +1,5 @@
 package dev.warren.events;
 
-
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Privacy;
 import dev.warren.messaging.requests.Request;

@@ -1,7 +1,5 @@
 package dev.warren.events;
 
-
-
 /**
  * Thrown when the data of an event is not valid JSON or fails validation. Retrying cannot help, so the consumer
  * dead-letters the message. An operator then corrects and redrives it, or discards it. The exception contains no names

@@ -1,7 +1,5 @@
 package dev.warren.events;
 
-
-
 /**
  * Thrown when an event or one of its parts is created with an invalid value. The message states the field, the rule
  * and, unless it is personal data, the actual value. Correct the value before you try again.

@@ -1,7 +1,5 @@
 package dev.warren.events;
 
-
-
 /**
  * Why a user could not be notified.
  *

@@ -1,6 +1,5 @@
 package dev.warren.events;
 
-
 import java.util.List;
 import org.joda.money.CurrencyUnit;
 import org.joda.money.Money;

@@ -1,6 +1,5 @@
 package dev.warren.events;
 
-
 import java.util.Optional;
 import java.util.UUID;
 import org.joda.money.Money;

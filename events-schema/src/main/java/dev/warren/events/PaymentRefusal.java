@@ -1,7 +1,5 @@
 package dev.warren.events;
 
-
-
 /**
  * Why no payment was captured for an order.
  *

@@ -1,6 +1,5 @@
 package dev.warren.events;
 
-
 import java.time.Instant;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package dev.warren.events;
 
-
 import java.math.BigDecimal;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package dev.warren.events;
 
-
 import java.math.BigDecimal;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;

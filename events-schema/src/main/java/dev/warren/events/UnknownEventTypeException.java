@@ -1,6 +1,5 @@
 package dev.warren.events;
 
-
 import org.jspecify.annotations.Nullable;
 
 /**

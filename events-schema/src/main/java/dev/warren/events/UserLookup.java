@@ -1,6 +1,5 @@
 package dev.warren.events;
 
-
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;

@@ -1,13 +1,12 @@
 package dev.warren;
 
-
+import dev.warren.internal.decider.ServiceRuntime.Service;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Effects;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.States;
-import dev.warren.internal.decider.ServiceRuntime.Service;
 import dev.warren.messaging.requests.Answer;
 import dev.warren.messaging.requests.Formats;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.warren;
 
 import dev.warren.internal.jdbc.Failures;
-import dev.warren.messaging.database.Sql;
 import dev.warren.internal.support.Supervisor;
+import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

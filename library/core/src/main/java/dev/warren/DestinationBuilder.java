@@ -1,9 +1,8 @@
 package dev.warren;
 
-
-import dev.warren.internal.support.Routes;
-import dev.warren.internal.events.ApplicationHeaders;
 import dev.warren.internal.amqp.BrokerNames;
+import dev.warren.internal.events.ApplicationHeaders;
+import dev.warren.internal.support.Routes;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;

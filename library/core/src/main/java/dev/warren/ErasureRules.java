@@ -1,8 +1,8 @@
 package dev.warren;
 
-import dev.warren.messaging.Privacy;
-import dev.warren.internal.support.Versions;
 import dev.warren.internal.events.Subjects;
+import dev.warren.internal.support.Versions;
+import dev.warren.messaging.Privacy;
 import dev.warren.saga.SagaModel;
 import java.util.HashMap;
 import java.util.List;

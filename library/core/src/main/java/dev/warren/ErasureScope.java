@@ -3,12 +3,12 @@ package dev.warren;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.warren.messaging.Privacy;
-import dev.warren.internal.support.Versions;
 import dev.warren.internal.codec.Encodings;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.Subjects;
 import dev.warren.internal.publish.WireProperties;
+import dev.warren.internal.support.Versions;
+import dev.warren.messaging.Privacy;
 import dev.warren.saga.SagaModel;
 import java.io.IOException;
 import java.time.Duration;

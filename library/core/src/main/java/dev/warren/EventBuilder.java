@@ -1,6 +1,5 @@
 package dev.warren;
 
-
 import dev.warren.internal.events.Subjects;
 import java.util.List;
 import java.util.function.Function;

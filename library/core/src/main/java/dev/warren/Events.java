@@ -1,13 +1,13 @@
 package dev.warren;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import dev.warren.messaging.Contract;
-import dev.warren.messaging.Privacy;
 import dev.warren.internal.codec.ChangedValueException;
 import dev.warren.internal.codec.CheckedCodec;
 import dev.warren.internal.codec.EventClass;
 import dev.warren.internal.codec.ForeignMessage;
 import dev.warren.internal.saga.SagaEventTypes;
+import dev.warren.messaging.Contract;
+import dev.warren.messaging.Privacy;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.net.URI;

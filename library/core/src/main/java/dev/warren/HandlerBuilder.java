@@ -1,16 +1,15 @@
 package dev.warren;
 
-
-import dev.warren.messaging.MessageMetadata;
-import dev.warren.messaging.Retries;
-import dev.warren.internal.support.Settings;
-import dev.warren.messaging.database.Transactions;
+import dev.warren.internal.amqp.BrokerNames;
+import dev.warren.internal.consume.Limits;
 import dev.warren.internal.handlers.HandlerDefinition;
 import dev.warren.internal.handlers.HandlerDefinition.Execution;
 import dev.warren.internal.handlers.Invocation;
 import dev.warren.internal.handlers.ListenerDeclaration;
-import dev.warren.internal.consume.Limits;
-import dev.warren.internal.amqp.BrokerNames;
+import dev.warren.internal.support.Settings;
+import dev.warren.messaging.MessageMetadata;
+import dev.warren.messaging.Retries;
+import dev.warren.messaging.database.Transactions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -1,8 +1,8 @@
 package dev.warren;
 
-import dev.warren.messaging.MessageMetadata;
 import dev.warren.internal.handlers.Invocation;
 import dev.warren.internal.publish.Publisher;
+import dev.warren.messaging.MessageMetadata;
 import dev.warren.saga.SagaDefinition;
 import java.sql.Connection;
 import java.sql.SQLException;

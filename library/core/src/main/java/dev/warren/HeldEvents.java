@@ -1,17 +1,16 @@
 package dev.warren;
 
-
+import dev.warren.internal.consume.Inbox;
+import dev.warren.internal.consume.Predecessors;
+import dev.warren.internal.consume.Recipient;
+import dev.warren.internal.consume.Resequencer;
+import dev.warren.internal.consume.WaitingEvents;
+import dev.warren.internal.events.Message;
+import dev.warren.internal.publish.Outbox;
+import dev.warren.internal.publish.WireProperties;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
-import dev.warren.internal.events.Message;
-import dev.warren.internal.consume.Inbox;
-import dev.warren.internal.consume.Recipient;
-import dev.warren.internal.consume.Predecessors;
-import dev.warren.internal.consume.Resequencer;
-import dev.warren.internal.consume.WaitingEvents;
-import dev.warren.internal.publish.Outbox;
-import dev.warren.internal.publish.WireProperties;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Instant;

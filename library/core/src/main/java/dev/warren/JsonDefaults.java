@@ -1,9 +1,9 @@
 package dev.warren;
 
-import dev.warren.internal.jdbc.Failures;
-import dev.warren.messaging.database.Sql;
 import dev.warren.internal.codec.CheckedCodec;
 import dev.warren.internal.codec.FrameworkHeaders;
+import dev.warren.internal.jdbc.Failures;
+import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.warren;
 
-import dev.warren.internal.handlers.ListenerDeclaration;
 import dev.warren.internal.handlers.ListenerAttributes;
+import dev.warren.internal.handlers.ListenerDeclaration;
 import dev.warren.internal.health.Declared;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;

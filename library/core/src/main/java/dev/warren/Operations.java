@@ -1,29 +1,28 @@
 package dev.warren;
 
-
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.messaging.Contract;
-import dev.warren.internal.jdbc.MessagingConfiguration;
-import dev.warren.internal.consume.ServicePauses;
-import dev.warren.messaging.database.Sql;
-import dev.warren.internal.deadletters.DeadLetterGroups;
-import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.internal.codec.Encodings;
 import dev.warren.internal.codec.ForeignMessage;
+import dev.warren.internal.consume.ServicePauses;
+import dev.warren.internal.deadletters.DeadLetterGroups;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.PlainMessages;
 import dev.warren.internal.handlers.Handlers;
 import dev.warren.internal.health.Declared;
 import dev.warren.internal.health.InstanceDeclarations;
 import dev.warren.internal.jdbc.BackgroundIndex;
+import dev.warren.internal.jdbc.MessagingConfiguration;
 import dev.warren.internal.runtime.Consumers;
 import dev.warren.internal.runtime.Dependencies;
 import dev.warren.internal.runtime.MessageKeys;
 import dev.warren.internal.runtime.Search;
 import dev.warren.internal.runtime.SearchIndex;
 import dev.warren.internal.runtime.StoredMessages;
-import dev.warren.saga.SagaModel;
 import dev.warren.internal.saga.Programs;
+import dev.warren.messaging.Contract;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.deadletters.DeadLetters;
+import dev.warren.saga.SagaModel;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,11 @@
 package dev.warren;
 
-
-import dev.warren.messaging.Privacy;
-import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.deadletters.Audit;
 import dev.warren.internal.consume.Predecessors;
 import dev.warren.internal.runtime.StoredMessages;
 import dev.warren.internal.runtime.WaitingMessage;
+import dev.warren.messaging.Privacy;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.deadletters.Audit;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Instant;

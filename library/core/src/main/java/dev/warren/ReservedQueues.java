@@ -1,8 +1,8 @@
 package dev.warren;
 
-import dev.warren.messaging.Participant;
-import dev.warren.internal.support.Routes;
 import dev.warren.internal.handlers.HandlerDefinition;
+import dev.warren.internal.support.Routes;
+import dev.warren.messaging.Participant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.warren;
 
-import dev.warren.internal.support.Routes;
 import dev.warren.internal.codec.FrameworkHeaders;
 import dev.warren.internal.handlers.HandlerDefinition;
 import dev.warren.internal.handlers.ListenerDeclaration;
+import dev.warren.internal.support.Routes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

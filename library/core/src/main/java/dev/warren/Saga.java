@@ -1,6 +1,5 @@
 package dev.warren;
 
-
 import dev.warren.messaging.Commands;
 
 /**

@@ -1,13 +1,13 @@
 package dev.warren;
 
-import dev.warren.saga.DeciderDefinition;
-import dev.warren.saga.EffectHandler;
-import dev.warren.saga.SagaModel;
 import dev.warren.internal.saga.DeciderProgram;
 import dev.warren.internal.saga.JsonCodec;
 import dev.warren.internal.saga.Program;
 import dev.warren.internal.saga.Programs;
 import dev.warren.internal.saga.StepsProgram;
+import dev.warren.saga.DeciderDefinition;
+import dev.warren.saga.EffectHandler;
+import dev.warren.saga.SagaModel;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;

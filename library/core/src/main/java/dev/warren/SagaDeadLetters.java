@@ -2,9 +2,9 @@ package dev.warren;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.amqp.Delivery;
+import dev.warren.internal.consume.FailedMessages;
 import dev.warren.internal.consume.Recipient;
 import dev.warren.internal.publish.Outbox;
-import dev.warren.internal.consume.FailedMessages;
 import dev.warren.internal.saga.FailedEvent;
 import dev.warren.internal.saga.Programs;
 import java.io.IOException;

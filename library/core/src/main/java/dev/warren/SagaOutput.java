@@ -1,10 +1,10 @@
 package dev.warren;
 
-import dev.warren.messaging.PublishedEvent;
 import dev.warren.internal.handlers.CurrentInvocation;
 import dev.warren.internal.publish.Publisher;
 import dev.warren.internal.saga.SagaTransactions;
 import dev.warren.internal.saga.StoredSaga;
+import dev.warren.messaging.PublishedEvent;
 import java.sql.Connection;
 import java.sql.SQLException;
 

@@ -1,9 +1,9 @@
 package dev.warren;
 
 import dev.warren.internal.recovery.Subscriber;
+import dev.warren.internal.saga.Programs;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.Step;
-import dev.warren.internal.saga.Programs;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,12 +1,10 @@
 package dev.warren;
 
-import dev.warren.messaging.Commands;
+import dev.warren.internal.consume.Guard;
 import dev.warren.internal.decider.ServiceRuntime.Service;
-import dev.warren.internal.jdbc.Failures;
-import dev.warren.messaging.database.Sql;
 import dev.warren.internal.health.ProgressMonitor;
 import dev.warren.internal.health.Unfinished;
-import dev.warren.internal.consume.Guard;
+import dev.warren.internal.jdbc.Failures;
 import dev.warren.internal.runtime.Dependencies;
 import dev.warren.internal.saga.Command;
 import dev.warren.internal.saga.PendingCalls;
@@ -21,6 +19,8 @@ import dev.warren.internal.saga.SagaServices;
 import dev.warren.internal.saga.SagaTable;
 import dev.warren.internal.saga.SagaTransactions;
 import dev.warren.internal.saga.StoredSaga;
+import dev.warren.messaging.Commands;
+import dev.warren.messaging.database.Sql;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.UUID;

@@ -1,12 +1,17 @@
 package dev.warren;
 
-
-import dev.warren.messaging.NonRetryableException;
-import dev.warren.internal.support.Settings;
 import dev.warren.internal.consume.SagaOrigin;
-import dev.warren.internal.jdbc.Schema;
-import dev.warren.messaging.database.Sql;
 import dev.warren.internal.handlers.Invocation;
+import dev.warren.internal.jdbc.Schema;
+import dev.warren.internal.saga.Command;
+import dev.warren.internal.saga.Programs;
+import dev.warren.internal.saga.SagaKey;
+import dev.warren.internal.saga.SagaQueries;
+import dev.warren.internal.saga.SagaTransactions;
+import dev.warren.internal.saga.StoredSaga;
+import dev.warren.internal.support.Settings;
+import dev.warren.messaging.NonRetryableException;
+import dev.warren.messaging.database.Sql;
 import dev.warren.saga.DeciderDefinition;
 import dev.warren.saga.Pivots;
 import dev.warren.saga.SagaDefinition;
@@ -16,12 +21,6 @@ import dev.warren.saga.SagaInstance;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.WaitingSagas;
-import dev.warren.internal.saga.Command;
-import dev.warren.internal.saga.Programs;
-import dev.warren.internal.saga.SagaKey;
-import dev.warren.internal.saga.SagaQueries;
-import dev.warren.internal.saga.SagaTransactions;
-import dev.warren.internal.saga.StoredSaga;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;

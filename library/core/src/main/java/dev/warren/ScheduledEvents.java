@@ -1,14 +1,13 @@
 package dev.warren;
 
-
 import com.fasterxml.uuid.Generators;
-import dev.warren.messaging.Participant;
 import dev.warren.internal.amqp.Headers;
-import dev.warren.messaging.database.Row;
-import dev.warren.messaging.database.Sql;
+import dev.warren.internal.consume.FailedMessages;
 import dev.warren.internal.publish.OutboxTable;
 import dev.warren.internal.publish.WireProperties;
-import dev.warren.internal.consume.FailedMessages;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.database.Row;
+import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;

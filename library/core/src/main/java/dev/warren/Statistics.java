@@ -2,8 +2,8 @@ package dev.warren;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import dev.warren.messaging.Participant;
 import dev.warren.internal.handlers.HandlerDefinition;
+import dev.warren.messaging.Participant;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

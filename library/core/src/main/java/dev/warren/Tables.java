@@ -1,6 +1,5 @@
 package dev.warren;
 
-
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.FileSystems;

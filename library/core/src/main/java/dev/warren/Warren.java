@@ -1,22 +1,21 @@
 package dev.warren;
 
-
-import dev.warren.messaging.Contract;
+import dev.warren.internal.handlers.CurrentInvocation;
+import dev.warren.internal.handlers.Handlers;
+import dev.warren.internal.handlers.Invocation;
+import dev.warren.internal.publish.Publisher;
 import dev.warren.internal.support.FailPoint;
+import dev.warren.internal.support.Lifecycle;
+import dev.warren.messaging.Contract;
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetters;
-import dev.warren.internal.handlers.CurrentInvocation;
-import dev.warren.internal.handlers.Handlers;
-import dev.warren.internal.handlers.Invocation;
-import dev.warren.internal.publish.Publisher;
 import dev.warren.messaging.recovery.Recovery;
 import dev.warren.messaging.registry.Registry;
 import dev.warren.messaging.requests.Request;
 import dev.warren.messaging.requests.Requests;
-import dev.warren.internal.support.Lifecycle;
 import dev.warren.saga.SagaDefinition;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,10 +1,16 @@
 package dev.warren;
 
-
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.Warren.Handler;
+import dev.warren.internal.amqp.Tls;
+import dev.warren.internal.codec.CheckedCodec;
+import dev.warren.internal.codec.Jackson2Codec;
+import dev.warren.internal.decider.ServiceRuntime.Service;
+import dev.warren.internal.events.Tracing;
+import dev.warren.internal.handlers.ListenerDeclaration;
+import dev.warren.internal.publish.RecurringEvent;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Decider;
@@ -13,17 +19,10 @@ import dev.warren.messaging.Participant;
 import dev.warren.messaging.PublishInterceptor;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.States;
-import dev.warren.internal.decider.ServiceRuntime.Service;
-import dev.warren.internal.amqp.Tls;
 import dev.warren.messaging.database.Transactions;
-import dev.warren.internal.codec.CheckedCodec;
-import dev.warren.internal.codec.Jackson2Codec;
-import dev.warren.internal.handlers.ListenerDeclaration;
 import dev.warren.messaging.recovery.QueueReport;
-import dev.warren.internal.publish.RecurringEvent;
 import dev.warren.messaging.requests.Answer;
 import dev.warren.messaging.requests.Request;
-import dev.warren.internal.events.Tracing;
 import dev.warren.saga.DeciderDefinition;
 import dev.warren.saga.Effect;
 import dev.warren.saga.EffectHandler;

@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.Orders.Order;
-import dev.warren.messaging.NonRetryableException;
 import dev.warren.internal.jdbc.Schema;
+import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.deadletters.Filter;
 import dev.warren.saga.SagaDefinition;
 import java.sql.SQLException;

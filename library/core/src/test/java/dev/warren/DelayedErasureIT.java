@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.warren.internal.events.Erasures;
 import dev.warren.local.Await;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.Privacy;
-import dev.warren.internal.events.Erasures;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;

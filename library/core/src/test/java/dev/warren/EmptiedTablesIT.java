@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.warren.Workshop.Job;
 import dev.warren.Workshop.Note;
+import dev.warren.internal.publish.LastPublish;
 import dev.warren.local.Await;
 import dev.warren.messaging.database.Sql;
-import dev.warren.internal.publish.LastPublish;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.warren.messaging.PublishedEvent;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.Message;
+import dev.warren.messaging.PublishedEvent;
 import io.opentelemetry.api.trace.SpanContext;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

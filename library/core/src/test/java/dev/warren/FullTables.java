@@ -1,8 +1,8 @@
 package dev.warren;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.messaging.database.Sql;
 import dev.warren.internal.publish.WireProperties;
+import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.Workshop.Job;
+import dev.warren.internal.consume.Limits;
 import dev.warren.internal.handlers.Completion;
-import dev.warren.internal.handlers.ListenerDeclaration;
 import dev.warren.internal.handlers.ListenerAttributes;
+import dev.warren.internal.handlers.ListenerDeclaration;
 import dev.warren.internal.handlers.ListenerTransaction;
 import dev.warren.internal.handlers.Signature;
-import dev.warren.internal.consume.Limits;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -131,6 +131,7 @@ class HandlerChangesIT {
                 List.of(),
                 Limits.NONE,
                 ListenerAttributes.Queues.NONE);
-        return new ListenerDeclaration(method, signature, attributes, ListenerTransaction.usual(() -> {}), arguments -> null);
+        return new ListenerDeclaration(
+                method, signature, attributes, ListenerTransaction.usual(() -> {}), arguments -> null);
     }
 }

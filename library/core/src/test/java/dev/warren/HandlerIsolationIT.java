@@ -9,8 +9,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.warren.Workshop.Job;
 import dev.warren.Workshop.Note;
-import dev.warren.messaging.Retries;
 import dev.warren.internal.jdbc.AddedColumns;
+import dev.warren.messaging.Retries;
 import dev.warren.messaging.database.Sql;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;

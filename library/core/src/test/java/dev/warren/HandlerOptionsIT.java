@@ -9,13 +9,13 @@ import static org.awaitility.Awaitility.await;
 
 import dev.warren.Workshop.Job;
 import dev.warren.Workshop.Note;
+import dev.warren.internal.events.Erasures;
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.Privacy;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.Filter;
-import dev.warren.internal.events.Erasures;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.sql.SQLException;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.Workshop.Step;
+import dev.warren.internal.consume.HeldEventSweep;
+import dev.warren.internal.events.Subjects;
 import dev.warren.local.Await;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.database.Sql;
-import dev.warren.internal.events.Subjects;
-import dev.warren.internal.consume.HeldEventSweep;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;

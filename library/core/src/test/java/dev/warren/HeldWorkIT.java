@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.Warehouse.Arrived;
+import dev.warren.internal.recovery.MarkerQueue;
+import dev.warren.internal.recovery.StoredGap;
 import dev.warren.local.Await;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.recovery.Gap;
 import dev.warren.messaging.recovery.Gap.Cause;
-import dev.warren.internal.recovery.MarkerQueue;
 import dev.warren.messaging.recovery.RecoveryPeriod;
-import dev.warren.internal.recovery.StoredGap;
 import dev.warren.saga.SagaDefinition;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,12 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.zaxxer.hikari.HikariDataSource;
-import dev.warren.local.TestBroker;
-import dev.warren.internal.jdbc.Migrated;
-import dev.warren.messaging.database.Sql;
-import dev.warren.internal.jdbc.TableOwner;
 import dev.warren.internal.codec.FrameworkHeaders;
 import dev.warren.internal.codec.MessageBody;
+import dev.warren.internal.jdbc.Migrated;
+import dev.warren.internal.jdbc.TableOwner;
+import dev.warren.local.TestBroker;
+import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.warren.internal.jdbc.Migrated;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestVhost;
-import dev.warren.internal.jdbc.Migrated;
 import dev.warren.messaging.database.Sql;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.Warehouse.Arrived;
+import dev.warren.internal.journal.JournalScan;
 import dev.warren.local.Await;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.States;
 import dev.warren.messaging.database.Sql;
-import dev.warren.internal.journal.JournalScan;
 import dev.warren.messaging.recovery.Gap;
 import dev.warren.messaging.recovery.Gap.Cause;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

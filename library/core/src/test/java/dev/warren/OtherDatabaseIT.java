@@ -2,9 +2,9 @@ package dev.warren;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.internal.jdbc.Forwarding;
 import dev.warren.local.TestVhost;
 import dev.warren.local.WithBrokerAndDatabase;
-import dev.warren.internal.jdbc.Forwarding;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.time.Duration;

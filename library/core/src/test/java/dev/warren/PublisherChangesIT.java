@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.warren.local.Await;
 import dev.warren.internal.amqp.Headers;
-import dev.warren.internal.jdbc.Migrated;
-import dev.warren.messaging.database.Sql;
-import dev.warren.internal.events.VersionsHeader;
-import dev.warren.internal.publish.WireProperties;
 import dev.warren.internal.consume.FailedMessages;
+import dev.warren.internal.events.VersionsHeader;
+import dev.warren.internal.jdbc.Migrated;
+import dev.warren.internal.publish.WireProperties;
+import dev.warren.local.Await;
+import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;

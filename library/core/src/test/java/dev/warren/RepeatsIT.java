@@ -6,14 +6,14 @@ import static java.time.temporal.ChronoUnit.MICROS;
 import static java.time.temporal.ChronoUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.internal.events.EventMessages;
+import dev.warren.internal.events.Traces;
+import dev.warren.internal.jdbc.Migrated;
+import dev.warren.internal.publish.Outbox;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestVhost;
 import dev.warren.messaging.PublishedEvent;
-import dev.warren.internal.jdbc.Migrated;
 import dev.warren.messaging.database.Sql;
-import dev.warren.internal.events.EventMessages;
-import dev.warren.internal.events.Traces;
-import dev.warren.internal.publish.Outbox;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.trace.SpanContext;
 import java.time.Duration;

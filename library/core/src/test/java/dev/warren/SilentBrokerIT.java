@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.Workshop.Job;
-import dev.warren.local.Certificates;
 import dev.warren.internal.amqp.Connections;
 import dev.warren.internal.amqp.Tls;
+import dev.warren.local.Certificates;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.internal.jdbc.Migrated;
 import dev.warren.local.Await;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestVhost;
-import dev.warren.internal.jdbc.Migrated;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.recovery.Gap;
 import dev.warren.saga.Trips;

@@ -8,16 +8,16 @@ import dev.warren.events.ContractModule;
 import dev.warren.events.EventContract;
 import dev.warren.events.UserId;
 import dev.warren.events.UserLookup;
-import dev.warren.messaging.Participant;
-import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.amqp.BrokerConnections;
-import dev.warren.messaging.requests.Answer;
+import dev.warren.internal.amqp.ReconnectingConnection;
+import dev.warren.internal.events.Tracing;
 import dev.warren.internal.requests.RequestServer;
+import dev.warren.internal.requests.RequestSettings;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.requests.Answer;
 import dev.warren.messaging.requests.Formats;
 import dev.warren.messaging.requests.Handler;
 import dev.warren.messaging.requests.RequestException;
-import dev.warren.internal.requests.RequestSettings;
-import dev.warren.internal.events.Tracing;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -41,7 +41,9 @@ final class FakeUserService implements AutoCloseable {
         factory.setUsername(properties.apply("rabbitmq.username"));
         factory.setPassword(properties.apply("rabbitmq.password"));
         factory.setAutomaticRecoveryEnabled(false);
-        links = new BrokerConnections(new ReconnectingConnection("users", factory::newConnection), new ReconnectingConnection("users", factory::newConnection));
+        links = new BrokerConnections(
+                new ReconnectingConnection("users", factory::newConnection),
+                new ReconnectingConnection("users", factory::newConnection));
         links.publishing().start();
         links.consuming().start();
         answering = new RequestServer(

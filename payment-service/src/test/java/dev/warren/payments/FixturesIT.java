@@ -3,11 +3,11 @@ package dev.warren.payments;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.events.Catalogue;
+import dev.warren.internal.amqp.Definitions;
 import dev.warren.local.fixtures.FixtureTest;
 import dev.warren.local.fixtures.Flow;
 import dev.warren.local.fixtures.FlowEvent;
 import dev.warren.local.fixtures.Stage;
-import dev.warren.internal.amqp.Definitions;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -1,10 +1,10 @@
 package dev.warren.users;
 
 import dev.warren.events.Catalogue;
+import dev.warren.internal.amqp.Definitions;
 import dev.warren.local.fixtures.FixtureTest;
 import dev.warren.local.fixtures.Flow;
 import dev.warren.local.fixtures.Stage;
-import dev.warren.internal.amqp.Definitions;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.warren.internal.jdbc.Failures;
 import dev.warren.local.LocalPgBouncer;
 import dev.warren.local.TestDatabase;
-import dev.warren.internal.jdbc.Failures;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.DriverManager;

@@ -1,8 +1,8 @@
 package dev.warren.console;
 
 import dev.warren.console.Call.Route;
-import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.internal.deadletters.DeadLetterGroups;
+import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.Forecast;
 import dev.warren.messaging.deadletters.Redrive;
 import java.sql.SQLException;

@@ -1,6 +1,5 @@
 package dev.warren.console;
 
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;

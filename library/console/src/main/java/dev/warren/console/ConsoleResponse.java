@@ -1,6 +1,5 @@
 package dev.warren.console;
 
-
 import java.util.HashMap;
 import java.util.Map;
 

@@ -1,6 +1,5 @@
 package dev.warren.console;
 
-
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package dev.warren.console;
 
 import dev.warren.internal.amqp.Headers;
-import dev.warren.messaging.deadletters.Audit;
-import dev.warren.messaging.deadletters.DeadLetter;
+import dev.warren.internal.consume.FailedMessages;
 import dev.warren.internal.deadletters.DisplayedBody;
 import dev.warren.internal.events.Correlation;
-import dev.warren.internal.consume.FailedMessages;
+import dev.warren.messaging.deadletters.Audit;
+import dev.warren.messaging.deadletters.DeadLetter;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

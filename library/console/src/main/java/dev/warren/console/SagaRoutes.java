@@ -2,8 +2,8 @@ package dev.warren.console;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.warren.console.Call.Route;
-import dev.warren.messaging.NonRetryableException;
 import dev.warren.internal.jdbc.Failures;
+import dev.warren.messaging.NonRetryableException;
 import dev.warren.saga.SagaForecast;
 import dev.warren.saga.SagaInstance;
 import dev.warren.saga.SagaModel;

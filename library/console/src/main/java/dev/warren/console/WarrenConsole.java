@@ -1,6 +1,5 @@
 package dev.warren.console;
 
-
 import com.sun.net.httpserver.HttpHandler;
 import dev.warren.Warren;
 import java.io.IOException;

@@ -8,8 +8,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.warren.console.Depot.Counted;
 import dev.warren.console.Depot.Reminder;
-import dev.warren.messaging.database.Sql;
 import dev.warren.internal.events.Subjects;
+import dev.warren.messaging.database.Sql;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

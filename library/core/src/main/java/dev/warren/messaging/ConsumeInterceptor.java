@@ -1,7 +1,5 @@
 package dev.warren.messaging;
 
-
-
 /**
  * Runs around every handler, on the handler's thread, for example to set the current tenant from a header.
  *

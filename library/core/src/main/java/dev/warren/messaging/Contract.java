@@ -1,6 +1,5 @@
 package dev.warren.messaging;
 
-
 import dev.warren.internal.support.Versions;
 import java.net.URI;
 import java.util.Collection;

@@ -1,6 +1,5 @@
 package dev.warren.messaging;
 
-
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

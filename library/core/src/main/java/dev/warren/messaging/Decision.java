@@ -1,6 +1,5 @@
 package dev.warren.messaging;
 
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,5 @@
 package dev.warren.messaging;
 
-
-
 /**
  * Signals a failure that a retry cannot fix. If a handler or decider throws it, its changes are discarded and the
  * message becomes a dead letter immediately, with the exception's message as the reason. A command that the decider

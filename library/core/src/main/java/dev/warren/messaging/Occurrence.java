@@ -1,6 +1,5 @@
 package dev.warren.messaging;
 
-
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

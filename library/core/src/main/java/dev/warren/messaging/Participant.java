@@ -1,6 +1,5 @@
 package dev.warren.messaging;
 
-
 import dev.warren.internal.support.Routes;
 import java.time.Duration;
 import java.util.Collections;

@@ -1,6 +1,5 @@
 package dev.warren.messaging;
 
-
 import dev.warren.internal.support.Versions;
 import java.time.Instant;
 import java.util.Optional;

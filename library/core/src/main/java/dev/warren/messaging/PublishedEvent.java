@@ -1,6 +1,5 @@
 package dev.warren.messaging;
 
-
 import java.time.Instant;
 
 /**

@@ -1,6 +1,5 @@
 package dev.warren.messaging;
 
-
 import dev.warren.internal.support.Settings;
 import java.time.Duration;
 import java.util.Collections;

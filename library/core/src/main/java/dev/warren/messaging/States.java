@@ -1,6 +1,5 @@
 package dev.warren.messaging;
 
-
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package dev.warren.messaging;
 
-
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

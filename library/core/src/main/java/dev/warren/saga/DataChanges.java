@@ -132,7 +132,8 @@ record DataChanges<T>(WorkingInstance<T> saga) {
         Map<T, Optional<T>> results = new IdentityHashMap<>();
         results.put(before, Optional.of(saga.data()));
         return data -> results.computeIfAbsent(
-                data, it -> Optional.ofNullable(RequestComparison.<T>orNull(() -> function.apply(saga.execution.copy(it)))));
+                data,
+                it -> Optional.ofNullable(RequestComparison.<T>orNull(() -> function.apply(saga.execution.copy(it)))));
     }
 
     private boolean changesWhatIsUndone(Step<T> step, T before, UnaryOperator<T> next) {

@@ -1,7 +1,5 @@
 package dev.warren.saga;
 
-
-
 /**
  * What the functions of a {@link SagaDefinition#forEach} step receive: the saga's data, and one item of its list.
  *

@@ -1,6 +1,5 @@
 package dev.warren.saga;
 
-
 import dev.warren.internal.consume.Limits;
 import java.time.Duration;
 

@@ -1,6 +1,5 @@
 package dev.warren.saga;
 
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

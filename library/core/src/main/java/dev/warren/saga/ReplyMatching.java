@@ -1,7 +1,5 @@
 package dev.warren.saga;
 
-
-
 /**
  * States which replies decide a step that publishes a command; see {@link SagaDefinition#matchReplies}. A step that only
  * waits always takes any event with the instance's key.

@@ -1,6 +1,5 @@
 package dev.warren.saga;
 
-
 import java.time.Instant;
 
 /**

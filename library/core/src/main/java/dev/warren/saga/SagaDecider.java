@@ -1,9 +1,8 @@
 package dev.warren.saga;
 
-
+import dev.warren.internal.events.Subjects;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
-import dev.warren.internal.events.Subjects;
 import dev.warren.saga.SagaInput.CallFailed;
 import dev.warren.saga.SagaInput.CallSucceeded;
 import dev.warren.saga.SagaInput.Cancel;

@@ -1,10 +1,9 @@
 package dev.warren.saga;
 
-
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.warren.messaging.Decider;
-import dev.warren.internal.support.Settings;
 import dev.warren.internal.events.Subjects;
+import dev.warren.internal.support.Settings;
+import dev.warren.messaging.Decider;
 import dev.warren.saga.StepFlow.Trait;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,5 @@
 package dev.warren.saga;
 
-
-
 /**
  * What can happen to an instance of a saga. Tests pass these to {@link SagaDefinition#decider()}.
  *

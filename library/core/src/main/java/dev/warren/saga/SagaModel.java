@@ -1,6 +1,5 @@
 package dev.warren.saga;
 
-
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.warren.messaging.NonRetryableException;
 import java.time.Duration;

@@ -1,7 +1,5 @@
 package dev.warren.saga;
 
-
-
 /**
  * Where an instance of a saga stands as a whole. The names are stored.
  *

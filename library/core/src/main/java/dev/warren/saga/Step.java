@@ -1,6 +1,5 @@
 package dev.warren.saga;
 
-
 import dev.warren.messaging.Retries;
 import java.time.Duration;
 import java.util.Map;

@@ -1,8 +1,7 @@
 package dev.warren.saga;
 
-
-import dev.warren.messaging.Retries;
 import dev.warren.internal.support.Settings;
+import dev.warren.messaging.Retries;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -16,7 +16,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The rules of every saga: how one input changes an {@link WorkingInstance}. {@link ForwardSteps} then finds what follows. */
-record Transition<T>(SagaModel<T> model, WorkingInstance<T> saga, ForwardSteps<T> progress, Compensations<T> compensations) {
+record Transition<T>(
+        SagaModel<T> model, WorkingInstance<T> saga, ForwardSteps<T> progress, Compensations<T> compensations) {
 
     /** How often a lost call is repeated beyond its retries. */
     private static final int EXTRA_ATTEMPTS = 3;

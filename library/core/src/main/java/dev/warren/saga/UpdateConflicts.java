@@ -49,7 +49,8 @@ record UpdateConflicts<T>(WorkingInstance<T> saga, T before, T after) {
         if (items == null || isUnread) {
             return null;
         }
-        List<String> begun = RequestComparison.<List<String>>orNull(() -> items.keys().apply(before));
+        List<String> begun =
+                RequestComparison.<List<String>>orNull(() -> items.keys().apply(before));
         if (begun == null) {
             return null;
         }

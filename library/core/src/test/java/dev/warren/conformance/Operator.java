@@ -10,11 +10,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.Warren;
-import dev.warren.local.Await;
 import dev.warren.internal.amqp.Headers;
-import dev.warren.messaging.database.Sql;
 import dev.warren.internal.consume.Recipient;
 import dev.warren.internal.publish.WireProperties;
+import dev.warren.local.Await;
+import dev.warren.messaging.database.Sql;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.warren.messaging;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.warren.internal.support.UntrustedPeerException;
 import com.rabbitmq.client.ConnectionFactory;
+import dev.warren.internal.support.UntrustedPeerException;
 import dev.warren.local.Certificates;
 import dev.warren.local.SilentPeer;
 import dev.warren.local.TestBroker;

@@ -5,8 +5,8 @@ import static java.time.Duration.ofDays;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.saga.Rentals.*;
 import dev.warren.internal.saga.Program;
+import dev.warren.saga.Rentals.*;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package dev.warren.saga;
 
-import dev.warren.messaging.Decision;
-import dev.warren.messaging.PublishedEvent;
 import dev.warren.internal.codec.Jackson2Codec;
 import dev.warren.internal.saga.JsonCodec;
 import dev.warren.internal.saga.Program;
 import dev.warren.internal.saga.StepsProgram;
+import dev.warren.messaging.Decision;
+import dev.warren.messaging.PublishedEvent;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;

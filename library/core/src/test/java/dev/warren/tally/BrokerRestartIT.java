@@ -3,15 +3,15 @@ package dev.warren.tally;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.warren.internal.journal.JournalEntry;
+import dev.warren.internal.journal.JournalListener;
+import dev.warren.internal.journal.JournalReader;
+import dev.warren.internal.journal.StartPosition;
 import dev.warren.local.Await;
 import dev.warren.local.NeedsLocalNode;
 import dev.warren.local.RabbitInstallation;
 import dev.warren.local.RabbitNode;
 import dev.warren.local.TestBroker;
-import dev.warren.internal.journal.JournalEntry;
-import dev.warren.internal.journal.JournalReader;
-import dev.warren.internal.journal.JournalListener;
-import dev.warren.internal.journal.StartPosition;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
@@ -87,7 +87,8 @@ class BrokerRestartIT {
                 end.complete(Set.copyOf(ids));
             }
         };
-        try (var reader = new JournalReader(world.surroundings.link("reads"), new StartPosition.First(), 500, receiver)) {
+        try (var reader =
+                new JournalReader(world.surroundings.link("reads"), new StartPosition.First(), 500, receiver)) {
             reader.start();
             return end.get(Await.LIMIT.toSeconds(), TimeUnit.SECONDS);
         }

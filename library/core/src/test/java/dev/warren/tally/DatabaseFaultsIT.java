@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.warren.internal.publish.Outbox;
 import dev.warren.messaging.UnavailableException;
 import dev.warren.messaging.database.Sql;
-import dev.warren.internal.publish.Outbox;
 import dev.warren.tally.TallyService.Setup;
 import java.sql.DriverManager;
 import java.sql.SQLException;

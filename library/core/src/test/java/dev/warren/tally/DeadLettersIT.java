@@ -6,8 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.sun.management.ThreadMXBean;
-import dev.warren.messaging.Privacy;
 import dev.warren.internal.amqp.ReconnectingConnection;
+import dev.warren.internal.events.Message;
+import dev.warren.messaging.Privacy;
 import dev.warren.messaging.deadletters.Audit;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.DeadLetter.Status;
@@ -16,7 +17,6 @@ import dev.warren.messaging.deadletters.Edit;
 import dev.warren.messaging.deadletters.Filter;
 import dev.warren.messaging.deadletters.Redrive;
 import dev.warren.messaging.deadletters.RefusedException;
-import dev.warren.internal.events.Message;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;

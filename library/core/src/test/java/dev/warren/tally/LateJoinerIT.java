@@ -3,10 +3,10 @@ package dev.warren.tally;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.warren.local.TestDatabase;
-import dev.warren.internal.support.FailPoint;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.events.Replays;
+import dev.warren.internal.support.FailPoint;
+import dev.warren.local.TestDatabase;
 import dev.warren.tally.TallyService.Setup;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.Address;
+import dev.warren.internal.events.Tracing;
+import dev.warren.internal.jdbc.DatabaseClock;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.Messaging.Infrastructure;
-import dev.warren.internal.jdbc.DatabaseClock;
-import dev.warren.internal.events.Tracing;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
 import java.util.List;

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.internal.jdbc.RuntimeTables;
+import dev.warren.internal.publish.WireProperties;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.Privacy;
-import dev.warren.internal.jdbc.RuntimeTables;
 import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.deadletters.Filter;
 import dev.warren.messaging.deadletters.Forecast;
 import dev.warren.messaging.deadletters.Redrive;
-import dev.warren.internal.publish.WireProperties;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

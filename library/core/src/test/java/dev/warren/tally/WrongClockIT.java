@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.internal.events.Message;
+import dev.warren.internal.jdbc.DatabaseClock;
 import dev.warren.internal.publish.Outbox;
 import dev.warren.tally.TallyInput.AddLater;
 import dev.warren.tally.TallyService.Setup;
-import dev.warren.internal.jdbc.DatabaseClock;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.warren.micronaut;
 
 import dev.warren.WarrenBuilder;
-import dev.warren.internal.handlers.ListenerDeclaration;
 import dev.warren.internal.handlers.ListenerAttributes;
+import dev.warren.internal.handlers.ListenerDeclaration;
 import dev.warren.internal.handlers.ListenerTransaction;
 import dev.warren.internal.handlers.ListenerTransaction.Signal;
 import io.micronaut.context.ApplicationContext;

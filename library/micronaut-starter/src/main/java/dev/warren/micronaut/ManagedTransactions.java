@@ -1,11 +1,11 @@
 package dev.warren.micronaut;
 
-import dev.warren.messaging.database.Sql;
-import dev.warren.internal.jdbc.TransactionState;
-import dev.warren.messaging.database.Transactions;
 import dev.warren.internal.handlers.CalledMethods;
 import dev.warren.internal.handlers.ListenerTransaction;
 import dev.warren.internal.handlers.ListenerTransaction.Signal;
+import dev.warren.internal.jdbc.TransactionState;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.database.Transactions;
 import io.micronaut.context.BeanContext;
 import io.micronaut.transaction.TransactionDefinition;
 import io.micronaut.transaction.TransactionDefinition.Isolation;

@@ -1,7 +1,7 @@
 package dev.warren.micronaut;
 
-import dev.warren.internal.support.Routes;
 import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.support.Routes;
 import io.micronaut.context.BeanContext;
 import io.micronaut.context.exceptions.BeanContextException;
 import io.micronaut.core.type.Argument;

@@ -2,12 +2,12 @@ package dev.warren.micronaut;
 
 import dev.warren.Warren;
 import dev.warren.WarrenBuilder;
-import dev.warren.messaging.PublishInterceptor;
 import dev.warren.internal.spi.DisabledService;
 import dev.warren.internal.spi.MemoryTable;
 import dev.warren.internal.spi.RecordedEvents;
 import dev.warren.internal.spi.RecordedSagas;
 import dev.warren.internal.spi.TransactionalTable;
+import dev.warren.messaging.PublishInterceptor;
 import dev.warren.saga.SagaDefinition;
 import io.micronaut.context.BeanContext;
 import io.micronaut.context.annotation.Requires;

@@ -48,7 +48,8 @@ record UnseenListeners(ApplicationClasses classes, List<Class<?>> listening) {
     }
 
     private static IllegalStateException invalid(Class<?> type, Method method, String reason) {
-        return ListenerDeclaration.invalid(type.getName() + "." + method.getName(), new IllegalArgumentException(reason));
+        return ListenerDeclaration.invalid(
+                type.getName() + "." + method.getName(), new IllegalArgumentException(reason));
     }
 
     private Stream<Class<?>> load(String name) {

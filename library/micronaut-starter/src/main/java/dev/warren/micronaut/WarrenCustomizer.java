@@ -1,6 +1,5 @@
 package dev.warren.micronaut;
 
-
 import dev.warren.WarrenBuilder;
 
 /**

@@ -1,6 +1,5 @@
 package dev.warren.micronaut;
 
-
 import io.micronaut.context.annotation.Executable;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;

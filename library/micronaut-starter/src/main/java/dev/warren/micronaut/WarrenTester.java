@@ -1,12 +1,11 @@
 package dev.warren.micronaut;
 
-
 import dev.warren.WarrenBuilder;
+import dev.warren.internal.handlers.ListenerDeclaration;
+import dev.warren.internal.spi.TestDelivery;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.MessageMetadata;
-import dev.warren.internal.handlers.ListenerDeclaration;
 import dev.warren.messaging.recovery.QueueReport;
-import dev.warren.internal.spi.TestDelivery;
 import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.SagaReport;
 import io.micronaut.context.BeanContext;
@@ -159,7 +158,8 @@ public final class WarrenTester {
     private void deliver(@Nullable String queue, Object event, Map<String, String> headers) {
         var received = backend.started().transmit(event);
         Class<?> type = received.event().getClass();
-        var listeners = ListenerDeclaration.receiving(beans.getBean(ListenerMethods.class).all(), type, queue);
+        var listeners = ListenerDeclaration.receiving(
+                beans.getBean(ListenerMethods.class).all(), type, queue);
         if (listeners.isEmpty()) {
             throw new IllegalArgumentException("The application has no @WarrenListener for " + type.getName());
         }

@@ -1,6 +1,5 @@
 package dev.warren.simulation;
 
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.warren.simulation;
 
-
 import java.util.List;
 import java.util.stream.Stream;
 

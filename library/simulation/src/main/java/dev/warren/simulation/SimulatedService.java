@@ -1,6 +1,5 @@
 package dev.warren.simulation;
 
-
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Effects;

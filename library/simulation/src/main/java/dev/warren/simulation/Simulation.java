@@ -1,6 +1,5 @@
 package dev.warren.simulation;
 
-
 import dev.warren.WarrenBuilder;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Decider;

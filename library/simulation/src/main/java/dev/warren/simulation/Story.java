@@ -1,6 +1,5 @@
 package dev.warren.simulation;
 
-
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.PublishedEvent;

@@ -1,8 +1,8 @@
 package dev.warren.spring;
 
-import dev.warren.messaging.database.Sql;
-import dev.warren.internal.jdbc.TransactionState;
 import dev.warren.internal.handlers.CalledMethods;
+import dev.warren.internal.jdbc.TransactionState;
+import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.warren.spring;
 
 import dev.warren.internal.amqp.QueueRefusals;
-import dev.warren.internal.support.Waits;
 import dev.warren.internal.jdbc.Failures;
 import dev.warren.internal.support.ProblemLog;
+import dev.warren.internal.support.Waits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

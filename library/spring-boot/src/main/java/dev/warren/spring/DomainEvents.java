@@ -1,9 +1,9 @@
 package dev.warren.spring;
 
 import dev.warren.Event;
-import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.internal.codec.EventClass;
 import dev.warren.internal.codec.KotlinTypes;
+import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.spring.EventOrigins.Origin;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package dev.warren.spring;
 
 import dev.warren.Event;
-import dev.warren.messaging.ConsumeInterceptor;
-import dev.warren.messaging.MessageMetadata;
-import dev.warren.internal.handlers.ListenerDeclaration;
 import dev.warren.internal.handlers.ListenerAttributes;
+import dev.warren.internal.handlers.ListenerDeclaration;
 import dev.warren.internal.handlers.ListenerTransaction;
 import dev.warren.internal.handlers.Signature;
+import dev.warren.messaging.ConsumeInterceptor;
+import dev.warren.messaging.MessageMetadata;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -83,7 +83,8 @@ record ListenerMethod(
         try {
             return part.get();
         } catch (IllegalArgumentException e) {
-            throw ListenerDeclaration.invalid("%s (%s.%s)".formatted(name(), type.getSimpleName(), method.getName()), e);
+            throw ListenerDeclaration.invalid(
+                    "%s (%s.%s)".formatted(name(), type.getSimpleName(), method.getName()), e);
         }
     }
 

@@ -1,12 +1,12 @@
 package dev.warren.spring;
 
 import dev.warren.Event;
-import dev.warren.messaging.MessageMetadata;
-import dev.warren.messaging.NonRetryableException;
 import dev.warren.internal.handlers.Completion;
 import dev.warren.internal.handlers.CurrentMessage;
 import dev.warren.internal.handlers.Signature;
 import dev.warren.internal.handlers.Signature.Parameter;
+import dev.warren.messaging.MessageMetadata;
+import dev.warren.messaging.NonRetryableException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.warren.spring;
 
-import dev.warren.internal.support.Routes;
 import dev.warren.internal.handlers.ListenerDeclaration;
+import dev.warren.internal.support.Routes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

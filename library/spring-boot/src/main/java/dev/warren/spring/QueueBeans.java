@@ -1,7 +1,7 @@
 package dev.warren.spring;
 
-import dev.warren.internal.support.Routes;
 import dev.warren.internal.handlers.ListenerAttributes;
+import dev.warren.internal.support.Routes;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

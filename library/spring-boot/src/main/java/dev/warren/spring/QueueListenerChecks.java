@@ -1,7 +1,7 @@
 package dev.warren.spring;
 
-import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.internal.handlers.ListenerTransaction;
+import dev.warren.messaging.ConsumeInterceptor;
 import java.util.Arrays;
 import java.util.List;
 import org.slf4j.Logger;

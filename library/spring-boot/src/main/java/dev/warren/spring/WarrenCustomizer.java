@@ -1,6 +1,5 @@
 package dev.warren.spring;
 
-
 import dev.warren.WarrenBuilder;
 
 /**

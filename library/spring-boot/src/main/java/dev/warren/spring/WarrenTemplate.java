@@ -1,9 +1,8 @@
 package dev.warren.spring;
 
-
 import dev.warren.Warren;
-import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.internal.publish.Publisher;
+import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.recovery.Recovery;
 import dev.warren.saga.SagaDefinition;
 import java.sql.Connection;

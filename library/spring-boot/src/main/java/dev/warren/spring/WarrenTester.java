@@ -1,11 +1,10 @@
 package dev.warren.spring;
 
-
+import dev.warren.internal.handlers.ListenerDeclaration;
+import dev.warren.internal.spi.TestDelivery;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.MessageMetadata;
-import dev.warren.internal.handlers.ListenerDeclaration;
 import dev.warren.messaging.recovery.QueueReport;
-import dev.warren.internal.spi.TestDelivery;
 import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.SagaReport;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;

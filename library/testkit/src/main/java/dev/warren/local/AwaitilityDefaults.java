@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-
 import java.time.Duration;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;

@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,5 @@
 package dev.warren.local;
 
-
-
 /** A role that logs in to a database. */
 public record DatabaseRole(String name, String password) {
 

@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

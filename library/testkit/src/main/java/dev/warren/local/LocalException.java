@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-
 import org.jspecify.annotations.Nullable;
 
 /**

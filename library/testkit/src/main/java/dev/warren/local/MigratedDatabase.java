@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-
 import com.zaxxer.hikari.HikariDataSource;
 import java.sql.DriverManager;
 import java.sql.SQLException;

@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-
 import java.util.Objects;
 
 /** The management API refused a request or could not be reached. A request that was refused changed nothing. */

@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-
 import dev.warren.local.RabbitAdmin.QueueView;
 import java.io.IOException;
 import java.io.UncheckedIOException;

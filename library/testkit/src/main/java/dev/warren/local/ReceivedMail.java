@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-
 import com.icegreen.greenmail.mail.MailAddress;
 import com.icegreen.greenmail.mail.MovingMessage;
 import jakarta.mail.Address;

@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;

@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-
 import dev.warren.local.TestClient.Answer;
 import java.util.ArrayList;
 import java.util.List;

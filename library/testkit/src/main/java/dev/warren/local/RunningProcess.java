@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.context.RuntimeBeanDefinition;
 import io.micronaut.runtime.server.EmbeddedServer;

@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-
 import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-
 import java.net.URI;
 
 /**

@@ -1,6 +1,5 @@
 package dev.warren.local;
 
-
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

@@ -2,8 +2,8 @@ package dev.warren.notifications.mail;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.warren.events.CancellationReason;
 import dev.warren.edge.configuration.SettingsRule;
+import dev.warren.events.CancellationReason;
 import dev.warren.notifications.domain.Notice;
 import dev.warren.notifications.domain.Topic;
 import io.micronaut.context.annotation.ConfigurationProperties;

@@ -1,7 +1,7 @@
 package dev.warren.notifications.mail;
 
-import dev.warren.internal.support.UntrustedPeerException;
 import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.support.UntrustedPeerException;
 import dev.warren.notifications.mail.SmtpLogin.MailServerException;
 import jakarta.mail.MessagingException;
 import java.util.Optional;

@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.local.Await;
-import dev.warren.notifications.NotificationService;
 import dev.warren.notifications.Infrastructure;
+import dev.warren.notifications.NotificationService;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -1,8 +1,8 @@
 package dev.warren.orders.feed;
 
-import dev.warren.messaging.Messaging;
-import dev.warren.internal.amqp.ManagementApi;
 import dev.warren.internal.amqp.Definitions;
+import dev.warren.internal.amqp.ManagementApi;
+import dev.warren.messaging.Messaging;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.warren.orders.metrics;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.warren.messaging.Messaging;
 import dev.warren.internal.amqp.ManagementApi;
+import dev.warren.messaging.Messaging;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micronaut.context.annotation.Context;

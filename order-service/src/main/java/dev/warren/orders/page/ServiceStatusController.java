@@ -2,11 +2,11 @@ package dev.warren.orders.page;
 
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Roles;
+import dev.warren.internal.requests.RegistryEvent;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.UnavailableException;
 import dev.warren.messaging.registry.Instance;
 import dev.warren.messaging.registry.Registry;
-import dev.warren.internal.requests.RegistryEvent;
 import dev.warren.orders.support.Diagnosis;
 import io.micronaut.core.annotation.Introspected;
 import io.micronaut.http.HttpStatus;

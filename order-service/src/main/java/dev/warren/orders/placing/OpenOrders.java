@@ -2,8 +2,8 @@ package dev.warren.orders.placing;
 
 import dev.warren.edge.settings.Live;
 import dev.warren.edge.settings.LiveSettings;
-import dev.warren.messaging.Messaging;
 import dev.warren.internal.support.Settings;
+import dev.warren.messaging.Messaging;
 import dev.warren.messaging.UnavailableException;
 import dev.warren.orders.storage.Orders;
 import io.micrometer.core.instrument.Gauge;

@@ -1,8 +1,8 @@
 package dev.warren.orders.restore;
 
+import dev.warren.internal.jdbc.Failures;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.NonRetryableException;
-import dev.warren.internal.jdbc.Failures;
 import dev.warren.orders.restore.Restores.Cursor;
 import dev.warren.orders.restore.Restores.Published;
 import dev.warren.orders.restore.Restores.Restore;

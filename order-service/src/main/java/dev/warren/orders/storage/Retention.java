@@ -1,7 +1,7 @@
 package dev.warren.orders.storage;
 
-import dev.warren.internal.support.Settings;
 import dev.warren.internal.jdbc.AgedRows;
+import dev.warren.internal.support.Settings;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.context.annotation.Factory;
 import io.micronaut.core.bind.annotation.Bindable;

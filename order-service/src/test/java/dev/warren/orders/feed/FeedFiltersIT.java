@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.events.ApprovalEvent;
+import dev.warren.internal.amqp.Definitions;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestClient.Answer;
 import dev.warren.local.TestTokens;
-import dev.warren.internal.amqp.Definitions;
 import dev.warren.orders.RunningOrderService;
 import java.util.List;
 import java.util.Map;

@@ -24,7 +24,7 @@ class ReadmeTest {
         "docs/library/deployment-check.md, library/spring-boot/src/test/java/dev/warren/spring/trips/DeploymentCheckIT.java",
         "docs/library/deployment-check.md, library/micronaut-starter/src/test/java/dev/warren/micronaut/DeploymentCheckIT.java",
         "docs/library/recovery.md, library/core/src/test/java/dev/warren/Restore.java",
-        "docs/library/requests.md, library/extras/streams/src/test/java/dev/warren/extras/streams/Stock.java",
+        "docs/library/requests.md, library/streams/src/test/java/dev/warren/extras/streams/Stock.java",
         "docs/library/frameworks.md, examples/micronaut/src/main/java/com/example/shop/Orders.java",
         "docs/library/sagas.md, library/core/src/test/java/dev/warren/saga/MatchByCommandTest.java",
         "docs/library/spring-boot.md, library/spring-boot/src/test/java/dev/warren/spring/trips/Trips.java",

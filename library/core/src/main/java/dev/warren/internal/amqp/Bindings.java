@@ -1,14 +1,13 @@
 package dev.warren.internal.amqp;
 
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
+import dev.warren.internal.amqp.QueueReader.Upkeep;
+import dev.warren.internal.support.Versions;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.Participant.Binding;
-import dev.warren.internal.support.Versions;
-import dev.warren.internal.amqp.QueueReader.Upkeep;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
@@ -201,7 +200,8 @@ public final class Bindings implements Upkeep {
         return queues;
     }
 
-    private static void check(String kind, String name, DeclareResult sight, List<DeclareResult> hidden) throws IOException {
+    private static void check(String kind, String name, DeclareResult sight, List<DeclareResult> hidden)
+            throws IOException {
         switch (sight.outcome()) {
             case THERE -> {}
             case HIDDEN -> hidden.add(sight);

@@ -1,6 +1,5 @@
 package dev.warren.internal.amqp;
 
-
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.internal.jdbc.Failures;

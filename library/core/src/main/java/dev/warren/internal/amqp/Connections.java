@@ -1,6 +1,5 @@
 package dev.warren.internal.amqp;
 
-
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;

@@ -1,15 +1,14 @@
 package dev.warren.internal.amqp;
 
-
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
+import dev.warren.internal.amqp.DeclareResult.Outcome;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Participant;
-import dev.warren.internal.amqp.DeclareResult.Outcome;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,5 @@
 package dev.warren.internal.amqp;
 
-
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package dev.warren.internal.amqp;
 
-
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.warren.messaging.Contract;

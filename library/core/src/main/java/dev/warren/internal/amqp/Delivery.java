@@ -1,6 +1,5 @@
 package dev.warren.internal.amqp;
 
-
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Envelope;

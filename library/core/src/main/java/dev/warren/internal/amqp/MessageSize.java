@@ -1,9 +1,8 @@
 package dev.warren.internal.amqp;
 
-
-import dev.warren.messaging.broker.MessageTooLargeException;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.impl.Frame;
+import dev.warren.messaging.broker.MessageTooLargeException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;

@@ -1,10 +1,9 @@
 package dev.warren.internal.amqp;
 
-
-import dev.warren.internal.support.Waits;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import dev.warren.internal.support.ProblemLog;
+import dev.warren.internal.support.Waits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -87,7 +86,8 @@ public final class QueueReader implements AutoCloseable {
      * @param prefetch deliveries that may be unacknowledged at a time; 0 if none is acknowledged
      * @param receiver takes each delivery, in order, on the connection's thread; must not block
      */
-    public QueueReader(ReconnectingConnection link, String name, int prefetch, Upkeep upkeep, Consumer<Delivery> receiver) {
+    public QueueReader(
+            ReconnectingConnection link, String name, int prefetch, Upkeep upkeep, Consumer<Delivery> receiver) {
         this.link = link;
         this.name = name;
         this.prefetch = prefetch;

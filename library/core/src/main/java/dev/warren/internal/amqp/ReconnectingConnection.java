@@ -1,18 +1,17 @@
 package dev.warren.internal.amqp;
 
-
-import dev.warren.internal.support.Backoff;
-import dev.warren.internal.support.Waits;
 import com.rabbitmq.client.AuthenticationFailureException;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.PossibleAuthenticationFailureException;
 import com.rabbitmq.client.ShutdownSignalException;
 import com.rabbitmq.client.impl.AMQConnection;
-import dev.warren.internal.support.UntrustedPeerException;
 import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.support.Backoff;
 import dev.warren.internal.support.ProblemLog;
 import dev.warren.internal.support.Supervisor;
+import dev.warren.internal.support.UntrustedPeerException;
+import dev.warren.internal.support.Waits;
 import java.io.IOException;
 import java.net.UnknownHostException;
 import java.time.Duration;

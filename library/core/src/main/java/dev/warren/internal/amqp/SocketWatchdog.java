@@ -1,7 +1,7 @@
 package dev.warren.internal.amqp;
 
-import dev.warren.internal.support.Waits;
 import com.rabbitmq.client.Connection;
+import dev.warren.internal.support.Waits;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package dev.warren.internal.amqp;
 
-
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.SocketConfigurator;
 import com.rabbitmq.client.SocketConfigurators;

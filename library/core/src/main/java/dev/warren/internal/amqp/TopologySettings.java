@@ -1,6 +1,5 @@
 package dev.warren.internal.amqp;
 
-
 import dev.warren.internal.support.Setting;
 
 @Setting.Group(

@@ -1,8 +1,7 @@
 package dev.warren.internal.codec;
 
-
-import dev.warren.messaging.encoding.Encoding;
 import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.messaging.encoding.Encoding;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;

@@ -1,6 +1,5 @@
 package dev.warren.internal.consume;
 
-
 /** Rolls back a handler's changes. Its event then counts as handled, without another call. */
 public final class AcknowledgeException extends Exception {
 

@@ -1,8 +1,8 @@
 package dev.warren.internal.consume;
 
 import dev.warren.internal.amqp.Delivery;
-import dev.warren.internal.events.ReceivedEvent;
 import dev.warren.internal.consume.FailedMessages.Failure;
+import dev.warren.internal.events.ReceivedEvent;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;

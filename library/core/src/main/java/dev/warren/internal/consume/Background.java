@@ -23,7 +23,7 @@ public interface Background {
 
     /** Two threads, which start when they are first needed. */
     final class Threads implements Background {
-        private static final Logger log = LoggerFactory.getLogger(Deliveries.LOGGER_NAME);
+        private static final Logger log = LoggerFactory.getLogger(Deliveries.class);
 
         private final ThreadPoolExecutor jobs = new ThreadPoolExecutor(
                 0,

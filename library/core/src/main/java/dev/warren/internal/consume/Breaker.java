@@ -1,7 +1,7 @@
 package dev.warren.internal.consume;
 
-import dev.warren.internal.support.ProblemLog;
 import dev.warren.internal.support.MonotonicClock;
+import dev.warren.internal.support.ProblemLog;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
 import java.time.Clock;

@@ -1,9 +1,9 @@
 package dev.warren.internal.consume;
 
 import dev.warren.internal.amqp.Delivery;
-import dev.warren.messaging.database.Sql;
 import dev.warren.internal.consume.Predecessors.Predecessor;
 import dev.warren.internal.journal.CatchUp;
+import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;

@@ -1,7 +1,7 @@
 package dev.warren.internal.consume;
 
-import dev.warren.messaging.NonRetryableException;
 import dev.warren.internal.jdbc.Failures;
+import dev.warren.messaging.NonRetryableException;
 
 /** Commits a handler's changes with its inbox entry, and makes the message a dead letter that reports the cause. */
 public final class CommitAndFailException extends NonRetryableException {

@@ -1,14 +1,14 @@
 package dev.warren.internal.consume;
 
-import dev.warren.internal.jdbc.MessagingConfiguration;
 import dev.warren.internal.amqp.ConsumerGate;
 import dev.warren.internal.amqp.Delivery;
-import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.amqp.QueueReader;
-import dev.warren.messaging.deadletters.Forecast;
+import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.health.InstanceDeclarations;
+import dev.warren.internal.jdbc.MessagingConfiguration;
 import dev.warren.internal.journal.CatchUp;
+import dev.warren.messaging.deadletters.Forecast;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +20,6 @@ import java.util.function.BooleanSupplier;
  * retried, postponed or parked according to the {@link Outcome}. Thread-safe, but add all routes before the first delivery.
  */
 public final class Deliveries {
-
-    /** Applications select the logs of failed messages by this name, which the manual documents. */
-    static final String LOGGER_NAME = "dev.warren.internal.consume.Deliveries";
 
     private final ServiceContext context;
     private final Background background;

@@ -1,5 +1,4 @@
 package dev.warren.internal.consume;
 
-
 /** A handler, and the queue to which its copy of a message is sent. */
 record Destination(Recipient recipient, String queue) {}

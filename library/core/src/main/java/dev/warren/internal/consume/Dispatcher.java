@@ -1,18 +1,18 @@
 package dev.warren.internal.consume;
 
-import dev.warren.messaging.Participant;
-import dev.warren.messaging.Retries;
-import dev.warren.internal.support.Versions;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.consume.Dispatch.Origin;
 import dev.warren.internal.consume.Dispatch.Target;
+import dev.warren.internal.consume.FailedMessages.Failure;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.ReceivedEvent;
 import dev.warren.internal.events.Replays;
 import dev.warren.internal.events.UnreadableMessageException;
 import dev.warren.internal.events.VersionsHeader;
-import dev.warren.internal.consume.FailedMessages.Failure;
+import dev.warren.internal.support.Versions;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.Retries;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;

@@ -1,15 +1,15 @@
 package dev.warren.internal.consume;
 
-import dev.warren.messaging.Retries;
+import dev.warren.internal.consume.FailedMessages.Failure;
 import dev.warren.internal.jdbc.Availability;
 import dev.warren.internal.jdbc.FailurePolicy;
 import dev.warren.internal.jdbc.FailurePolicy.Action;
 import dev.warren.internal.jdbc.FailurePolicy.Verdict;
 import dev.warren.internal.jdbc.FailurePolicy.Work;
+import dev.warren.messaging.Retries;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.Forecast;
-import dev.warren.internal.consume.FailedMessages.Failure;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,18 +1,17 @@
 package dev.warren.internal.consume;
 
-
 import com.fasterxml.uuid.Generators;
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.messaging.NonRetryableException;
-import dev.warren.messaging.Participant;
-import dev.warren.messaging.Retries;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.amqp.MessageSize;
-import dev.warren.messaging.broker.MessageTooLargeException;
-import dev.warren.internal.jdbc.Failures;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.events.UnreadableMessageException;
+import dev.warren.internal.jdbc.Failures;
+import dev.warren.messaging.NonRetryableException;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.Retries;
+import dev.warren.messaging.broker.MessageTooLargeException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;

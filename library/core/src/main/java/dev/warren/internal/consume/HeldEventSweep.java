@@ -1,15 +1,14 @@
 package dev.warren.internal.consume;
 
-
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.messaging.Participant;
-import dev.warren.internal.jdbc.Failures;
-import dev.warren.messaging.database.Sql;
+import dev.warren.internal.events.Machine;
 import dev.warren.internal.events.Message;
-import dev.warren.internal.support.ProblemLog;
+import dev.warren.internal.jdbc.Failures;
 import dev.warren.internal.publish.Outbox;
 import dev.warren.internal.publish.WireProperties;
-import dev.warren.internal.events.Machine;
+import dev.warren.internal.support.ProblemLog;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -100,8 +99,8 @@ public final class HeldEventSweep {
             if (Recipient.isOfAnotherService(service, held.properties())) {
                 continue;
             }
-            var turns =
-                    new Resequencer(service, Recipient.of(service, held.properties()).name());
+            var turns = new Resequencer(
+                    service, Recipient.of(service, held.properties()).name());
             var since = turns.orderedTypes(types);
             var awaited = Resequencer.predecessor(held.properties(), since);
             boolean neverArrives = awaited.filter(it -> !Resequencer.mayStillArrive(it, held.properties(), since, now))

@@ -1,9 +1,8 @@
 package dev.warren.internal.consume;
 
-
 import dev.warren.internal.jdbc.InboxInsert;
-import dev.warren.messaging.database.Sql;
 import dev.warren.internal.jdbc.TransactionLease;
+import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;

@@ -1,11 +1,11 @@
 package dev.warren.internal.consume;
 
-import dev.warren.messaging.MessageMetadata;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.events.ApplicationHeaders;
 import dev.warren.internal.events.ReceivedEvent;
 import dev.warren.internal.events.Replays;
+import dev.warren.messaging.MessageMetadata;
 import io.opentelemetry.api.trace.Span;
 import java.util.UUID;
 import java.util.function.BiConsumer;

@@ -2,12 +2,12 @@ package dev.warren.internal.consume;
 
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.Headers;
+import dev.warren.internal.consume.FailedMessages.Copy;
+import dev.warren.internal.consume.FailedMessages.Failure;
 import dev.warren.internal.consume.Outages.AbandonedException;
 import dev.warren.internal.consume.Settlement.Source;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.events.VersionsHeader;
-import dev.warren.internal.consume.FailedMessages.Copy;
-import dev.warren.internal.consume.FailedMessages.Failure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.warren.internal.consume;
 
+import dev.warren.internal.consume.FailedMessages.Failure;
+import dev.warren.internal.events.UnreadableMessageException;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.Retries;
-import dev.warren.internal.events.UnreadableMessageException;
-import dev.warren.internal.consume.FailedMessages.Failure;
 import org.jspecify.annotations.Nullable;
 
 /** What became of an event. Its route reports this after its transaction has ended. */

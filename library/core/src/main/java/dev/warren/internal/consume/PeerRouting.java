@@ -1,6 +1,5 @@
 package dev.warren.internal.consume;
 
-import dev.warren.messaging.Participant;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.events.PlainMessages;
@@ -10,6 +9,7 @@ import dev.warren.internal.health.Declared.Kind;
 import dev.warren.internal.health.InstanceDeclarations;
 import dev.warren.internal.health.Peers;
 import dev.warren.internal.support.ProblemLog;
+import dev.warren.messaging.Participant;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,10 @@
 package dev.warren.internal.consume;
 
-
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.messaging.Participant;
-import dev.warren.internal.support.Routes;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.jdbc.Guests;
+import dev.warren.internal.support.Routes;
+import dev.warren.messaging.Participant;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

@@ -1,9 +1,9 @@
 package dev.warren.internal.consume;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.internal.consume.Predecessors.Predecessor;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Sql;
-import dev.warren.internal.consume.Predecessors.Predecessor;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;

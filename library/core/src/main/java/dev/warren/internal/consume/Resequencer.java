@@ -1,18 +1,17 @@
 package dev.warren.internal.consume;
 
-
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.messaging.Participant;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.Headers;
-import dev.warren.internal.jdbc.Guests;
-import dev.warren.internal.jdbc.Pipeline;
-import dev.warren.messaging.database.Sql;
-import dev.warren.internal.jdbc.TransactionLease;
+import dev.warren.internal.consume.Predecessors.Predecessor;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.health.InstanceDeclarations;
-import dev.warren.internal.consume.Predecessors.Predecessor;
+import dev.warren.internal.jdbc.Guests;
+import dev.warren.internal.jdbc.Pipeline;
+import dev.warren.internal.jdbc.TransactionLease;
 import dev.warren.internal.publish.WireProperties;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,13 +1,13 @@
 package dev.warren.internal.consume;
 
-import dev.warren.messaging.NonRetryableException;
-import dev.warren.messaging.Participant;
 import dev.warren.internal.amqp.Delivery;
-import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.ReceivedEvent;
-import dev.warren.internal.health.Declared;
 import dev.warren.internal.events.Tracing;
+import dev.warren.internal.health.Declared;
+import dev.warren.messaging.NonRetryableException;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.deadletters.DeadLetter;
 import io.opentelemetry.api.trace.Span;
 
 /** Performs what the {@link Dispatcher} decides for each delivery. Thread-safe once all routes are added. */

@@ -1,10 +1,10 @@
 package dev.warren.internal.consume;
 
-import dev.warren.messaging.Participant;
-import dev.warren.messaging.database.Transactions;
+import dev.warren.internal.events.Machine;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.publish.Outbox;
-import dev.warren.internal.events.Machine;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.database.Transactions;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;

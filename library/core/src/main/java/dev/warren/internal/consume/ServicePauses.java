@@ -1,11 +1,11 @@
 package dev.warren.internal.consume;
 
+import dev.warren.internal.events.Machine;
+import dev.warren.internal.health.Unfinished;
 import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.support.ProblemLog;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
-import dev.warren.internal.health.Unfinished;
-import dev.warren.internal.support.ProblemLog;
-import dev.warren.internal.events.Machine;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -2,10 +2,10 @@ package dev.warren.internal.consume;
 
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.ReconnectingConnection;
-import dev.warren.internal.consume.Outages.AbandonedException;
-import dev.warren.internal.events.Correlation;
 import dev.warren.internal.consume.FailedMessages.Copy;
 import dev.warren.internal.consume.FailedMessages.Failure;
+import dev.warren.internal.consume.Outages.AbandonedException;
+import dev.warren.internal.events.Correlation;
 import dev.warren.internal.events.Tracing;
 import io.opentelemetry.api.trace.Span;
 import java.time.Duration;
@@ -23,7 +23,7 @@ import org.slf4j.MDC;
  * acknowledges and counts it. No method blocks. Thread-safe.
  */
 final class Settlement {
-    private static final Logger log = LoggerFactory.getLogger(Deliveries.LOGGER_NAME);
+    private static final Logger log = LoggerFactory.getLogger(Deliveries.class);
     private static final String OUTCOME = "warren.outcome";
 
     /** A job that ends a delivery. */

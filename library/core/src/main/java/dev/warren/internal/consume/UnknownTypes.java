@@ -1,10 +1,9 @@
 package dev.warren.internal.consume;
 
-
-import dev.warren.messaging.Participant;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.consume.FailedMessages.Failure;
+import dev.warren.messaging.Participant;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;

@@ -2,10 +2,10 @@ package dev.warren.internal.consume;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.amqp.Headers;
-import dev.warren.messaging.database.Sql;
 import dev.warren.internal.consume.Predecessors.Predecessor;
-import dev.warren.internal.publish.WireProperties;
 import dev.warren.internal.jdbc.AgedRows;
+import dev.warren.internal.publish.WireProperties;
+import dev.warren.messaging.database.Sql;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;

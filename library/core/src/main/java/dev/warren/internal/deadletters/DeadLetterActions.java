@@ -1,25 +1,25 @@
 package dev.warren.internal.deadletters;
 
+import com.fasterxml.uuid.Generators;
+import dev.warren.internal.amqp.Headers;
+import dev.warren.internal.amqp.MessageSize;
+import dev.warren.internal.consume.FailedMessages;
+import dev.warren.internal.consume.Recipient;
+import dev.warren.internal.consume.Resequencer;
+import dev.warren.internal.events.ErasedLetters;
+import dev.warren.internal.events.Message;
+import dev.warren.internal.publish.Outbox;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.Audit;
+import dev.warren.messaging.deadletters.Audit.Action;
 import dev.warren.messaging.deadletters.DeadLetter;
+import dev.warren.messaging.deadletters.DeadLetter.Status;
 import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.deadletters.Edit;
 import dev.warren.messaging.deadletters.Forecast;
 import dev.warren.messaging.deadletters.RefusedException;
-import com.fasterxml.uuid.Generators;
-import dev.warren.messaging.Participant;
-import dev.warren.internal.amqp.Headers;
-import dev.warren.internal.amqp.MessageSize;
-import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.deadletters.Audit.Action;
-import dev.warren.messaging.deadletters.DeadLetter.Status;
 import dev.warren.messaging.deadletters.RefusedException.Reason;
-import dev.warren.internal.events.ErasedLetters;
-import dev.warren.internal.events.Message;
-import dev.warren.internal.consume.Recipient;
-import dev.warren.internal.consume.Resequencer;
-import dev.warren.internal.publish.Outbox;
-import dev.warren.internal.consume.FailedMessages;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -161,8 +161,9 @@ public final class DeadLetterActions {
     }
 
     private List<Message> release(Connection transaction, String handler, List<String> messageIds) throws SQLException {
-        var successors =
-                new Resequencer(participant, Recipient.of(participant, handler).name()).release(transaction, messageIds);
+        var successors = new Resequencer(
+                        participant, Recipient.of(participant, handler).name())
+                .release(transaction, messageIds);
         outbox.insert(transaction, successors, store.now());
         return successors;
     }

@@ -1,14 +1,13 @@
 package dev.warren.internal.deadletters;
 
-
+import dev.warren.messaging.database.Row;
+import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.deadletters.Filter;
 import dev.warren.messaging.deadletters.Forecast;
 import dev.warren.messaging.deadletters.Redrive;
 import dev.warren.messaging.deadletters.RefusedException;
-import dev.warren.messaging.database.Row;
-import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;

@@ -1,20 +1,20 @@
 package dev.warren.internal.deadletters;
 
-import dev.warren.messaging.deadletters.Audit;
-import dev.warren.messaging.deadletters.DeadLetter;
-import dev.warren.messaging.deadletters.Filter;
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.messaging.Participant;
 import dev.warren.internal.amqp.MessageSize;
+import dev.warren.internal.consume.Recipient;
+import dev.warren.internal.events.Correlation;
+import dev.warren.internal.events.ForeignSubjects;
 import dev.warren.internal.jdbc.GaugeCount;
 import dev.warren.internal.jdbc.Guests;
+import dev.warren.internal.publish.WireProperties;
+import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.deadletters.Audit;
+import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.DeadLetter.Status;
-import dev.warren.internal.events.ForeignSubjects;
-import dev.warren.internal.events.Correlation;
-import dev.warren.internal.consume.Recipient;
-import dev.warren.internal.publish.WireProperties;
+import dev.warren.messaging.deadletters.Filter;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -201,7 +201,8 @@ public final class DeadLetterRows {
     }
 
     /** Without their messages, however large those are: their correlation ids are all that is kept of them. */
-    public List<DeadLetter> list(Connection transaction, Filter filter, Optional<UUID> below, int limit) throws SQLException {
+    public List<DeadLetter> list(Connection transaction, Filter filter, Optional<UUID> below, int limit)
+            throws SQLException {
         var values = matching(filter);
         values.add(below.orElse(ABOVE_ALL));
         values.add(limit);

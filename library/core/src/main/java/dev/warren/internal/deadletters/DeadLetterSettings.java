@@ -1,6 +1,5 @@
 package dev.warren.internal.deadletters;
 
-
 import dev.warren.internal.support.Setting;
 import dev.warren.internal.support.Settings;
 

@@ -1,22 +1,22 @@
 package dev.warren.internal.deadletters;
 
-import dev.warren.messaging.deadletters.DeadLetter;
-import dev.warren.messaging.deadletters.DeadLetters;
-import dev.warren.messaging.deadletters.Filter;
-import dev.warren.messaging.deadletters.RefusedException;
-import dev.warren.messaging.Participant;
-import dev.warren.messaging.Privacy;
 import dev.warren.internal.amqp.Delivery;
-import dev.warren.internal.jdbc.GaugeCount;
-import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.deadletters.DeadLetter.Status;
-import dev.warren.messaging.deadletters.RefusedException.Reason;
 import dev.warren.internal.events.ErasedEvents;
 import dev.warren.internal.events.ErasedLetters;
 import dev.warren.internal.events.Erasures;
 import dev.warren.internal.events.Message;
+import dev.warren.internal.jdbc.GaugeCount;
 import dev.warren.internal.publish.Outbox;
 import dev.warren.internal.publish.WireProperties;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.Privacy;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.deadletters.DeadLetter;
+import dev.warren.messaging.deadletters.DeadLetter.Status;
+import dev.warren.messaging.deadletters.DeadLetters;
+import dev.warren.messaging.deadletters.Filter;
+import dev.warren.messaging.deadletters.RefusedException;
+import dev.warren.messaging.deadletters.RefusedException.Reason;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -73,7 +73,8 @@ public final class DeadLetterStore {
         });
     }
 
-    public static void park(Connection transaction, Participant service, Privacy privacy, UUID id, String reason, Instant now)
+    public static void park(
+            Connection transaction, Participant service, Privacy privacy, UUID id, String reason, Instant now)
             throws SQLException {
         var erasures = new Erasures(privacy);
         erasures.holdOff(transaction);

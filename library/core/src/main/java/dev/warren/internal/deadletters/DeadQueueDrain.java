@@ -1,17 +1,17 @@
 package dev.warren.internal.deadletters;
 
-import dev.warren.internal.support.Backoff;
 import dev.warren.internal.amqp.ConsumerGate;
 import dev.warren.internal.amqp.Delivery;
-import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.amqp.QueueReader;
 import dev.warren.internal.amqp.QueueReader.Upkeep;
-import dev.warren.internal.support.Waits;
+import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.jdbc.FailurePolicy;
 import dev.warren.internal.jdbc.FailurePolicy.Action;
 import dev.warren.internal.jdbc.FailurePolicy.Work;
 import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.support.Backoff;
 import dev.warren.internal.support.ProblemLog;
+import dev.warren.internal.support.Waits;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,7 +46,8 @@ public final class DeadQueueDrain implements AutoCloseable {
     private final Backoff backoff = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
     private volatile boolean isOutage;
 
-    public DeadQueueDrain(ReconnectingConnection link, String queue, DeadLetterStore letters, BooleanSupplier isAtRest) {
+    public DeadQueueDrain(
+            ReconnectingConnection link, String queue, DeadLetterStore letters, BooleanSupplier isAtRest) {
         this.isAtRest = isAtRest;
         this.letters = letters;
         this.listener = new QueueReader(link, queue, AT_ONCE, new Upkeep() {}, waiting::add);

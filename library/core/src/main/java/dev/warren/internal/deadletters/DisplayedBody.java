@@ -2,10 +2,10 @@ package dev.warren.internal.deadletters;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.warren.messaging.deadletters.DeadLetter;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.amqp.MessageSize;
 import dev.warren.internal.codec.Encodings;
+import dev.warren.messaging.deadletters.DeadLetter;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.util.Base64;

@@ -1,18 +1,18 @@
 package dev.warren.internal.deadletters;
 
-import dev.warren.messaging.deadletters.Forecast;
-import dev.warren.messaging.deadletters.Redrive;
-import dev.warren.messaging.deadletters.RefusedException;
 import com.fasterxml.uuid.Generators;
-import dev.warren.internal.support.Waits;
+import dev.warren.internal.consume.RateLimit;
+import dev.warren.internal.consume.Recipient;
 import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.support.Supervisor;
+import dev.warren.internal.support.Waits;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetter.Status;
+import dev.warren.messaging.deadletters.Forecast;
+import dev.warren.messaging.deadletters.Redrive;
+import dev.warren.messaging.deadletters.RefusedException;
 import dev.warren.messaging.deadletters.RefusedException.Reason;
-import dev.warren.internal.consume.Recipient;
-import dev.warren.internal.consume.RateLimit;
-import dev.warren.internal.support.Supervisor;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Clock;

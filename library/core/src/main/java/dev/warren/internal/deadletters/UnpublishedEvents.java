@@ -12,14 +12,14 @@ import static dev.warren.internal.consume.FailedMessages.ROUTING_KEY;
 import static dev.warren.internal.consume.FailedMessages.STACK_TRACE;
 import static dev.warren.internal.consume.FailedMessages.UNPUBLISHABLE;
 
-import dev.warren.messaging.deadletters.DeadLetter;
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.messaging.Participant;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.amqp.MessageSize;
-import dev.warren.internal.events.Message;
 import dev.warren.internal.consume.Recipient;
+import dev.warren.internal.events.Message;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.deadletters.DeadLetter;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.warren.internal.decider;
 
-import dev.warren.messaging.database.Sql;
+import dev.warren.internal.events.Machine;
 import dev.warren.internal.health.Unfinished;
 import dev.warren.internal.publish.OutboxTable;
-import dev.warren.internal.events.Machine;
+import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;

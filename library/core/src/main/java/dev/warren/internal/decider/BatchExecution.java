@@ -1,18 +1,18 @@
 package dev.warren.internal.decider;
 
-import dev.warren.messaging.Retries;
-import dev.warren.internal.support.Backoff;
+import dev.warren.internal.consume.FailedMessages.Failure;
 import dev.warren.internal.consume.Outcome;
+import dev.warren.internal.events.Machine;
+import dev.warren.internal.events.Tracing;
 import dev.warren.internal.jdbc.FailurePolicy;
 import dev.warren.internal.jdbc.FailurePolicy.Action;
 import dev.warren.internal.jdbc.FailurePolicy.Kind;
 import dev.warren.internal.jdbc.FailurePolicy.Verdict;
 import dev.warren.internal.jdbc.FailurePolicy.Work;
 import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.support.Backoff;
 import dev.warren.internal.support.ProblemLog;
-import dev.warren.internal.consume.FailedMessages.Failure;
-import dev.warren.internal.events.Machine;
-import dev.warren.internal.events.Tracing;
+import dev.warren.messaging.Retries;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;

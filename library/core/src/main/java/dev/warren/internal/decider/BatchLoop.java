@@ -1,20 +1,19 @@
 package dev.warren.internal.decider;
 
-
-import dev.warren.messaging.Commands;
-import dev.warren.internal.jdbc.MessagingConfiguration;
-import dev.warren.messaging.Participant;
-import dev.warren.internal.decider.ServiceRuntime.Service;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.consume.Background;
 import dev.warren.internal.consume.Deliveries;
-import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.consume.Recipient;
+import dev.warren.internal.consume.UnknownTypes;
+import dev.warren.internal.decider.ServiceRuntime.Service;
+import dev.warren.internal.events.EventMessages;
+import dev.warren.internal.events.Machine;
+import dev.warren.internal.jdbc.MessagingConfiguration;
+import dev.warren.internal.journal.CatchUp;
 import dev.warren.internal.publish.OutboxSweep;
 import dev.warren.internal.publish.Outgoing;
-import dev.warren.internal.journal.CatchUp;
-import dev.warren.internal.consume.UnknownTypes;
-import dev.warren.internal.events.Machine;
+import dev.warren.messaging.Commands;
+import dev.warren.messaging.Participant;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,5 @@
 package dev.warren.internal.decider;
 
-
 /** The states of a batch would take too much memory, so each input is decided separately. */
 public final class BatchTooLargeException extends RuntimeException {
 

@@ -1,16 +1,16 @@
 package dev.warren.internal.decider;
 
-import dev.warren.internal.support.FailPoint;
-import dev.warren.internal.decider.ServiceRuntime.Service;
+import dev.warren.internal.consume.CrashCounters;
 import dev.warren.internal.consume.IncomingEvent;
-import dev.warren.internal.jdbc.Failures;
-import dev.warren.internal.jdbc.TransactionLease;
+import dev.warren.internal.decider.ServiceRuntime.Service;
 import dev.warren.internal.events.Erasures;
 import dev.warren.internal.events.EventMessages;
-import dev.warren.internal.consume.CrashCounters;
-import dev.warren.internal.publish.OutboxSweep;
 import dev.warren.internal.events.Machine;
 import dev.warren.internal.events.Tracing;
+import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.jdbc.TransactionLease;
+import dev.warren.internal.publish.OutboxSweep;
+import dev.warren.internal.support.FailPoint;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanKind;
 import java.sql.Connection;

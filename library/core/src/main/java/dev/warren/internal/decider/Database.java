@@ -1,18 +1,17 @@
 package dev.warren.internal.decider;
 
-
-import dev.warren.messaging.Participant;
-import dev.warren.messaging.States;
-import dev.warren.internal.consume.ServiceContext;
-import dev.warren.internal.jdbc.Availability;
-import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.database.Transactions;
-import dev.warren.internal.consume.Inbox;
 import dev.warren.internal.consume.CrashCounters;
+import dev.warren.internal.consume.Inbox;
+import dev.warren.internal.consume.ServiceContext;
+import dev.warren.internal.events.Machine;
+import dev.warren.internal.jdbc.Availability;
+import dev.warren.internal.publish.LastPublish;
 import dev.warren.internal.publish.Outbox;
 import dev.warren.internal.publish.OutboxSweep;
-import dev.warren.internal.publish.LastPublish;
-import dev.warren.internal.events.Machine;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.States;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.database.Transactions;
 import java.sql.SQLException;
 
 /** The service's database and the runtime's own tables in it. */

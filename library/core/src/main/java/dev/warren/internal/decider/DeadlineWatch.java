@@ -1,18 +1,18 @@
 package dev.warren.internal.decider;
 
-import dev.warren.messaging.States;
+import dev.warren.internal.health.Unfinished;
+import dev.warren.internal.health.Unfinished.Kind;
 import dev.warren.internal.jdbc.FailurePolicy;
 import dev.warren.internal.jdbc.FailurePolicy.Action;
 import dev.warren.internal.jdbc.FailurePolicy.Verdict;
 import dev.warren.internal.jdbc.FailurePolicy.Work;
 import dev.warren.internal.jdbc.Failures;
-import dev.warren.messaging.database.Sql;
-import dev.warren.internal.health.Unfinished;
-import dev.warren.internal.health.Unfinished.Kind;
-import dev.warren.internal.support.ProblemLog;
 import dev.warren.internal.publish.OutboxSweep;
 import dev.warren.internal.publish.Outgoing;
 import dev.warren.internal.publish.PollSchedule;
+import dev.warren.internal.support.ProblemLog;
+import dev.warren.messaging.States;
+import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

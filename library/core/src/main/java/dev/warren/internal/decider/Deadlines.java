@@ -1,9 +1,9 @@
 package dev.warren.internal.decider;
 
-import dev.warren.messaging.States;
 import dev.warren.internal.events.Traces;
-import dev.warren.internal.publish.Interval;
 import dev.warren.internal.events.Tracing;
+import dev.warren.internal.publish.Interval;
+import dev.warren.messaging.States;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

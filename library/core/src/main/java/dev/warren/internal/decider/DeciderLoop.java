@@ -1,17 +1,17 @@
 package dev.warren.internal.decider;
 
-import dev.warren.messaging.Commands;
-import dev.warren.internal.jdbc.MessagingConfiguration;
-import dev.warren.internal.decider.ServiceRuntime.Service;
 import dev.warren.internal.consume.MessageMeters;
+import dev.warren.internal.consume.Recipient;
 import dev.warren.internal.consume.Route;
-import dev.warren.messaging.database.Transactions;
+import dev.warren.internal.decider.ServiceRuntime.Service;
 import dev.warren.internal.events.EventMessages;
+import dev.warren.internal.events.Machine;
 import dev.warren.internal.health.ProgressMonitor;
 import dev.warren.internal.health.Unfinished.Kind;
-import dev.warren.internal.consume.Recipient;
+import dev.warren.internal.jdbc.MessagingConfiguration;
 import dev.warren.internal.publish.OutboxSweep;
-import dev.warren.internal.events.Machine;
+import dev.warren.messaging.Commands;
+import dev.warren.messaging.database.Transactions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -84,8 +84,8 @@ public final class DeciderLoop<K extends Comparable<K>, S, I, F> {
                         configuration,
                         machine,
                         surroundings.meters(),
-                        (result, trace) -> intake.add(
-                                new BatchInput.Result<>(result, machine.tracing().deciding(result, trace)))));
+                        (result, trace) -> intake.add(new BatchInput.Result<>(
+                                result, machine.tracing().deciding(result, trace)))));
         due = new Deadlines<>(service.states(), configuration.deadlineInterval(), machine.tracing());
         transaction = new BatchTransaction<>(
                 service, messages, surroundings.database(), machine, outbox, due, effects, outcomes, deadlines);

@@ -1,9 +1,9 @@
 package dev.warren.internal.decider;
 
 import com.rabbitmq.client.Channel;
-import dev.warren.messaging.States;
 import dev.warren.internal.amqp.QueueReader;
 import dev.warren.internal.consume.ServicePauses;
+import dev.warren.messaging.States;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.SQLException;

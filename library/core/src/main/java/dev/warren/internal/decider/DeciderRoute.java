@@ -1,10 +1,10 @@
 package dev.warren.internal.decider;
 
-import dev.warren.messaging.MessageMetadata;
-import dev.warren.messaging.Retries;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.consume.IncomingEvent;
 import dev.warren.internal.consume.Outcome;
+import dev.warren.internal.consume.Predecessors;
+import dev.warren.internal.consume.Recipient;
 import dev.warren.internal.consume.ReturningMessage;
 import dev.warren.internal.consume.Route;
 import dev.warren.internal.consume.SagaEvent;
@@ -12,8 +12,8 @@ import dev.warren.internal.consume.SagaOrigin;
 import dev.warren.internal.events.ApplicationHeaders;
 import dev.warren.internal.events.EventScope;
 import dev.warren.internal.events.ReceivedEvent;
-import dev.warren.internal.consume.Recipient;
-import dev.warren.internal.consume.Predecessors;
+import dev.warren.messaging.MessageMetadata;
+import dev.warren.messaging.Retries;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package dev.warren.internal.decider;
 
-
 import dev.warren.internal.consume.ProbingBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;

@@ -1,11 +1,10 @@
 package dev.warren.internal.decider;
 
-
-import dev.warren.messaging.Effects;
-import dev.warren.internal.support.FailPoint;
-import dev.warren.internal.jdbc.MessagingConfiguration;
 import dev.warren.internal.events.Machine;
 import dev.warren.internal.events.Tracing;
+import dev.warren.internal.jdbc.MessagingConfiguration;
+import dev.warren.internal.support.FailPoint;
+import dev.warren.messaging.Effects;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;

@@ -1,6 +1,5 @@
 package dev.warren.internal.decider;
 
-
 import dev.warren.internal.events.Message;
 
 /** A state that sets the ids and headers of the messages of the decision that produced it. */

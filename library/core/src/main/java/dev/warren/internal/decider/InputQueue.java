@@ -1,14 +1,14 @@
 package dev.warren.internal.decider;
 
 import com.rabbitmq.client.Channel;
-import dev.warren.messaging.Commands;
-import dev.warren.messaging.UnavailableException;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.ReconnectingConnection;
+import dev.warren.internal.events.Machine;
 import dev.warren.internal.events.Traces;
 import dev.warren.internal.publish.OutboxSweep;
 import dev.warren.internal.publish.Outgoing;
-import dev.warren.internal.events.Machine;
+import dev.warren.messaging.Commands;
+import dev.warren.messaging.UnavailableException;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.context.Context;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package dev.warren.internal.decider;
 
-
 /** A decider that runs the application's interceptors when it converts some events. These may block. */
 public interface InterceptedInputs {
 

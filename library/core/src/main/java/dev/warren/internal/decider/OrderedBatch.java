@@ -1,13 +1,13 @@
 package dev.warren.internal.decider;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.messaging.Participant;
-import dev.warren.internal.consume.IncomingEvent;
-import dev.warren.internal.consume.ReturningMessage;
 import dev.warren.internal.consume.Inbox;
-import dev.warren.internal.consume.Recipient;
+import dev.warren.internal.consume.IncomingEvent;
 import dev.warren.internal.consume.Predecessors;
+import dev.warren.internal.consume.Recipient;
 import dev.warren.internal.consume.Resequencer;
+import dev.warren.internal.consume.ReturningMessage;
+import dev.warren.messaging.Participant;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;

@@ -1,6 +1,5 @@
 package dev.warren.internal.decider;
 
-
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.journal.CatchUp;
 import java.sql.SQLException;

@@ -1,9 +1,9 @@
 package dev.warren.internal.decider;
 
 import com.rabbitmq.client.Channel;
-import dev.warren.internal.decider.ConsumerReports.Report;
 import dev.warren.internal.consume.OpenDeliveries;
 import dev.warren.internal.consume.OpenDeliveries.Position;
+import dev.warren.internal.decider.ConsumerReports.Report;
 import dev.warren.internal.events.Machine;
 import java.io.IOException;
 import java.sql.SQLException;

@@ -1,10 +1,10 @@
 package dev.warren.internal.decider;
 
-import dev.warren.internal.jdbc.MessagingConfiguration;
 import dev.warren.internal.amqp.Bindings;
 import dev.warren.internal.amqp.BrokerConnections;
-import dev.warren.messaging.database.Transactions;
 import dev.warren.internal.events.Machine;
+import dev.warren.internal.jdbc.MessagingConfiguration;
+import dev.warren.messaging.database.Transactions;
 import io.micrometer.core.instrument.MeterRegistry;
 import javax.sql.DataSource;
 

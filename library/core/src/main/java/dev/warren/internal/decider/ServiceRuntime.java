@@ -1,6 +1,5 @@
 package dev.warren.internal.decider;
 
-
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Effects;

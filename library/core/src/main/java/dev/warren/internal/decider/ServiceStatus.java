@@ -1,6 +1,5 @@
 package dev.warren.internal.decider;
 
-
 import dev.warren.internal.publish.Outbox.Backlog;
 import java.util.LinkedHashMap;
 import java.util.Map;

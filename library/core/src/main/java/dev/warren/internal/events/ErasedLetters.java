@@ -1,10 +1,10 @@
 package dev.warren.internal.events;
 
-import dev.warren.messaging.Privacy;
+import dev.warren.internal.jdbc.TransactionLease;
 import dev.warren.internal.support.Versions;
+import dev.warren.messaging.Privacy;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
-import dev.warren.internal.jdbc.TransactionLease;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,11 +1,10 @@
 package dev.warren.internal.events;
 
-
 import com.fasterxml.uuid.Generators;
-import dev.warren.messaging.Privacy;
 import dev.warren.internal.amqp.Delivery;
-import dev.warren.messaging.database.Sql;
 import dev.warren.internal.codec.Encodings;
+import dev.warren.messaging.Privacy;
+import dev.warren.messaging.database.Sql;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;

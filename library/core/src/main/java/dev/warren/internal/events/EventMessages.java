@@ -1,21 +1,20 @@
 package dev.warren.internal.events;
 
-
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.messaging.Contract;
-import dev.warren.messaging.Participant;
-import dev.warren.messaging.PublishedEvent;
-import dev.warren.internal.support.Routes;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.amqp.MessageSize;
-import dev.warren.internal.jdbc.Failures;
 import dev.warren.internal.codec.ContentTypes;
-import dev.warren.messaging.encoding.Encoding;
 import dev.warren.internal.codec.Encodings;
 import dev.warren.internal.codec.ForeignMessage;
 import dev.warren.internal.codec.MessageBody;
 import dev.warren.internal.codec.MessageSource;
+import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.support.Routes;
+import dev.warren.messaging.Contract;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.PublishedEvent;
+import dev.warren.messaging.encoding.Encoding;
 import io.cloudevents.CloudEvent;
 import io.cloudevents.core.builder.CloudEventBuilder;
 import io.cloudevents.types.Time;

@@ -1,6 +1,5 @@
 package dev.warren.internal.events;
 
-
 import dev.warren.internal.support.Processors;
 import java.time.Clock;
 import java.time.Duration;

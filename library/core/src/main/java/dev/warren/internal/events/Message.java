@@ -1,6 +1,5 @@
 package dev.warren.internal.events;
 
-
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.amqp.Headers;
 import io.opentelemetry.api.trace.SpanContext;

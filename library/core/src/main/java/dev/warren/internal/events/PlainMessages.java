@@ -1,13 +1,12 @@
 package dev.warren.internal.events;
 
-
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.internal.support.Routes;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.codec.ContentTypes;
 import dev.warren.internal.codec.ForeignMessage;
 import dev.warren.internal.codec.MessageSource;
+import dev.warren.internal.support.Routes;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;

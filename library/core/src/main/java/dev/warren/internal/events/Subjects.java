@@ -1,6 +1,5 @@
 package dev.warren.internal.events;
 
-
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;

@@ -1,9 +1,8 @@
 package dev.warren.internal.events;
 
-
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.Definitions;
+import dev.warren.internal.amqp.Delivery;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.Span;

@@ -1,8 +1,8 @@
 package dev.warren.internal.events;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.internal.support.Versions;
 import dev.warren.internal.amqp.Headers;
+import dev.warren.internal.support.Versions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Set;

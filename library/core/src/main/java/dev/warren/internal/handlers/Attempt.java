@@ -1,20 +1,20 @@
 package dev.warren.internal.handlers;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.internal.support.FailPoint;
 import dev.warren.internal.consume.AcknowledgeException;
 import dev.warren.internal.consume.CommitAndFailException;
+import dev.warren.internal.consume.Inbox;
 import dev.warren.internal.consume.Outcome;
+import dev.warren.internal.consume.Predecessors;
+import dev.warren.internal.consume.Resequencer;
+import dev.warren.internal.events.Message;
 import dev.warren.internal.jdbc.Availability;
 import dev.warren.internal.jdbc.Eviction;
 import dev.warren.internal.jdbc.FailurePolicy.Stage;
 import dev.warren.internal.jdbc.Schema;
-import dev.warren.messaging.database.Transactions;
-import dev.warren.internal.events.Message;
-import dev.warren.internal.consume.Inbox;
-import dev.warren.internal.consume.Predecessors;
-import dev.warren.internal.consume.Resequencer;
 import dev.warren.internal.publish.Outbox;
+import dev.warren.internal.support.FailPoint;
+import dev.warren.messaging.database.Transactions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -83,7 +83,8 @@ final class Attempt {
         this.environment = environment;
         this.invoker = invoker;
         this.tasks = tasks;
-        this.turns = new Resequencer(environment.service(), tasks.getFirst().handler().givenName());
+        this.turns = new Resequencer(
+                environment.service(), tasks.getFirst().handler().givenName());
     }
 
     /**

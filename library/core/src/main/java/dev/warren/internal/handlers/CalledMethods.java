@@ -1,7 +1,7 @@
 package dev.warren.internal.handlers;
 
-import dev.warren.messaging.NonRetryableException;
 import dev.warren.internal.jdbc.Failures;
+import dev.warren.messaging.NonRetryableException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.function.Predicate;

@@ -13,7 +13,8 @@ final class Coroutines {
      *
      * @param arguments with a last element for the continuation
      */
-    static @Nullable Object call(ListenerDeclaration.Invoker invoker, @Nullable Object[] arguments) throws InterruptedException {
+    static @Nullable Object call(ListenerDeclaration.Invoker invoker, @Nullable Object[] arguments)
+            throws InterruptedException {
         return BuildersKt.runBlocking(EmptyCoroutineContext.INSTANCE, (scope, continuation) -> {
             arguments[arguments.length - 1] = continuation;
             try {

@@ -1,6 +1,6 @@
 package dev.warren.internal.handlers;
 
-import dev.warren.messaging.NonRetryableException;
+import dev.warren.internal.consume.CrashCounters;
 import dev.warren.internal.consume.Outages;
 import dev.warren.internal.consume.Outages.AbandonedException;
 import dev.warren.internal.consume.Outcome;
@@ -9,7 +9,7 @@ import dev.warren.internal.jdbc.FailurePolicy.Action;
 import dev.warren.internal.jdbc.FailurePolicy.Verdict;
 import dev.warren.internal.jdbc.FailurePolicy.Work;
 import dev.warren.internal.jdbc.Failures;
-import dev.warren.internal.consume.CrashCounters;
+import dev.warren.messaging.NonRetryableException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.warren.internal.handlers;
 
+import dev.warren.internal.consume.Guard;
 import dev.warren.internal.consume.IncomingEvent;
 import dev.warren.internal.consume.Outages.AbandonedException;
 import dev.warren.internal.consume.Outcome;
-import dev.warren.internal.consume.Guard;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;

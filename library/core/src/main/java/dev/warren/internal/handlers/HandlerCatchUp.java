@@ -1,12 +1,12 @@
 package dev.warren.internal.handlers;
 
 import dev.warren.internal.amqp.Delivery;
-import dev.warren.messaging.database.Sql;
+import dev.warren.internal.consume.CatchUpOrder;
 import dev.warren.internal.health.Declared;
 import dev.warren.internal.health.InstanceDeclarations;
 import dev.warren.internal.health.Peers;
-import dev.warren.internal.consume.CatchUpOrder;
 import dev.warren.internal.journal.CatchUp;
+import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

@@ -1,12 +1,11 @@
 package dev.warren.internal.handlers;
 
-
+import dev.warren.internal.amqp.BrokerNames;
+import dev.warren.internal.consume.Limits;
+import dev.warren.internal.consume.Recipient;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.database.Transactions;
-import dev.warren.internal.consume.Recipient;
-import dev.warren.internal.consume.Limits;
-import dev.warren.internal.amqp.BrokerNames;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

@@ -1,12 +1,11 @@
 package dev.warren.internal.handlers;
 
-
-import dev.warren.messaging.Participant;
+import dev.warren.internal.events.Machine;
+import dev.warren.internal.events.Message;
 import dev.warren.internal.jdbc.Availability;
+import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Transactions;
-import dev.warren.internal.events.Message;
-import dev.warren.internal.events.Machine;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.function.Consumer;

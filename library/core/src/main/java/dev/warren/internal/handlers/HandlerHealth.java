@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Reports which handlers are paused, limited or overdue. */
-record HandlerHealth(List<HandlerDefinition> handlers, HandlerQueues queues, HandlerMonitor monitor, HandlerGuards guards) {
+record HandlerHealth(
+        List<HandlerDefinition> handlers, HandlerQueues queues, HandlerMonitor monitor, HandlerGuards guards) {
 
     void measure(MeterRegistry meters) {
         for (String name : queues.names()) {

@@ -1,7 +1,7 @@
 package dev.warren.internal.handlers;
 
-import dev.warren.internal.support.Settings;
 import dev.warren.internal.consume.StackTraces;
+import dev.warren.internal.support.Settings;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

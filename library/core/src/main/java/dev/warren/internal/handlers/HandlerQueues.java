@@ -3,14 +3,14 @@ package dev.warren.internal.handlers;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ShutdownSignalException;
-import dev.warren.messaging.Participant;
 import dev.warren.internal.amqp.Bindings;
+import dev.warren.internal.amqp.DeclareResult;
 import dev.warren.internal.amqp.Delivery;
-import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.amqp.QueueReader;
 import dev.warren.internal.amqp.QueueReader.Upkeep;
-import dev.warren.internal.amqp.DeclareResult;
+import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.support.Waits;
+import dev.warren.messaging.Participant;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -183,8 +183,8 @@ final class HandlerQueues {
                 }
             }
         };
-        var listener =
-                new QueueReader(broker.link(), queue, PREFETCH_PER_THREAD, untilDeleted, it -> receiver.accept(queue, it));
+        var listener = new QueueReader(
+                broker.link(), queue, PREFETCH_PER_THREAD, untilDeleted, it -> receiver.accept(queue, it));
         self.set(listener);
         formerQueues.add(listener);
         listener.start(broker.gate());

@@ -2,8 +2,8 @@ package dev.warren.internal.handlers;
 
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.consume.IncomingEvent;
-import dev.warren.internal.consume.Route;
 import dev.warren.internal.consume.Recipient;
+import dev.warren.internal.consume.Route;
 import java.sql.Connection;
 import java.util.List;
 import java.util.Objects;
@@ -50,8 +50,8 @@ record HandlerRoute(HandlerEnvironment environment, HandlerDefinition handler, W
     @Override
     public Optional<String> dryRun(IncomingEvent event, Connection transaction) throws Throwable {
         Task task = task(event);
-        InboxClaim claim =
-                InboxClaim.insert(transaction, List.of(task), environment.machine().now());
+        InboxClaim claim = InboxClaim.insert(
+                transaction, List.of(task), environment.machine().now());
         if (!claim.ids().isEmpty() && isTransactional() && !invoker.isStopping()) {
             var invocation = new Invocation(task, transaction, new CopyOnWriteArrayList<>());
             Throwable failure = invoker.intercepted(task, () -> invoker.call(task, invocation));

@@ -1,12 +1,11 @@
 package dev.warren.internal.handlers;
 
-
-import dev.warren.messaging.MessageMetadata;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.consume.SagaOrigin;
-import dev.warren.internal.jdbc.Schema;
 import dev.warren.internal.events.Message;
+import dev.warren.internal.jdbc.Schema;
 import dev.warren.internal.publish.Causation;
+import dev.warren.messaging.MessageMetadata;
 import io.opentelemetry.api.trace.SpanContext;
 import java.sql.Connection;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.warren.internal.handlers;
 
-import dev.warren.messaging.ConsumeInterceptor;
-import dev.warren.messaging.MessageMetadata;
 import dev.warren.internal.consume.StackTraces;
+import dev.warren.internal.events.Traces;
 import dev.warren.internal.jdbc.BorrowedConnection;
 import dev.warren.internal.jdbc.Failures;
-import dev.warren.internal.events.Traces;
+import dev.warren.messaging.ConsumeInterceptor;
+import dev.warren.messaging.MessageMetadata;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

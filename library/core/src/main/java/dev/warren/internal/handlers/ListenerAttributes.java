@@ -1,8 +1,8 @@
 package dev.warren.internal.handlers;
 
-import dev.warren.messaging.Retries;
-import dev.warren.internal.support.Routes;
 import dev.warren.internal.consume.Limits;
+import dev.warren.internal.support.Routes;
+import dev.warren.messaging.Retries;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -42,7 +42,8 @@ public record ListenerDeclaration(
      * @param queue null if the caller has named none
      * @throws IllegalArgumentException if that depends on the queue, or no listener of the event has this queue
      */
-    public static List<ListenerDeclaration> receiving(List<ListenerDeclaration> all, Class<?> event, @Nullable String queue) {
+    public static List<ListenerDeclaration> receiving(
+            List<ListenerDeclaration> all, Class<?> event, @Nullable String queue) {
         var listeners = all.stream()
                 .filter(it -> it.signature().events().contains(event))
                 .toList();

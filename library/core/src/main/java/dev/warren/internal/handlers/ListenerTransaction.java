@@ -1,9 +1,9 @@
 package dev.warren.internal.handlers;
 
-import dev.warren.messaging.NonRetryableException;
 import dev.warren.internal.consume.AcknowledgeException;
 import dev.warren.internal.consume.CommitAndFailException;
 import dev.warren.internal.jdbc.Failures;
+import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Transactions;
 import java.sql.Connection;

@@ -1,16 +1,16 @@
 package dev.warren.internal.handlers;
 
-import dev.warren.internal.support.FailPoint;
+import dev.warren.internal.consume.Inbox;
 import dev.warren.internal.consume.Outages;
 import dev.warren.internal.consume.Outages.AbandonedException;
 import dev.warren.internal.consume.Outcome;
+import dev.warren.internal.consume.Predecessors;
+import dev.warren.internal.consume.Resequencer;
 import dev.warren.internal.jdbc.FailurePolicy;
 import dev.warren.internal.jdbc.FailurePolicy.Action;
 import dev.warren.internal.jdbc.FailurePolicy.Verdict;
 import dev.warren.internal.jdbc.FailurePolicy.Work;
-import dev.warren.internal.consume.Inbox;
-import dev.warren.internal.consume.Predecessors;
-import dev.warren.internal.consume.Resequencer;
+import dev.warren.internal.support.FailPoint;
 import java.time.Instant;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package dev.warren.internal.handlers;
 
+import dev.warren.internal.codec.EventTypes;
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.NonRetryableException;
-import dev.warren.internal.codec.EventTypes;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -183,7 +183,8 @@ public final class Signature {
                 : Optional.empty();
     }
 
-    void call(ListenerDeclaration.Invoker invoker, Object received, Supplier<MessageMetadata> message) throws Exception {
+    void call(ListenerDeclaration.Invoker invoker, Object received, Supplier<MessageMetadata> message)
+            throws Exception {
         var arguments = new @Nullable Object[parameters.size() + (suspends ? 1 : 0)];
         for (int i = 0; i < parameters.size(); i++) {
             arguments[i] = parameters.get(i).value().apply(received, message);

@@ -2,13 +2,13 @@ package dev.warren.internal.handlers;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
-import dev.warren.messaging.Participant;
-import dev.warren.internal.support.Routes;
-import dev.warren.internal.amqp.Delivery;
-import dev.warren.internal.amqp.ReconnectingConnection;
-import dev.warren.internal.amqp.QueueReader;
 import dev.warren.internal.amqp.DeclareResult;
+import dev.warren.internal.amqp.Delivery;
+import dev.warren.internal.amqp.QueueReader;
+import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.events.PlainMessages;
+import dev.warren.internal.support.Routes;
+import dev.warren.messaging.Participant;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -42,7 +42,8 @@ final class SourceQueue implements QueueReader.Upkeep {
     }
 
     QueueReader newListener(int prefetch, Consumer<Delivery> receiver) {
-        return new QueueReader(broker.link(), name, prefetch, this, it -> receiver.accept(PlainMessages.from(name, it)));
+        return new QueueReader(
+                broker.link(), name, prefetch, this, it -> receiver.accept(PlainMessages.from(name, it)));
     }
 
     @Override

@@ -1,8 +1,8 @@
 package dev.warren.internal.handlers;
 
-import dev.warren.internal.support.Routes;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.QueueReader;
+import dev.warren.internal.support.Routes;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;

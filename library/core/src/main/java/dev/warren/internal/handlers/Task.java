@@ -1,10 +1,10 @@
 package dev.warren.internal.handlers;
 
-import dev.warren.messaging.MessageMetadata;
 import dev.warren.internal.amqp.Delivery;
+import dev.warren.internal.consume.CrashCounters;
 import dev.warren.internal.consume.IncomingEvent;
 import dev.warren.internal.events.ReceivedEvent;
-import dev.warren.internal.consume.CrashCounters;
+import dev.warren.messaging.MessageMetadata;
 import io.opentelemetry.api.trace.Span;
 import java.util.UUID;
 

@@ -1,11 +1,11 @@
 package dev.warren.internal.handlers;
 
-import dev.warren.internal.jdbc.BorrowedConnection;
-import dev.warren.internal.jdbc.ChainedTransactions;
-import dev.warren.messaging.database.Sql;
-import dev.warren.internal.jdbc.TransactionState;
 import dev.warren.internal.consume.CrashCounters;
 import dev.warren.internal.consume.Predecessors;
+import dev.warren.internal.jdbc.BorrowedConnection;
+import dev.warren.internal.jdbc.ChainedTransactions;
+import dev.warren.internal.jdbc.TransactionState;
+import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package dev.warren.internal.health;
 
-import dev.warren.messaging.Participant;
-import dev.warren.internal.support.Waits;
 import dev.warren.internal.jdbc.FailurePolicy;
 import dev.warren.internal.jdbc.Failures;
-import dev.warren.messaging.database.Sql;
 import dev.warren.internal.jdbc.TransactionLease;
 import dev.warren.internal.support.ProblemLog;
+import dev.warren.internal.support.Waits;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package dev.warren.internal.health;
 
+import dev.warren.internal.health.Declared.Kind;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
-import dev.warren.internal.health.Declared.Kind;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

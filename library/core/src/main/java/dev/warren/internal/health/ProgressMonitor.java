@@ -1,9 +1,9 @@
 package dev.warren.internal.health;
 
-import dev.warren.internal.support.Waits;
-import dev.warren.internal.jdbc.Failures;
 import dev.warren.internal.health.Unfinished.Kind;
+import dev.warren.internal.jdbc.Failures;
 import dev.warren.internal.support.ProblemLog;
+import dev.warren.internal.support.Waits;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.SQLException;

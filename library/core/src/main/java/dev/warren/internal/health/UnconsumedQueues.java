@@ -53,7 +53,8 @@ public final class UnconsumedQueues implements AutoCloseable {
      * @param threshold the time within which a queue is reported
      * @param retries returns a sentence about the retries that wait for a queue
      */
-    public UnconsumedQueues(KnownQueues known, ReconnectingConnection link, Duration threshold, UnaryOperator<String> retries) {
+    public UnconsumedQueues(
+            KnownQueues known, ReconnectingConnection link, Duration threshold, UnaryOperator<String> retries) {
         this.retries = retries;
         this.known = known;
         this.link = link;

@@ -1,6 +1,5 @@
 package dev.warren.internal.jdbc;
 
-
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,10 +1,9 @@
 package dev.warren.internal.jdbc;
 
-
 import dev.warren.internal.jdbc.MessagingConfiguration.MigrationsConfiguration;
+import dev.warren.internal.support.ProblemLog;
 import dev.warren.internal.support.Waits;
 import dev.warren.messaging.database.Sql;
-import dev.warren.internal.support.ProblemLog;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;

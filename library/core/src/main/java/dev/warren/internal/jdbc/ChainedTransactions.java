@@ -1,6 +1,5 @@
 package dev.warren.internal.jdbc;
 
-
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Transactions;
 import java.sql.Connection;

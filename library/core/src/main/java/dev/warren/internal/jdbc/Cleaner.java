@@ -1,8 +1,7 @@
 package dev.warren.internal.jdbc;
 
-
-import dev.warren.internal.support.Waits;
 import dev.warren.internal.support.ProblemLog;
+import dev.warren.internal.support.Waits;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.SQLException;

@@ -1,6 +1,5 @@
 package dev.warren.internal.jdbc;
 
-
 import dev.warren.internal.support.Waits;
 import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;

@@ -1,6 +1,5 @@
 package dev.warren.internal.jdbc;
 
-
 import dev.warren.internal.support.UntrustedPeerException;
 import java.net.UnknownHostException;
 import java.nio.file.FileSystemException;

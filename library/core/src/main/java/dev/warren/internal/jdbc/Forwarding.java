@@ -1,6 +1,5 @@
 package dev.warren.internal.jdbc;
 
-
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;

@@ -1,6 +1,5 @@
 package dev.warren.internal.jdbc;
 
-
 /** The statements with which handlers and deciders claim message ids. Each takes the time and the ids, and returns the new ids. */
 public final class InboxInsert {
 

@@ -1,9 +1,8 @@
 package dev.warren.internal.jdbc;
 
-
+import dev.warren.internal.codec.Encodings;
 import dev.warren.internal.support.Setting;
 import dev.warren.internal.support.Settings;
-import dev.warren.internal.codec.Encodings;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.warren.internal.jdbc;
 
-
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.internal.jdbc.MessagingConfiguration.MigrationsConfiguration;
 import dev.warren.messaging.database.Sql;

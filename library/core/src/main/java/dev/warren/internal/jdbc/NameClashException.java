@@ -1,6 +1,5 @@
 package dev.warren.internal.jdbc;
 
-
 /** Warren cannot create its tables, because of those that the database has. Waiting does not help. */
 public final class NameClashException extends RuntimeException {
     public NameClashException(String clash) {

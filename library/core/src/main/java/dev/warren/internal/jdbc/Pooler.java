@@ -1,6 +1,5 @@
 package dev.warren.internal.jdbc;
 
-
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.postgresql.PGConnection;

@@ -1,6 +1,5 @@
 package dev.warren.internal.jdbc;
 
-
 import dev.warren.internal.support.Setting;
 import dev.warren.internal.support.Settings;
 import java.time.Duration;

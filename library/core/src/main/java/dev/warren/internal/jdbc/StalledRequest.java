@@ -40,7 +40,8 @@ final class StalledRequest {
     }
 
     /** @param began a value of {@link System#nanoTime} */
-    StalledRequest(PgConnection driver, ConnectionWatchdog.Source source, Thread user, boolean isRepeatable, long began) {
+    StalledRequest(
+            PgConnection driver, ConnectionWatchdog.Source source, Thread user, boolean isRepeatable, long began) {
         this(driver, source, user, isRepeatable, began, Driver.INTERNALS);
     }
 

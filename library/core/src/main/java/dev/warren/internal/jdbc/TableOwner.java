@@ -1,9 +1,9 @@
 package dev.warren.internal.jdbc;
 
-import dev.warren.messaging.database.Row;
-import dev.warren.messaging.database.Sql;
 import com.fasterxml.uuid.Generators;
 import dev.warren.messaging.Participant;
+import dev.warren.messaging.database.Row;
+import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

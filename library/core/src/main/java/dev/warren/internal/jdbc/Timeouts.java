@@ -2,8 +2,8 @@ package dev.warren.internal.jdbc;
 
 import static org.postgresql.core.TransactionState.IDLE;
 
-import dev.warren.internal.support.ProcessPause;
 import dev.warren.internal.jdbc.Forwarding.Call;
+import dev.warren.internal.support.ProcessPause;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;

@@ -1,7 +1,7 @@
 package dev.warren.internal.jdbc;
 
-import dev.warren.messaging.database.Sql;
 import dev.warren.internal.support.ProcessPause;
+import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,7 +1,5 @@
 package dev.warren.internal.jdbc;
 
-
-
 /** The data source leads to a database other than PostgreSQL. Waiting does not help, and nothing was changed there. */
 public final class UnsupportedDatabaseException extends RuntimeException {
 

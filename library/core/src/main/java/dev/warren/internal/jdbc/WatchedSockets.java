@@ -1,6 +1,5 @@
 package dev.warren.internal.jdbc;
 
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

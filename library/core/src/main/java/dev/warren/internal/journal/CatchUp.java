@@ -1,23 +1,22 @@
 package dev.warren.internal.journal;
 
-
 import com.fasterxml.uuid.Generators;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.MessageProperties;
-import dev.warren.messaging.Participant;
-import dev.warren.internal.support.Backoff;
+import dev.warren.internal.amqp.BrokerConnections;
+import dev.warren.internal.amqp.Definitions;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.Headers;
-import dev.warren.internal.amqp.ReconnectingConnection;
-import dev.warren.internal.amqp.BrokerConnections;
 import dev.warren.internal.amqp.QueueReader;
 import dev.warren.internal.amqp.QueueReader.Upkeep;
-import dev.warren.internal.support.Waits;
-import dev.warren.messaging.database.Sql;
+import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.events.Replays;
+import dev.warren.internal.support.Backoff;
 import dev.warren.internal.support.ProblemLog;
-import dev.warren.internal.amqp.Definitions;
+import dev.warren.internal.support.Waits;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.database.Sql;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -67,7 +66,8 @@ public final class CatchUp {
     }
 
     /** @param prefetch deliveries that may be unacknowledged at a time */
-    public record Surroundings(BrokerConnections links, Upkeep upkeep, DataSource database, int prefetch, Clock clock) {}
+    public record Surroundings(
+            BrokerConnections links, Upkeep upkeep, DataSource database, int prefetch, Clock clock) {}
 
     private final ProblemLog problems = new ProblemLog(log);
     private final Participant participant;

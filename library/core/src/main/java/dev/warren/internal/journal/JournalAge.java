@@ -1,6 +1,5 @@
 package dev.warren.internal.journal;
 
-
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.internal.amqp.BrokerFailures;
 import dev.warren.internal.amqp.ReconnectingConnection;

@@ -1,6 +1,5 @@
 package dev.warren.internal.journal;
 
-
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.UnreadableMessageException;

@@ -1,7 +1,5 @@
 package dev.warren.internal.journal;
 
-
-
 /** What becomes of what is read. Called on the reader's thread, in order. */
 public interface JournalListener {
 

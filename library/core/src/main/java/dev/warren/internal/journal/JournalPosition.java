@@ -1,6 +1,5 @@
 package dev.warren.internal.journal;
 
-
 import org.jspecify.annotations.Nullable;
 
 /**

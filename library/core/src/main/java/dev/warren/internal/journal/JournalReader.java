@@ -1,16 +1,15 @@
 package dev.warren.internal.journal;
 
-
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.internal.amqp.BrokerFailures;
 import dev.warren.internal.amqp.ReconnectingConnection;
-import dev.warren.internal.support.Waits;
 import dev.warren.internal.journal.StartPosition.After;
 import dev.warren.internal.journal.StartPosition.First;
 import dev.warren.internal.journal.StartPosition.Since;
 import dev.warren.internal.support.ProblemLog;
 import dev.warren.internal.support.Supervisor;
+import dev.warren.internal.support.Waits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -158,7 +157,8 @@ public final class JournalReader implements AutoCloseable {
     }
 
     /** Reads up to the entry that is awaited; false if it is not where it was. What there is comes, however long that takes. */
-    private boolean isFound(JournalPosition awaited, long end, Cursor journal) throws IOException, InterruptedException {
+    private boolean isFound(JournalPosition awaited, long end, Cursor journal)
+            throws IOException, InterruptedException {
         long until = System.nanoTime() + AWAITED.toNanos();
         while (awaited.offset() <= end || System.nanoTime() < until) {
             JournalEntry entry = journal.next(TICK);

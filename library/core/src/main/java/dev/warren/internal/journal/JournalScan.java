@@ -1,14 +1,13 @@
 package dev.warren.internal.journal;
 
-
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
+import dev.warren.internal.amqp.Definitions;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.amqp.Subscription;
 import dev.warren.internal.support.Waits;
-import dev.warren.internal.amqp.Definitions;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

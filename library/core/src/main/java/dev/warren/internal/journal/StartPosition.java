@@ -1,6 +1,5 @@
 package dev.warren.internal.journal;
 
-
 import java.time.Instant;
 import java.util.Date;
 import org.jspecify.annotations.Nullable;

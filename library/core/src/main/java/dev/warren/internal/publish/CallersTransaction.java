@@ -1,10 +1,10 @@
 package dev.warren.internal.publish;
 
+import dev.warren.internal.events.Message;
 import dev.warren.internal.jdbc.Failures;
 import dev.warren.internal.jdbc.Schema;
-import dev.warren.messaging.database.Sql;
 import dev.warren.internal.jdbc.TableOwner;
-import dev.warren.internal.events.Message;
+import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;

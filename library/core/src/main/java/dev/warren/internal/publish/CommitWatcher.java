@@ -1,12 +1,12 @@
 package dev.warren.internal.publish;
 
 import dev.warren.ReportedTransaction;
+import dev.warren.internal.events.Message;
+import dev.warren.internal.jdbc.TransactionLease;
 import dev.warren.internal.support.FailPoint;
+import dev.warren.internal.support.ProblemLog;
 import dev.warren.internal.support.Waits;
 import dev.warren.messaging.database.Sql;
-import dev.warren.internal.jdbc.TransactionLease;
-import dev.warren.internal.events.Message;
-import dev.warren.internal.support.ProblemLog;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;

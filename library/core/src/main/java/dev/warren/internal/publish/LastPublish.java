@@ -1,8 +1,7 @@
 package dev.warren.internal.publish;
 
-
-import dev.warren.messaging.database.Sql;
 import dev.warren.internal.jdbc.TransactionLease;
+import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;

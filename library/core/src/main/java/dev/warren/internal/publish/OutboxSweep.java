@@ -1,12 +1,12 @@
 package dev.warren.internal.publish;
 
-import dev.warren.internal.jdbc.MessagingConfiguration.OutboxConfiguration;
 import dev.warren.internal.amqp.MessageSize;
-import dev.warren.internal.jdbc.FailurePolicy.Action;
-import dev.warren.messaging.database.Transactions;
-import dev.warren.internal.events.Message;
-import dev.warren.internal.publish.Outbox.Backlog;
 import dev.warren.internal.events.Machine;
+import dev.warren.internal.events.Message;
+import dev.warren.internal.jdbc.FailurePolicy.Action;
+import dev.warren.internal.jdbc.MessagingConfiguration.OutboxConfiguration;
+import dev.warren.internal.publish.Outbox.Backlog;
+import dev.warren.messaging.database.Transactions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

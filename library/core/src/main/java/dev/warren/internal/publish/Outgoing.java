@@ -1,9 +1,8 @@
 package dev.warren.internal.publish;
 
-
-import dev.warren.internal.support.FailPoint;
 import dev.warren.internal.amqp.MessageSize;
 import dev.warren.internal.events.Message;
+import dev.warren.internal.support.FailPoint;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

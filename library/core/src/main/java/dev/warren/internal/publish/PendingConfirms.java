@@ -1,6 +1,5 @@
 package dev.warren.internal.publish;
 
-
 import com.rabbitmq.client.ConfirmListener;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.events.Tracing;

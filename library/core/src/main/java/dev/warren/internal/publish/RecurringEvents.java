@@ -1,14 +1,14 @@
 package dev.warren.internal.publish;
 
-import dev.warren.internal.support.Waits;
-import dev.warren.messaging.database.Sql;
-import dev.warren.internal.health.Unfinished;
 import dev.warren.internal.health.Declared;
 import dev.warren.internal.health.InstanceDeclarations;
 import dev.warren.internal.health.Peers;
-import dev.warren.internal.support.ProblemLog;
-import dev.warren.internal.publish.RecurringPlanner.Plan;
+import dev.warren.internal.health.Unfinished;
 import dev.warren.internal.jdbc.DatabaseClock;
+import dev.warren.internal.publish.RecurringPlanner.Plan;
+import dev.warren.internal.support.ProblemLog;
+import dev.warren.internal.support.Waits;
+import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;

@@ -6,8 +6,8 @@ import static java.time.temporal.ChronoUnit.MILLIS;
 
 import dev.warren.internal.health.Declared;
 import dev.warren.internal.health.Peers;
-import dev.warren.internal.publish.RecurringRows.Pending;
 import dev.warren.internal.jdbc.DatabaseClock;
+import dev.warren.internal.publish.RecurringRows.Pending;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

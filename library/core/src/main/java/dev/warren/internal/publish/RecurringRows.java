@@ -2,9 +2,9 @@ package dev.warren.internal.publish;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.amqp.Headers;
+import dev.warren.internal.jdbc.TransactionLease;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
-import dev.warren.internal.jdbc.TransactionLease;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;

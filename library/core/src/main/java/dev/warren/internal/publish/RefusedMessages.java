@@ -2,8 +2,8 @@ package dev.warren.internal.publish;
 
 import dev.warren.internal.jdbc.Availability;
 import dev.warren.internal.jdbc.Failures;
-import dev.warren.messaging.database.Transactions;
 import dev.warren.internal.support.ProblemLog;
+import dev.warren.messaging.database.Transactions;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;

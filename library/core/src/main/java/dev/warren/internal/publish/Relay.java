@@ -1,23 +1,22 @@
 package dev.warren.internal.publish;
 
-
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ShutdownSignalException;
-import dev.warren.internal.support.FailPoint;
-import dev.warren.internal.jdbc.MessagingConfiguration.OutboxConfiguration;
-import dev.warren.internal.support.ProcessPause;
-import dev.warren.internal.support.Backoff;
 import dev.warren.internal.amqp.BrokerFailures;
 import dev.warren.internal.amqp.Connections;
-import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.amqp.MessageSize;
-import dev.warren.internal.support.Waits;
+import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.events.Message;
-import dev.warren.internal.support.ProblemLog;
-import dev.warren.internal.support.Supervisor;
 import dev.warren.internal.events.Tracing;
+import dev.warren.internal.jdbc.MessagingConfiguration.OutboxConfiguration;
+import dev.warren.internal.support.Backoff;
+import dev.warren.internal.support.FailPoint;
+import dev.warren.internal.support.ProblemLog;
+import dev.warren.internal.support.ProcessPause;
+import dev.warren.internal.support.Supervisor;
+import dev.warren.internal.support.Waits;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -88,7 +87,8 @@ public final class Relay extends Outgoing implements AutoCloseable {
     private volatile List<Lane> lanes = List.of();
 
     /** @param journalled whether the journal gets a message */
-    public Relay(ReconnectingConnection link, Predicate<Message> journalled, OutboxConfiguration settings, Tracing tracing) {
+    public Relay(
+            ReconnectingConnection link, Predicate<Message> journalled, OutboxConfiguration settings, Tracing tracing) {
         super(settings.memory());
         this.link = link;
         this.journalled = journalled;

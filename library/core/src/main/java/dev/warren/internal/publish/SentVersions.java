@@ -1,10 +1,10 @@
 package dev.warren.internal.publish;
 
-import dev.warren.internal.support.Versions;
 import dev.warren.internal.amqp.Headers;
-import dev.warren.messaging.database.Sql;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.events.VersionsHeader;
+import dev.warren.internal.support.Versions;
+import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

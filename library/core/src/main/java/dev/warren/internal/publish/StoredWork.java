@@ -1,11 +1,11 @@
 package dev.warren.internal.publish;
 
-import dev.warren.messaging.Participant;
-import dev.warren.messaging.database.Row;
-import dev.warren.messaging.database.Sql;
 import dev.warren.internal.health.ProgressMonitor;
 import dev.warren.internal.health.Unfinished;
 import dev.warren.internal.health.Unfinished.Kind;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.database.Row;
+import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,9 +3,9 @@ package dev.warren.internal.publish;
 import static org.postgresql.core.TransactionState.IDLE;
 import static org.postgresql.core.TransactionState.OPEN;
 
-import dev.warren.internal.support.FailPoint;
 import dev.warren.internal.amqp.MessageSize;
 import dev.warren.internal.events.Message;
+import dev.warren.internal.support.FailPoint;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;

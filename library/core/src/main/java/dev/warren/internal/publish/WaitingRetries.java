@@ -1,9 +1,9 @@
 package dev.warren.internal.publish;
 
-import dev.warren.messaging.Participant;
 import dev.warren.internal.amqp.QueueDepths;
-import dev.warren.internal.support.Waits;
 import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.support.Waits;
+import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Sql;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.SQLException;

@@ -1,6 +1,5 @@
 package dev.warren.internal.publish;
 
-
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.impl.ContentHeaderPropertyWriter;
 import java.io.ByteArrayInputStream;

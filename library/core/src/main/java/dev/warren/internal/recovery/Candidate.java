@@ -1,13 +1,13 @@
 package dev.warren.internal.recovery;
 
-import dev.warren.messaging.Participant;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.Headers;
+import dev.warren.internal.consume.FailedMessages;
 import dev.warren.internal.consume.SagaOrigin;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.journal.JournalScan;
-import dev.warren.internal.consume.FailedMessages;
+import dev.warren.messaging.Participant;
 import io.cloudevents.CloudEvent;
 import java.time.Instant;
 import java.time.OffsetDateTime;

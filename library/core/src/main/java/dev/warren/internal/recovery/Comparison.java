@@ -1,16 +1,16 @@
 package dev.warren.internal.recovery;
 
 import com.rabbitmq.client.Connection;
+import dev.warren.internal.amqp.Definitions;
 import dev.warren.internal.amqp.Delivery;
-import dev.warren.messaging.database.Sql;
+import dev.warren.internal.consume.Predecessors;
+import dev.warren.internal.consume.ReplayOrder;
 import dev.warren.internal.events.Replays;
 import dev.warren.internal.health.Declared;
 import dev.warren.internal.health.Peers;
 import dev.warren.internal.journal.JournalScan;
-import dev.warren.internal.consume.Predecessors;
-import dev.warren.internal.consume.ReplayOrder;
 import dev.warren.internal.recovery.Tally.Skipped;
-import dev.warren.internal.amqp.Definitions;
+import dev.warren.messaging.database.Sql;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package dev.warren.internal.recovery;
 
-import dev.warren.messaging.Privacy;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.events.Erasures;
 import dev.warren.internal.publish.WireProperties;
+import dev.warren.messaging.Privacy;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.HashMap;

@@ -1,11 +1,11 @@
 package dev.warren.internal.recovery;
 
-import dev.warren.internal.support.Waits;
-import dev.warren.messaging.database.Sql;
-import dev.warren.internal.events.Message;
 import dev.warren.internal.consume.Inbox;
 import dev.warren.internal.consume.Resequencer;
+import dev.warren.internal.events.Message;
 import dev.warren.internal.publish.Outbox;
+import dev.warren.internal.support.Waits;
+import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -76,7 +76,8 @@ final class GapDelivery implements Comparison.Sink {
         // Ordered events, such as the erasure itself, would otherwise wait for these.
         for (Candidate it : batch.omitted()) {
             new Inbox().insert(transaction, List.of(it.inboxId()), now);
-            var order = new Resequencer(context.service(), it.subscriber().recipient().name());
+            var order = new Resequencer(
+                    context.service(), it.subscriber().recipient().name());
             messages.addAll(order.release(transaction, List.of(it.id())));
         }
         outbox.insert(transaction, messages, now);

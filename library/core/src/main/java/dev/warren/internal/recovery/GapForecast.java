@@ -1,8 +1,8 @@
 package dev.warren.internal.recovery;
 
+import dev.warren.internal.events.Message;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.Forecast;
-import dev.warren.internal.events.Message;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collection;

@@ -1,12 +1,12 @@
 package dev.warren.internal.recovery;
 
-import dev.warren.messaging.recovery.Gap;
-import dev.warren.messaging.recovery.Recovery;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.internal.amqp.BrokerFailures;
+import dev.warren.internal.publish.OutboxTable;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetters;
-import dev.warren.internal.publish.OutboxTable;
+import dev.warren.messaging.recovery.Gap;
+import dev.warren.messaging.recovery.Recovery;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;

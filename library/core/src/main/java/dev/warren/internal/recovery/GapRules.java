@@ -3,9 +3,9 @@ package dev.warren.internal.recovery;
 import static dev.warren.internal.recovery.OpenGap.NEEDS_APPROVAL;
 import static dev.warren.internal.recovery.OpenGap.NOT_STARTED;
 
-import dev.warren.messaging.recovery.Gap.Cause;
 import dev.warren.internal.recovery.OpenGap.Hold;
 import dev.warren.internal.recovery.OpenGap.State;
+import dev.warren.messaging.recovery.Gap.Cause;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;

@@ -1,14 +1,14 @@
 package dev.warren.internal.recovery;
 
-import dev.warren.messaging.recovery.Gap;
-import dev.warren.messaging.recovery.Recovery;
-import dev.warren.internal.decider.RestoreStatus;
-import dev.warren.internal.support.Backoff;
 import dev.warren.internal.amqp.BrokerFailures;
-import dev.warren.internal.support.Waits;
+import dev.warren.internal.decider.RestoreStatus;
 import dev.warren.internal.jdbc.Failures;
 import dev.warren.internal.jdbc.Schema;
+import dev.warren.internal.support.Backoff;
+import dev.warren.internal.support.Waits;
+import dev.warren.messaging.recovery.Gap;
 import dev.warren.messaging.recovery.Gap.Cause;
+import dev.warren.messaging.recovery.Recovery;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
@@ -219,8 +219,7 @@ public final class GapWatch implements RestoreStatus {
                 database in development, run: update /*warren.*/warren_markers set ignored_until = now()""");
     }
 
-    public @Nullable
-    Marker marker() {
+    public @Nullable Marker marker() {
         MarkerExchange markers = exchange;
         return markers == null ? null : markers.latest();
     }

@@ -1,8 +1,8 @@
 package dev.warren.internal.recovery;
 
 import dev.warren.internal.amqp.BrokerFailures;
-import dev.warren.messaging.database.Sql;
 import dev.warren.internal.journal.JournalScan;
+import dev.warren.messaging.database.Sql;
 import java.io.IOException;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;

@@ -1,12 +1,12 @@
 package dev.warren.internal.recovery;
 
+import dev.warren.internal.consume.Recipient;
+import dev.warren.internal.events.Erasures;
+import dev.warren.internal.publish.OutboxTable;
+import dev.warren.internal.publish.WireProperties;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
-import dev.warren.internal.events.Erasures;
-import dev.warren.internal.consume.Recipient;
-import dev.warren.internal.publish.OutboxTable;
-import dev.warren.internal.publish.WireProperties;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.warren.internal.recovery;
 
-import dev.warren.messaging.Participant;
-import dev.warren.messaging.database.Sql;
 import dev.warren.internal.health.Declared;
 import dev.warren.internal.health.Peers;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.TreeSet;

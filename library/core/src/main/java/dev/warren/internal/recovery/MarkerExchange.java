@@ -1,12 +1,12 @@
 package dev.warren.internal.recovery;
 
-import dev.warren.messaging.recovery.Gap;
 import com.fasterxml.uuid.Generators;
 import com.rabbitmq.client.ShutdownSignalException;
-import dev.warren.internal.amqp.ReconnectingConnection;
-import dev.warren.messaging.database.Sql;
-import dev.warren.internal.publish.OutboxTable;
 import dev.warren.internal.amqp.Definitions;
+import dev.warren.internal.amqp.ReconnectingConnection;
+import dev.warren.internal.publish.OutboxTable;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.recovery.Gap;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,9 +1,9 @@
 package dev.warren.internal.recovery;
 
+import dev.warren.internal.recovery.OpenGap.Hold;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.recovery.Gap.Cause;
-import dev.warren.internal.recovery.OpenGap.Hold;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package dev.warren.internal.recovery;
 
+import dev.warren.internal.recovery.OpenGap.Hold;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.recovery.Gap.Cause;
-import dev.warren.internal.recovery.OpenGap.Hold;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -111,8 +111,8 @@ public record MarkerTable(String service) {
     }
 
     /** Stores and returns the state that follows that of the locked row. */
-    public @Nullable
-    OpenGap apply(Connection transaction, @Nullable OpenGap before, GapRules.Input input) throws SQLException {
+    public @Nullable OpenGap apply(Connection transaction, @Nullable OpenGap before, GapRules.Input input)
+            throws SQLException {
         OpenGap gap = GapRules.next(before, input);
         if (gap == null) {
             set(transaction, "gap_id = ?::uuid", null);

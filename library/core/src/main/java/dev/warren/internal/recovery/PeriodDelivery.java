@@ -1,8 +1,8 @@
 package dev.warren.internal.recovery;
 
-import dev.warren.messaging.recovery.Recovery;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetters;
+import dev.warren.messaging.recovery.Recovery;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,7 @@
 package dev.warren.internal.recovery;
 
-import dev.warren.messaging.recovery.RecoveryPeriod;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.recovery.RecoveryPeriod;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collections;
@@ -16,11 +16,12 @@ import java.util.TreeSet;
  * @param types the selected event types, or empty for all
  * @param snapshot the period's end if that is taken for the time of the backup, and otherwise the epoch
  */
-public record PeriodSelection(RecoveryPeriod period, Set<String> types, Instant snapshot, Scope scope) implements Selection {
+public record PeriodSelection(RecoveryPeriod period, Set<String> types, Instant snapshot, Scope scope)
+        implements Selection {
 
     /** @throws IllegalArgumentException if it begins in the future, or names a handler or a type that is not running */
-    public static PeriodSelection of(RecoveryContext context, RecoveryPeriod period, Set<String> types, Instant startedAt)
-            throws SQLException {
+    public static PeriodSelection of(
+            RecoveryContext context, RecoveryPeriod period, Set<String> types, Instant startedAt) throws SQLException {
         Instant now = context.clock().instant();
         if (period.from().isAfter(now)) {
             throw new IllegalArgumentException(

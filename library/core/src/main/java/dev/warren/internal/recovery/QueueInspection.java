@@ -1,16 +1,16 @@
 package dev.warren.internal.recovery;
 
-import dev.warren.messaging.recovery.QueueReport;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.GetResponse;
-import dev.warren.messaging.Contract;
-import dev.warren.messaging.Participant;
 import dev.warren.internal.amqp.BrokerFailures;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.events.Replays;
 import dev.warren.internal.journal.JournalScan;
+import dev.warren.messaging.Contract;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.recovery.QueueReport;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.warren.internal.recovery;
 
+import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.recovery.Gap;
 import dev.warren.messaging.recovery.Recovery;
-import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Optional;

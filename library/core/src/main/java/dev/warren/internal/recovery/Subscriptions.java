@@ -1,8 +1,8 @@
 package dev.warren.internal.recovery;
 
+import dev.warren.internal.consume.Recipient;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Sql;
-import dev.warren.internal.consume.Recipient;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;

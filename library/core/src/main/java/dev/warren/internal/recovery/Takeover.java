@@ -1,7 +1,7 @@
 package dev.warren.internal.recovery;
 
-import dev.warren.messaging.recovery.Gap.Cause;
 import dev.warren.internal.recovery.MarkerRow.Finding;
+import dev.warren.messaging.recovery.Gap.Cause;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package dev.warren.internal.recovery;
 
+import dev.warren.internal.recovery.GapRules.Coverage;
+import dev.warren.messaging.Participant;
 import dev.warren.messaging.recovery.Gap;
 import dev.warren.messaging.recovery.Recovery;
-import dev.warren.messaging.Participant;
-import dev.warren.internal.recovery.GapRules.Coverage;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,9 +1,9 @@
 package dev.warren.internal.recovery;
 
-import dev.warren.messaging.recovery.Recovery;
 import dev.warren.internal.amqp.BrokerFailures;
-import dev.warren.messaging.database.Sql;
 import dev.warren.internal.recovery.OpenGap.Hold;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.recovery.Recovery;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;

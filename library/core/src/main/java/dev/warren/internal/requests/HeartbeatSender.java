@@ -2,15 +2,15 @@ package dev.warren.internal.requests;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ShutdownSignalException;
-import dev.warren.messaging.PublishedEvent;
 import dev.warren.internal.amqp.BrokerFailures;
+import dev.warren.internal.amqp.Definitions;
 import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.events.EventMessages;
-import dev.warren.internal.support.ProblemLog;
 import dev.warren.internal.requests.RegistryEvent.Heartbeat;
 import dev.warren.internal.requests.RegistryEvent.Left;
+import dev.warren.internal.support.ProblemLog;
 import dev.warren.internal.support.Supervisor;
-import dev.warren.internal.amqp.Definitions;
+import dev.warren.messaging.PublishedEvent;
 import io.opentelemetry.api.trace.SpanContext;
 import java.io.IOException;
 import java.time.Clock;
@@ -56,7 +56,8 @@ public final class HeartbeatSender {
     private long sequence;
 
     /** @param eachTime done before each heartbeat, on the heartbeat thread */
-    public HeartbeatSender(ReconnectingConnection link, EventMessages<RegistryEvent> messages, Clock clock, Runnable eachTime) {
+    public HeartbeatSender(
+            ReconnectingConnection link, EventMessages<RegistryEvent> messages, Clock clock, Runnable eachTime) {
         this.link = link;
         this.messages = messages;
         this.clock = clock;

@@ -1,10 +1,9 @@
 package dev.warren.internal.requests;
 
-
-import dev.warren.messaging.registry.Instance;
-import dev.warren.messaging.registry.Instance.State;
 import dev.warren.internal.requests.RegistryEvent.Heartbeat;
 import dev.warren.internal.requests.RegistryEvent.Left;
+import dev.warren.messaging.registry.Instance;
+import dev.warren.messaging.registry.Instance.State;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

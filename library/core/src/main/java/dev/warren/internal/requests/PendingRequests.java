@@ -1,7 +1,7 @@
 package dev.warren.internal.requests;
 
-import dev.warren.messaging.requests.RequestException;
 import dev.warren.internal.amqp.Delivery;
+import dev.warren.messaging.requests.RequestException;
 import dev.warren.messaging.requests.RequestException.Reason;
 import java.time.Duration;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package dev.warren.internal.requests;
 
-import dev.warren.messaging.registry.Profile;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
@@ -8,9 +7,10 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
-import dev.warren.messaging.Contract;
 import dev.warren.internal.requests.RegistryEvent.Heartbeat;
 import dev.warren.internal.requests.RegistryEvent.Left;
+import dev.warren.messaging.Contract;
+import dev.warren.messaging.registry.Profile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

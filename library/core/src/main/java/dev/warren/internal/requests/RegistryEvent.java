@@ -1,8 +1,7 @@
 package dev.warren.internal.requests;
 
-
-import dev.warren.messaging.registry.Profile;
 import dev.warren.internal.support.Settings;
+import dev.warren.messaging.registry.Profile;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package dev.warren.internal.requests;
 
-import dev.warren.messaging.requests.Format;
-import dev.warren.messaging.requests.RequestException;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.events.Traces;
+import dev.warren.messaging.requests.Format;
+import dev.warren.messaging.requests.RequestException;
 import io.opentelemetry.api.trace.SpanContext;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,6 +1,5 @@
 package dev.warren.internal.requests;
 
-
 import dev.warren.internal.support.Setting;
 import dev.warren.internal.support.Settings;
 

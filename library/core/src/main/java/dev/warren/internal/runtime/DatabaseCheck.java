@@ -1,12 +1,12 @@
 package dev.warren.internal.runtime;
 
+import dev.warren.internal.handlers.HandlerDefinition;
 import dev.warren.internal.jdbc.BorrowedConnection;
 import dev.warren.internal.jdbc.PoolSize;
 import dev.warren.internal.jdbc.Pooler;
-import dev.warren.messaging.database.Row;
 import dev.warren.internal.jdbc.Schema;
+import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
-import dev.warren.internal.handlers.HandlerDefinition;
 import java.sql.SQLException;
 import java.util.List;
 

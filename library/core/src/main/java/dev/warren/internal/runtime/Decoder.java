@@ -2,12 +2,12 @@ package dev.warren.internal.runtime;
 
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.messaging.Participant;
 import dev.warren.internal.amqp.Delivery;
-import dev.warren.internal.jdbc.Failures;
 import dev.warren.internal.codec.ForeignMessage;
-import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.consume.UnknownTypes;
+import dev.warren.internal.events.EventMessages;
+import dev.warren.internal.jdbc.Failures;
+import dev.warren.messaging.Participant;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;

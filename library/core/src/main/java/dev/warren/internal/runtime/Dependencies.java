@@ -2,11 +2,11 @@ package dev.warren.internal.runtime;
 
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.ConnectionFactory;
-import dev.warren.internal.jdbc.Schema;
-import dev.warren.messaging.database.Transactions;
+import dev.warren.internal.events.Tracing;
 import dev.warren.internal.jdbc.AgedRows;
 import dev.warren.internal.jdbc.DatabaseClock;
-import dev.warren.internal.events.Tracing;
+import dev.warren.internal.jdbc.Schema;
+import dev.warren.messaging.database.Transactions;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import javax.sql.DataSource;

@@ -1,7 +1,7 @@
 package dev.warren.internal.runtime;
 
-import dev.warren.messaging.database.Sql;
 import dev.warren.internal.recovery.MarkerCheck;
+import dev.warren.messaging.database.Sql;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,17 +1,17 @@
 package dev.warren.internal.runtime;
 
+import dev.warren.internal.amqp.TopologySettings;
+import dev.warren.internal.deadletters.DeadLetterSettings;
+import dev.warren.internal.handlers.HandlerSettings;
+import dev.warren.internal.health.HealthSettings;
 import dev.warren.internal.jdbc.MessagingConfiguration;
 import dev.warren.internal.jdbc.MessagingConfiguration.MigrationsConfiguration;
 import dev.warren.internal.jdbc.MessagingConfiguration.OutboxConfiguration;
 import dev.warren.internal.jdbc.MessagingConfiguration.RegistryConfiguration;
-import dev.warren.internal.support.Settings;
-import dev.warren.internal.deadletters.DeadLetterSettings;
-import dev.warren.internal.handlers.HandlerSettings;
-import dev.warren.internal.health.HealthSettings;
+import dev.warren.internal.jdbc.RetentionSettings;
 import dev.warren.internal.recovery.RecoverySettings;
 import dev.warren.internal.requests.RequestSettings;
-import dev.warren.internal.jdbc.RetentionSettings;
-import dev.warren.internal.amqp.TopologySettings;
+import dev.warren.internal.support.Settings;
 import java.util.List;
 import java.util.Map;
 

@@ -1,7 +1,7 @@
 package dev.warren.internal.runtime;
 
-import dev.warren.internal.support.Waits;
 import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.support.Waits;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;

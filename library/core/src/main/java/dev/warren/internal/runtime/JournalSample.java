@@ -1,13 +1,13 @@
 package dev.warren.internal.runtime;
 
-import dev.warren.internal.amqp.ReconnectingConnection;
-import dev.warren.internal.support.Waits;
-import dev.warren.internal.runtime.Decoder.Expected;
-import dev.warren.internal.journal.JournalEntry;
-import dev.warren.internal.journal.JournalReader;
-import dev.warren.internal.journal.JournalListener;
-import dev.warren.internal.journal.StartPosition;
 import dev.warren.internal.amqp.Definitions;
+import dev.warren.internal.amqp.ReconnectingConnection;
+import dev.warren.internal.journal.JournalEntry;
+import dev.warren.internal.journal.JournalListener;
+import dev.warren.internal.journal.JournalReader;
+import dev.warren.internal.journal.StartPosition;
+import dev.warren.internal.runtime.Decoder.Expected;
+import dev.warren.internal.support.Waits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;

@@ -1,9 +1,9 @@
 package dev.warren.internal.runtime;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.warren.messaging.Participant;
 import dev.warren.internal.amqp.ManagementApi;
 import dev.warren.internal.recovery.MarkerQueue;
+import dev.warren.messaging.Participant;
 import java.io.IOException;
 import java.util.ArrayList;
 

@@ -1,14 +1,14 @@
 package dev.warren.internal.runtime;
 
-import dev.warren.messaging.Participant;
-import dev.warren.messaging.database.Sql;
+import dev.warren.internal.consume.RequiredOrder;
+import dev.warren.internal.consume.Resequencer;
 import dev.warren.internal.handlers.HandlerDefinition;
 import dev.warren.internal.health.Declared;
 import dev.warren.internal.health.Declared.Kind;
 import dev.warren.internal.health.InstanceDeclarations;
 import dev.warren.internal.health.Peers;
-import dev.warren.internal.consume.RequiredOrder;
-import dev.warren.internal.consume.Resequencer;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -38,8 +38,8 @@ final class OrderedTypes implements InstanceDeclarations.Observer {
         this.required = required;
         this.service = service;
         this.clock = clock;
-        handlers.forEach(it ->
-                (it.ordered() ? ordered : unordered).add(new Resequencer(service, it.givenName()).orderedType(it.type())));
+        handlers.forEach(it -> (it.ordered() ? ordered : unordered)
+                .add(new Resequencer(service, it.givenName()).orderedType(it.type())));
     }
 
     List<Declared> declarations() {

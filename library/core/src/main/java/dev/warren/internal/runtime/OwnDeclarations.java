@@ -1,12 +1,12 @@
 package dev.warren.internal.runtime;
 
-import dev.warren.messaging.Participant;
-import dev.warren.internal.support.Routes;
 import dev.warren.internal.consume.Deliveries;
 import dev.warren.internal.consume.Route;
 import dev.warren.internal.health.Declared;
 import dev.warren.internal.health.Declared.Kind;
 import dev.warren.internal.recovery.RecoveryContext;
+import dev.warren.internal.support.Routes;
+import dev.warren.messaging.Participant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

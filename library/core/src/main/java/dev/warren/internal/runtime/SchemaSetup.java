@@ -1,14 +1,14 @@
 package dev.warren.internal.runtime;
 
-import dev.warren.internal.support.UntrustedPeerException;
-import dev.warren.internal.support.Backoff;
 import dev.warren.internal.jdbc.FailurePolicy;
 import dev.warren.internal.jdbc.Failures;
-import dev.warren.internal.jdbc.NameClashException;
-import dev.warren.internal.support.ProblemLog;
 import dev.warren.internal.jdbc.Migrations;
 import dev.warren.internal.jdbc.MigrationsDelayed;
+import dev.warren.internal.jdbc.NameClashException;
 import dev.warren.internal.jdbc.UnsupportedDatabaseException;
+import dev.warren.internal.support.Backoff;
+import dev.warren.internal.support.ProblemLog;
+import dev.warren.internal.support.UntrustedPeerException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;

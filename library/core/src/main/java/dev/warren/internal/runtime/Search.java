@@ -1,7 +1,7 @@
 package dev.warren.internal.runtime;
 
-import dev.warren.messaging.database.Sql;
 import dev.warren.internal.runtime.SearchIndex.Table;
+import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;

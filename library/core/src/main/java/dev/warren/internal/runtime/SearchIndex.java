@@ -1,13 +1,13 @@
 package dev.warren.internal.runtime;
 
-import dev.warren.internal.jdbc.MessagingConfiguration.MigrationsConfiguration;
-import dev.warren.internal.support.Waits;
+import dev.warren.internal.deadletters.CauseGroup;
+import dev.warren.internal.jdbc.BackgroundIndex;
 import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.jdbc.MessagingConfiguration.MigrationsConfiguration;
+import dev.warren.internal.support.ProblemLog;
+import dev.warren.internal.support.Waits;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
-import dev.warren.internal.deadletters.CauseGroup;
-import dev.warren.internal.support.ProblemLog;
-import dev.warren.internal.jdbc.BackgroundIndex;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;

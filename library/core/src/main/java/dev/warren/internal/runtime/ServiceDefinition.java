@@ -1,10 +1,10 @@
 package dev.warren.internal.runtime;
 
-import dev.warren.messaging.Contract;
-import dev.warren.messaging.Participant;
 import dev.warren.internal.decider.ServiceRuntime.Service;
 import dev.warren.internal.handlers.Handlers;
 import dev.warren.internal.recovery.Subscriber;
+import dev.warren.messaging.Contract;
+import dev.warren.messaging.Participant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

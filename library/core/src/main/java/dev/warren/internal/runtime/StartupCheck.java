@@ -1,9 +1,9 @@
 package dev.warren.internal.runtime;
 
 import dev.warren.internal.amqp.ManagementApi;
-import dev.warren.internal.support.Waits;
-import dev.warren.internal.support.ProblemLog;
 import dev.warren.internal.amqp.ServiceNeeds;
+import dev.warren.internal.support.ProblemLog;
+import dev.warren.internal.support.Waits;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

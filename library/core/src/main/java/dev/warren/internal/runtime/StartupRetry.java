@@ -1,7 +1,7 @@
 package dev.warren.internal.runtime;
 
-import dev.warren.internal.support.Backoff;
 import dev.warren.internal.jdbc.FailurePolicy;
+import dev.warren.internal.support.Backoff;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;

@@ -1,8 +1,8 @@
 package dev.warren.internal.runtime;
 
+import dev.warren.internal.publish.WireProperties;
 import dev.warren.internal.runtime.Decoder.Expected;
 import dev.warren.messaging.database.Sql;
-import dev.warren.internal.publish.WireProperties;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,16 +1,16 @@
 package dev.warren.internal.runtime;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.messaging.Participant;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.amqp.MessageSize;
+import dev.warren.internal.consume.FailedMessages;
+import dev.warren.internal.consume.Predecessors;
+import dev.warren.internal.consume.Recipient;
+import dev.warren.internal.publish.WireProperties;
+import dev.warren.internal.runtime.WaitingMessage.Kind;
+import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
-import dev.warren.internal.consume.Recipient;
-import dev.warren.internal.consume.Predecessors;
-import dev.warren.internal.publish.WireProperties;
-import dev.warren.internal.consume.FailedMessages;
-import dev.warren.internal.runtime.WaitingMessage.Kind;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Instant;

@@ -1,13 +1,13 @@
 package dev.warren.internal.runtime;
 
-import dev.warren.internal.jdbc.NameClashException;
-import dev.warren.messaging.database.Row;
-import dev.warren.internal.jdbc.Schema;
-import dev.warren.messaging.database.Sql;
-import dev.warren.internal.jdbc.TableOwner;
 import dev.warren.internal.jdbc.Migrations;
 import dev.warren.internal.jdbc.MigrationsRefused;
+import dev.warren.internal.jdbc.NameClashException;
+import dev.warren.internal.jdbc.Schema;
 import dev.warren.internal.jdbc.SchemaCheck;
+import dev.warren.internal.jdbc.TableOwner;
+import dev.warren.messaging.database.Row;
+import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

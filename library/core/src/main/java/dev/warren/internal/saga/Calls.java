@@ -1,11 +1,11 @@
 package dev.warren.internal.saga;
 
-import dev.warren.messaging.NonRetryableException;
-import dev.warren.internal.support.Settings;
-import dev.warren.internal.health.Unfinished;
 import dev.warren.internal.consume.Guard;
 import dev.warren.internal.consume.Limits;
+import dev.warren.internal.health.Unfinished;
 import dev.warren.internal.support.ProblemLog;
+import dev.warren.internal.support.Settings;
+import dev.warren.messaging.NonRetryableException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Collection;

@@ -1,6 +1,5 @@
 package dev.warren.internal.saga;
 
-
 import dev.warren.messaging.Decider;
 import dev.warren.saga.DeciderDefinition;
 import dev.warren.saga.SagaStatus;

@@ -1,10 +1,10 @@
 package dev.warren.internal.saga;
 
-import dev.warren.internal.decider.RoutedDeadlines;
+import dev.warren.internal.consume.Guard;
 import dev.warren.internal.consume.ReturningMessage;
+import dev.warren.internal.decider.RoutedDeadlines;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
-import dev.warren.internal.consume.Guard;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;

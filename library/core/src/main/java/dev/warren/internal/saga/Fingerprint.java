@@ -1,7 +1,7 @@
 package dev.warren.internal.saga;
 
-import dev.warren.messaging.Retries;
 import dev.warren.internal.codec.EventClass;
+import dev.warren.messaging.Retries;
 import dev.warren.saga.DeciderDefinition;
 import dev.warren.saga.ReplyMatching;
 import dev.warren.saga.SagaModel;

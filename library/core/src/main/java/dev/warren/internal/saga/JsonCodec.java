@@ -1,6 +1,5 @@
 package dev.warren.internal.saga;
 
-
 import java.io.IOException;
 
 /** Converts the application's objects to JSON and back, in the same way as its events. */

@@ -44,8 +44,8 @@ record KeptEvents(SagaModel<?> model, DataFormat<?> data, SagaEventTypes types) 
             String name = SagaEventTypes.withoutVersion(stored.path(NAME).asText());
             if (status.isActive()
                     || expected(step)
-                            .anyMatch(it ->
-                                    SagaEventTypes.withoutVersion(types.name(it)).equals(name))) {
+                            .anyMatch(it -> SagaEventTypes.withoutVersion(types.name(it))
+                                    .equals(name))) {
                 throw unknown(step, stored);
             }
             return null;

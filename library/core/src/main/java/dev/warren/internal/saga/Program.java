@@ -1,6 +1,5 @@
 package dev.warren.internal.saga;
 
-
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
 import dev.warren.saga.SagaStatus;

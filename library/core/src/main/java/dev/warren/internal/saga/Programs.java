@@ -1,6 +1,5 @@
 package dev.warren.internal.saga;
 
-
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.SagaState;
 import java.util.Collections;

@@ -1,6 +1,5 @@
 package dev.warren.internal.saga;
 
-
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import dev.warren.saga.SagaState;

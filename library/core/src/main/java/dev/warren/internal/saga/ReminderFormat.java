@@ -77,7 +77,8 @@ final class ReminderFormat {
     private static String currentClass(Step<?> step, JsonNode written, SagaEventTypes types) {
         String name = SagaEventTypes.withoutVersion(written.path("name").asText());
         return step.flow().reminders().stream()
-                .filter(it -> SagaEventTypes.withoutVersion(types.name(it.type())).equals(name))
+                .filter(it ->
+                        SagaEventTypes.withoutVersion(types.name(it.type())).equals(name))
                 .map(it -> it.type().getSimpleName())
                 .findFirst()
                 .orElse(written.path("event").asText());

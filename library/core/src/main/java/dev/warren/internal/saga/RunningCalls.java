@@ -1,8 +1,8 @@
 package dev.warren.internal.saga;
 
+import dev.warren.internal.health.InstanceDeclarations;
 import dev.warren.messaging.States;
 import dev.warren.messaging.database.Sql;
-import dev.warren.internal.health.InstanceDeclarations;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.Step;
 import dev.warren.saga.StepNames;

@@ -1,15 +1,14 @@
 package dev.warren.internal.saga;
 
-
+import dev.warren.internal.consume.SagaEvent;
+import dev.warren.internal.consume.SagaOrigin;
+import dev.warren.internal.decider.InterceptedInputs;
+import dev.warren.internal.decider.QueuedEffects;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.Effects;
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.Retries;
-import dev.warren.internal.decider.InterceptedInputs;
-import dev.warren.internal.consume.SagaEvent;
-import dev.warren.internal.consume.SagaOrigin;
-import dev.warren.internal.decider.QueuedEffects;
 import dev.warren.saga.SagaCall;
 import dev.warren.saga.SagaInput;
 import dev.warren.saga.SagaModel;

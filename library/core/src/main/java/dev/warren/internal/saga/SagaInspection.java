@@ -4,10 +4,10 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.rabbitmq.client.Connection;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.Headers;
-import dev.warren.messaging.database.Sql;
 import dev.warren.internal.events.CommandKeys;
 import dev.warren.internal.events.Replays;
 import dev.warren.internal.journal.JournalScan;
+import dev.warren.messaging.database.Sql;
 import dev.warren.saga.SagaReport;
 import dev.warren.saga.SagaReport.Command;
 import dev.warren.saga.SagaStatus;
@@ -130,7 +130,8 @@ public record SagaInspection(String service, Programs programs, Instant snapshot
             return false;
         }
         Predicate<Step.@Nullable Action<?>> isSent = action -> action instanceof Step.Publish<?> it
-                && SagaEventTypes.withoutVersion(program.eventName(it.type())).equals(SagaEventTypes.withoutVersion(type));
+                && SagaEventTypes.withoutVersion(program.eventName(it.type()))
+                        .equals(SagaEventTypes.withoutVersion(type));
         var steps = program.model().steps().stream()
                 .filter(it -> it.actions().anyMatch(isSent))
                 .toList();

@@ -1,10 +1,10 @@
 package dev.warren.internal.saga;
 
+import dev.warren.internal.events.ApplicationHeaders;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.PublishInterceptor;
-import dev.warren.internal.events.ApplicationHeaders;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

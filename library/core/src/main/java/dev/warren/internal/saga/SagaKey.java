@@ -1,6 +1,5 @@
 package dev.warren.internal.saga;
 
-
 import dev.warren.internal.events.EventScope;
 import dev.warren.internal.events.Subjects;
 import java.util.Comparator;

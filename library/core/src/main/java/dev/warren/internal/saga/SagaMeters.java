@@ -1,9 +1,9 @@
 package dev.warren.internal.saga;
 
-import dev.warren.messaging.States;
 import dev.warren.internal.jdbc.GaugeCount;
-import dev.warren.messaging.database.Sql;
 import dev.warren.internal.support.ProblemLog;
+import dev.warren.messaging.States;
+import dev.warren.messaging.database.Sql;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.SagaStatus;
 import dev.warren.saga.StepNames;

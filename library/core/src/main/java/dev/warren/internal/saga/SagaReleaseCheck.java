@@ -1,11 +1,11 @@
 package dev.warren.internal.saga;
 
-import dev.warren.internal.support.Waits;
-import dev.warren.internal.jdbc.Failures;
-import dev.warren.messaging.database.Sql;
 import dev.warren.internal.health.Declared;
 import dev.warren.internal.health.InstanceDeclarations;
 import dev.warren.internal.health.Peers;
+import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.support.Waits;
+import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;

@@ -1,12 +1,11 @@
 package dev.warren.internal.saga;
 
-
+import dev.warren.internal.events.Traces;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.messaging.States;
 import dev.warren.messaging.database.Sql;
-import dev.warren.internal.events.Traces;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;

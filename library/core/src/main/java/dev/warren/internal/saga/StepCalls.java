@@ -1,7 +1,7 @@
 package dev.warren.internal.saga;
 
-import dev.warren.messaging.MessageMetadata;
 import dev.warren.internal.consume.Guard;
+import dev.warren.messaging.MessageMetadata;
 import dev.warren.saga.SagaCall;
 import dev.warren.saga.SagaInput;
 import dev.warren.saga.SagaState;

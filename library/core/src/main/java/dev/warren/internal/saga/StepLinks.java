@@ -78,7 +78,9 @@ record StepLinks<T>(SagaModel<T> model, SagaEventTypes types) {
     }
 
     private String name(Step.Action<T> action) {
-        return action instanceof Step.Publish<T> it ? SagaEventTypes.withoutVersion(types.name(it.type())) : action.label();
+        return action instanceof Step.Publish<T> it
+                ? SagaEventTypes.withoutVersion(types.name(it.type()))
+                : action.label();
     }
 
     /** Returns the links of an earlier definition that this one lacks, under the current names of their steps. */

@@ -2,12 +2,12 @@ package dev.warren.internal.saga;
 
 import com.fasterxml.uuid.Generators;
 import com.fasterxml.uuid.impl.TimeBasedEpochGenerator;
+import dev.warren.internal.consume.SagaOrigin;
+import dev.warren.internal.consume.StackTraces;
+import dev.warren.internal.decider.PostponedException;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.PublishedEvent;
-import dev.warren.internal.decider.PostponedException;
-import dev.warren.internal.consume.SagaOrigin;
-import dev.warren.internal.consume.StackTraces;
 import dev.warren.saga.Execution;
 import dev.warren.saga.SagaCall;
 import dev.warren.saga.SagaDecider;

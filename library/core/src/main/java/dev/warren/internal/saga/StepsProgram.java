@@ -1,10 +1,9 @@
 package dev.warren.internal.saga;
 
-
+import dev.warren.internal.jdbc.Failures;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.Retries;
-import dev.warren.internal.jdbc.Failures;
 import dev.warren.saga.EffectHandler;
 import dev.warren.saga.ReplyMatching;
 import dev.warren.saga.SagaCall;

@@ -1,8 +1,7 @@
 package dev.warren.internal.saga;
 
-
-import dev.warren.internal.decider.Envelopes;
 import dev.warren.internal.consume.SagaOrigin;
+import dev.warren.internal.decider.Envelopes;
 import dev.warren.internal.events.CommandKeys;
 import dev.warren.internal.events.Message;
 import dev.warren.saga.SagaInstance;

@@ -1,13 +1,12 @@
 package dev.warren.internal.spi;
 
-
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.WarrenBuilder;
-import dev.warren.messaging.Contract;
-import dev.warren.internal.support.Routes;
 import dev.warren.internal.codec.ForeignMessage;
 import dev.warren.internal.codec.MessageBody;
 import dev.warren.internal.codec.MessageSource;
+import dev.warren.internal.support.Routes;
+import dev.warren.messaging.Contract;
 import dev.warren.saga.SagaDefinition;
 import java.sql.SQLException;
 import java.util.HashMap;

@@ -1,6 +1,5 @@
 package dev.warren.internal.spi;
 
-
 import java.util.Map;
 import java.util.UUID;
 

@@ -1,8 +1,7 @@
 package dev.warren.internal.spi;
 
-
-import dev.warren.messaging.PublishInterceptor;
 import dev.warren.internal.events.ApplicationHeaders;
+import dev.warren.messaging.PublishInterceptor;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;

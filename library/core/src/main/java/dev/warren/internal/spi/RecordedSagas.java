@@ -1,6 +1,5 @@
 package dev.warren.internal.spi;
 
-
 import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.SagaModel;
 import java.util.Collections;

@@ -1,9 +1,8 @@
 package dev.warren.internal.spi;
 
-
+import dev.warren.internal.events.ApplicationHeaders;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.MessageMetadata;
-import dev.warren.internal.events.ApplicationHeaders;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Instant;
 import java.util.Collection;

@@ -1,6 +1,5 @@
 package dev.warren.internal.support;
 
-
 import java.time.Duration;
 import java.util.EnumSet;
 

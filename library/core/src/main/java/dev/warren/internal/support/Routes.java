@@ -1,8 +1,7 @@
 package dev.warren.internal.support;
 
-
-import dev.warren.messaging.Participant;
 import com.rabbitmq.client.Channel;
+import dev.warren.messaging.Participant;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

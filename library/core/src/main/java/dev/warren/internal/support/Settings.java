@@ -1,6 +1,5 @@
 package dev.warren.internal.support;
 
-
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;

@@ -1,6 +1,5 @@
 package dev.warren.internal.support;
 
-
 import java.io.IOException;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertificateException;

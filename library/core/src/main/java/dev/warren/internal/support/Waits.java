@@ -1,6 +1,5 @@
 package dev.warren.internal.support;
 
-
 import dev.warren.internal.jdbc.ConnectionWatchdog;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

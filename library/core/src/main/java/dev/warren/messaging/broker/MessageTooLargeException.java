@@ -1,7 +1,5 @@
 package dev.warren.messaging.broker;
 
-
-
 /**
  * Thrown when a message to be published exceeds a size limit: 16 MiB for the body or 124 KiB for the headers. The
  * message is not written to the outbox. A command that produced it fails with this exception. A consumed event for

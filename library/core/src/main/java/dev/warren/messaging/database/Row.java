@@ -1,6 +1,5 @@
 package dev.warren.messaging.database;
 
-
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;

@@ -1,6 +1,5 @@
 package dev.warren.messaging.database;
 
-
 import dev.warren.internal.jdbc.Availability;
 import dev.warren.internal.jdbc.BorrowedConnection;
 import dev.warren.internal.jdbc.ConnectionWatchdog;

@@ -1,6 +1,5 @@
 package dev.warren.messaging.database;
 
-
 import dev.warren.internal.jdbc.JdbcTransactions;
 import java.sql.SQLException;
 import javax.sql.DataSource;

@@ -1,6 +1,5 @@
 package dev.warren.messaging.deadletters;
 
-
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,14 +1,13 @@
 package dev.warren.messaging.deadletters;
 
-
 import com.fasterxml.uuid.Generators;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.amqp.MessageSize;
-import dev.warren.internal.jdbc.StorableText;
 import dev.warren.internal.codec.Encodings;
 import dev.warren.internal.consume.FailedMessages;
+import dev.warren.internal.jdbc.StorableText;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;

@@ -1,17 +1,16 @@
 package dev.warren.messaging.deadletters;
 
-
+import dev.warren.internal.amqp.MessageSize;
+import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.deadletters.DeadLetterActions;
 import dev.warren.internal.deadletters.DeadLetterRows;
 import dev.warren.internal.deadletters.DeadLetterStore;
 import dev.warren.internal.deadletters.DeadQueueDrain;
 import dev.warren.internal.deadletters.Redrives;
+import dev.warren.internal.events.Message;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.Privacy;
-import dev.warren.internal.amqp.ReconnectingConnection;
-import dev.warren.internal.amqp.MessageSize;
 import dev.warren.messaging.database.Sql;
-import dev.warren.internal.events.Message;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;

@@ -1,6 +1,5 @@
 package dev.warren.messaging.deadletters;
 
-
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -9,8 +8,8 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.amqp.MessageSize;
 import dev.warren.internal.codec.Encodings;
-import dev.warren.internal.consume.Predecessors;
 import dev.warren.internal.consume.FailedMessages;
+import dev.warren.internal.consume.Predecessors;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

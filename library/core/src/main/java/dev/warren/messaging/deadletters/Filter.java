@@ -1,6 +1,5 @@
 package dev.warren.messaging.deadletters;
 
-
 import java.util.Optional;
 
 /**

@@ -1,11 +1,10 @@
 package dev.warren.messaging.deadletters;
 
-
+import dev.warren.internal.amqp.MessageSize;
 import dev.warren.internal.deadletters.CauseGroup;
 import dev.warren.internal.deadletters.DeadLetterRows;
 import dev.warren.internal.deadletters.Refusal;
 import dev.warren.internal.deadletters.UnpublishedEvents;
-import dev.warren.internal.amqp.MessageSize;
 import dev.warren.internal.jdbc.BorrowedConnection;
 import dev.warren.internal.jdbc.Failures;
 import java.sql.SQLException;

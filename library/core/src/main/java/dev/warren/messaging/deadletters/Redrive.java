@@ -1,6 +1,5 @@
 package dev.warren.messaging.deadletters;
 
-
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

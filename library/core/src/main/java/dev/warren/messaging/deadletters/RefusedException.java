@@ -1,7 +1,5 @@
 package dev.warren.messaging.deadletters;
 
-
-
 /**
  * Signals that an action on a dead letter or a bulk redrive was refused. Nothing was changed. {@link #reason()}
  * identifies the cause.

@@ -1,7 +1,5 @@
 package dev.warren.messaging.encoding;
 
-
-
 /**
  * Converts message bodies between JSON and another encoding. Warren finds implementations with
  * {@link java.util.ServiceLoader}. They must be thread-safe.

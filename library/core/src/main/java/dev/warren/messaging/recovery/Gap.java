@@ -1,6 +1,5 @@
 package dev.warren.messaging.recovery;
 
-
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;

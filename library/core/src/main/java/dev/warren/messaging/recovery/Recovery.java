@@ -1,6 +1,5 @@
 package dev.warren.messaging.recovery;
 
-
 import dev.warren.internal.recovery.Comparison;
 import dev.warren.internal.recovery.GapForecast;
 import dev.warren.internal.recovery.GapRules;

@@ -1,6 +1,5 @@
 package dev.warren.messaging.recovery;
 
-
 import dev.warren.internal.recovery.Subscriber;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

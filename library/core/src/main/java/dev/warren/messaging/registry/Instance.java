@@ -1,6 +1,5 @@
 package dev.warren.messaging.registry;
 
-
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;

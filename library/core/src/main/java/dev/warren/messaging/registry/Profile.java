@@ -1,6 +1,5 @@
 package dev.warren.messaging.registry;
 
-
 import dev.warren.messaging.Participant;
 import java.util.List;
 import java.util.Map;

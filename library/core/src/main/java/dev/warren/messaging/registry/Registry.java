@@ -1,26 +1,25 @@
 package dev.warren.messaging.registry;
 
-
+import com.fasterxml.uuid.Generators;
+import com.rabbitmq.client.Channel;
+import dev.warren.internal.amqp.BrokerConnections;
+import dev.warren.internal.amqp.Definitions;
+import dev.warren.internal.amqp.Delivery;
+import dev.warren.internal.amqp.ExclusiveQueue;
+import dev.warren.internal.amqp.QueueReader;
+import dev.warren.internal.amqp.QueueReader.Upkeep;
+import dev.warren.internal.events.EventMessages;
+import dev.warren.internal.events.UnreadableMessageException;
+import dev.warren.internal.jdbc.MessagingConfiguration.RegistryConfiguration;
 import dev.warren.internal.requests.HeartbeatSender;
 import dev.warren.internal.requests.InstanceGauges;
 import dev.warren.internal.requests.KnownInstances;
 import dev.warren.internal.requests.RegistryContract;
 import dev.warren.internal.requests.RegistryEvent;
-import com.fasterxml.uuid.Generators;
-import com.rabbitmq.client.Channel;
-import dev.warren.internal.jdbc.MessagingConfiguration.RegistryConfiguration;
-import dev.warren.messaging.Participant;
-import dev.warren.internal.amqp.Delivery;
-import dev.warren.internal.amqp.BrokerConnections;
-import dev.warren.internal.amqp.QueueReader;
-import dev.warren.internal.amqp.QueueReader.Upkeep;
-import dev.warren.internal.support.Waits;
-import dev.warren.internal.events.EventMessages;
-import dev.warren.internal.events.UnreadableMessageException;
 import dev.warren.internal.requests.RegistryEvent.Heartbeat;
 import dev.warren.internal.requests.RegistryEvent.Left;
-import dev.warren.internal.amqp.Definitions;
-import dev.warren.internal.amqp.ExclusiveQueue;
+import dev.warren.internal.support.Waits;
+import dev.warren.messaging.Participant;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
@@ -91,7 +90,11 @@ public final class Registry implements AutoCloseable {
      * @hidden
      */
     public Registry(
-            String service, BrokerConnections links, RegistryConfiguration configuration, MeterRegistry meters, Clock clock) {
+            String service,
+            BrokerConnections links,
+            RegistryConfiguration configuration,
+            MeterRegistry meters,
+            Clock clock) {
         this.service = service;
         this.configuration = configuration;
         this.clock = clock;

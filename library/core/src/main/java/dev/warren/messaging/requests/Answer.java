@@ -1,7 +1,5 @@
 package dev.warren.messaging.requests;
 
-
-
 /**
  * A request type together with the handler that replies to it.
  *

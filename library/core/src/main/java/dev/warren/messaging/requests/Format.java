@@ -1,9 +1,8 @@
 package dev.warren.messaging.requests;
 
-
 import dev.warren.internal.codec.ContentTypes;
-import dev.warren.messaging.encoding.Encoding;
 import dev.warren.internal.codec.Encodings;
+import dev.warren.messaging.encoding.Encoding;
 import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package dev.warren.messaging.requests;
 
-
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
@@ -14,10 +13,10 @@ import com.fasterxml.jackson.databind.cfg.MapperBuilder;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
-import dev.warren.internal.jdbc.Failures;
-import dev.warren.messaging.encoding.Encoding;
 import dev.warren.internal.codec.Encodings;
 import dev.warren.internal.codec.ZoneIds;
+import dev.warren.internal.jdbc.Failures;
+import dev.warren.messaging.encoding.Encoding;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 

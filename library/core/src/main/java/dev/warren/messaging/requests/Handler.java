@@ -1,7 +1,5 @@
 package dev.warren.messaging.requests;
 
-
-
 /**
  * Handles one type of request. It is called on virtual threads, up to {@code messaging.requests.concurrency} (default
  * 4) at a time, so it must be thread-safe. If an instance crashes before it replies, the request can be delivered

@@ -1,7 +1,5 @@
 package dev.warren.messaging.requests;
 
-
-
 /**
  * Defines a type of request. The caller and the replying service each declare it with the same name.
  *

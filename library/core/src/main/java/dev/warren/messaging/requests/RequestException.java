@@ -1,6 +1,5 @@
 package dev.warren.messaging.requests;
 
-
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;

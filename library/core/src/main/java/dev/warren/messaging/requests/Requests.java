@@ -1,24 +1,23 @@
 package dev.warren.messaging.requests;
 
-
-import dev.warren.internal.requests.PendingRequests;
-import dev.warren.internal.requests.RequestMessages;
-import dev.warren.internal.requests.RequestSettings;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ShutdownSignalException;
+import dev.warren.internal.amqp.Definitions;
 import dev.warren.internal.amqp.Delivery;
-import dev.warren.internal.amqp.ReconnectingConnection;
+import dev.warren.internal.amqp.ExclusiveQueue;
 import dev.warren.internal.amqp.QueueReader;
 import dev.warren.internal.amqp.QueueReader.Upkeep;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.events.Traces;
+import dev.warren.internal.events.Tracing;
+import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.requests.PendingRequests;
+import dev.warren.internal.requests.RequestMessages;
+import dev.warren.internal.requests.RequestMessages.Refusal;
+import dev.warren.internal.requests.RequestSettings;
 import dev.warren.messaging.requests.Formats.UnreadableBodyException;
 import dev.warren.messaging.requests.RequestException.Reason;
-import dev.warren.internal.requests.RequestMessages.Refusal;
-import dev.warren.internal.amqp.Definitions;
-import dev.warren.internal.amqp.ExclusiveQueue;
-import dev.warren.internal.events.Tracing;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -67,7 +66,8 @@ public final class Requests implements AutoCloseable {
      *
      * @hidden
      */
-    public Requests(String service, ReconnectingConnection link, Formats formats, RequestSettings settings, Tracing tracing) {
+    public Requests(
+            String service, ReconnectingConnection link, Formats formats, RequestSettings settings, Tracing tracing) {
         this.link = link;
         this.formats = formats;
         this.outstanding = new PendingRequests(settings.outstanding());

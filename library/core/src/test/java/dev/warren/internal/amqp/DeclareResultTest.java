@@ -29,7 +29,8 @@ class DeclareResultTest {
 
     @Test
     void what_the_broker_does_not_have_is_missing() throws Exception {
-        DeclareResult sight = DeclareResult.ofQueue(answering(AMQP.NOT_FOUND, "NOT_FOUND - no queue 'x' in vhost '/'"), "x");
+        DeclareResult sight =
+                DeclareResult.ofQueue(answering(AMQP.NOT_FOUND, "NOT_FOUND - no queue 'x' in vhost '/'"), "x");
         assertThat(sight.outcome()).isEqualTo(Outcome.MISSING);
         assertThat(sight.why())
                 .contains("NOT_FOUND - no queue 'x' in vhost '/'")

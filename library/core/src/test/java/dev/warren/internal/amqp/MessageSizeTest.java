@@ -3,8 +3,8 @@ package dev.warren.internal.amqp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.messaging.broker.MessageTooLargeException;
 import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.messaging.broker.MessageTooLargeException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.rabbitmq.client.ConnectionFactory;
+import dev.warren.internal.support.UntrustedPeerException;
 import dev.warren.local.Certificates;
 import dev.warren.local.SilentPeer;
-import dev.warren.internal.support.UntrustedPeerException;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;

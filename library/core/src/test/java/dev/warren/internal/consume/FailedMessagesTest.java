@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Envelope;
+import dev.warren.internal.amqp.Delivery;
+import dev.warren.internal.consume.FailedMessages.Failure;
+import dev.warren.internal.events.UnreadableMessageException;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.Participant;
-import dev.warren.internal.amqp.Delivery;
-import dev.warren.internal.events.UnreadableMessageException;
-import dev.warren.internal.consume.FailedMessages.Failure;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

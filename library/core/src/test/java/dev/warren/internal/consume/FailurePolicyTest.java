@@ -2,14 +2,14 @@ package dev.warren.internal.consume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.messaging.NonRetryableException;
-import dev.warren.messaging.Retries;
+import dev.warren.internal.events.UnreadableMessageException;
 import dev.warren.internal.jdbc.FailurePolicy;
 import dev.warren.internal.jdbc.FailurePolicy.Action;
 import dev.warren.internal.jdbc.FailurePolicy.Stage;
 import dev.warren.internal.jdbc.FailurePolicy.Verdict;
 import dev.warren.internal.jdbc.FailurePolicy.Work;
-import dev.warren.internal.events.UnreadableMessageException;
+import dev.warren.messaging.NonRetryableException;
+import dev.warren.messaging.Retries;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.text.ParseException;

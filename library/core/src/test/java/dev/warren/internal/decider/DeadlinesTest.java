@@ -2,9 +2,9 @@ package dev.warren.internal.decider;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.internal.events.Tracing;
 import dev.warren.messaging.States;
 import dev.warren.messaging.States.Change;
-import dev.warren.internal.events.Tracing;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

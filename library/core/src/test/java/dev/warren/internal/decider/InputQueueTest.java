@@ -6,16 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Envelope;
-import dev.warren.internal.jdbc.MessagingConfiguration.OutboxConfiguration;
-import dev.warren.messaging.Participant;
-import dev.warren.messaging.UnavailableException;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.consume.IncomingEvent;
 import dev.warren.internal.consume.MessageMeters;
+import dev.warren.internal.events.Machine;
 import dev.warren.internal.events.Traces;
+import dev.warren.internal.jdbc.MessagingConfiguration.OutboxConfiguration;
 import dev.warren.internal.publish.OutboxSweep;
 import dev.warren.internal.publish.Outgoing;
-import dev.warren.internal.events.Machine;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.UnavailableException;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanContext;
@@ -184,8 +184,8 @@ class InputQueueTest {
     private void deliver(Channel channel, long tag) {
         var delivery = new Delivery(
                 channel, new Envelope(tag, false, "orders", "order.placed.v1"), new BasicProperties(), new byte[0]);
-        intake.add(
-                new BatchInput.Event<>(new IncomingEvent(null, delivery, null, null, Span.getInvalid(), null), "event"));
+        intake.add(new BatchInput.Event<>(
+                new IncomingEvent(null, delivery, null, null, Span.getInvalid(), null), "event"));
     }
 
     /** Knows nothing but whether it is open. */

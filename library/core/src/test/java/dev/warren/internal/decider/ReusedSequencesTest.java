@@ -24,7 +24,8 @@ class ReusedSequencesTest {
                 .appId("stock")
                 .headers(Map.of("cloudEvents:subject", subject))
                 .build();
-        var event = new ReceivedEvent(UUID.randomUUID(), "stock.counted.v1", "", sequence, MIDNIGHT.plusSeconds(60L * minute));
+        var event = new ReceivedEvent(
+                UUID.randomUUID(), "stock.counted.v1", "", sequence, MIDNIGHT.plusSeconds(60L * minute));
         var delivery = new Delivery(null, null, properties, new byte[0]);
         sequences.handled(new IncomingEvent(null, delivery, event, event.id(), null, null), isIgnored);
         return event.id();

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.warren.local.TestDatabase;
 import dev.warren.internal.jdbc.MessagingConfiguration.MigrationsConfiguration;
+import dev.warren.local.TestDatabase;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.DriverManager;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.internal.jdbc.MessagingConfiguration.MigrationsConfiguration;
+import dev.warren.internal.jdbc.Migrations.Series;
 import dev.warren.local.LocalPgBouncer;
 import dev.warren.local.TestDatabase;
-import dev.warren.internal.jdbc.MessagingConfiguration.MigrationsConfiguration;
 import dev.warren.messaging.database.Sql;
-import dev.warren.internal.jdbc.Migrations.Series;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;

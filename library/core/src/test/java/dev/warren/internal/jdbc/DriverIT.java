@@ -3,12 +3,12 @@ package dev.warren.internal.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.warren.messaging.database.Sql;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
-import dev.warren.local.TestDatabase;
 import dev.warren.internal.jdbc.SessionProbe.Verdict;
+import dev.warren.local.TestDatabase;
+import dev.warren.messaging.database.Sql;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -98,7 +98,8 @@ class DriverIT {
         try (var connection = connect("")) {
             check(internals, connection);
 
-            var trip = new StalledRequest(connection, work -> {}, Thread.currentThread(), false, minutesAgo(), internals);
+            var trip =
+                    new StalledRequest(connection, work -> {}, Thread.currentThread(), false, minutesAgo(), internals);
             assertThat(trip.isUploading()).isTrue();
             assertThat(logged).singleElement().asString().contains("DRIVER_UNSUPPORTED", "is being sent");
         }

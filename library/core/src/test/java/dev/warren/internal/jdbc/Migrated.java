@@ -1,9 +1,9 @@
 package dev.warren.internal.jdbc;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.internal.jdbc.MessagingConfiguration.MigrationsConfiguration;
 import dev.warren.local.DatabaseTemplate;
 import dev.warren.local.TestDatabase;
-import dev.warren.internal.jdbc.MessagingConfiguration.MigrationsConfiguration;
 
 /** Creates databases that are migrated already. A test of migrations uses {@link TestDatabase#fresh} instead. */
 public final class Migrated {

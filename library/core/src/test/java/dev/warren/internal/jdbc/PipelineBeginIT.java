@@ -3,10 +3,10 @@ package dev.warren.internal.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.database.Transactions;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.local.TestDatabase;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.database.Transactions;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;

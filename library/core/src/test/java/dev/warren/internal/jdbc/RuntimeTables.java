@@ -1,7 +1,7 @@
 package dev.warren.internal.jdbc;
 
-import dev.warren.messaging.database.Sql;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.util.List;
 import org.postgresql.ds.PGSimpleDataSource;

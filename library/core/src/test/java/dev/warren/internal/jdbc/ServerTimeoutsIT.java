@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
-import dev.warren.local.WithBrokerAndDatabase;
 import dev.warren.internal.support.Settings;
+import dev.warren.local.WithBrokerAndDatabase;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Transactions;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

@@ -3,9 +3,9 @@ package dev.warren.internal.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.warren.messaging.database.Sql;
-import dev.warren.local.TestDatabase;
 import dev.warren.internal.jdbc.SessionProbe.Verdict;
+import dev.warren.local.TestDatabase;
+import dev.warren.messaging.database.Sql;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -5,10 +5,10 @@ import static dev.warren.messaging.database.Table.fixed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.database.Table;
 import dev.warren.local.TestDatabase;
 import dev.warren.messaging.States.Change;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.database.Table;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;

@@ -3,8 +3,8 @@ package dev.warren.internal.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.warren.messaging.database.Sql;
 import dev.warren.local.TestDatabase;
+import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;

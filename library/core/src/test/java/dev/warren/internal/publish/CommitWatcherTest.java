@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.local.Await;
 import dev.warren.internal.events.Message;
+import dev.warren.local.Await;
 import java.lang.reflect.Proxy;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -3,8 +3,8 @@ package dev.warren.internal.publish;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.internal.jdbc.RuntimeTables;
 import dev.warren.internal.events.Message;
+import dev.warren.internal.jdbc.RuntimeTables;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

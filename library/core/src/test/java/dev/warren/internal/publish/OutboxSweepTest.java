@@ -3,10 +3,10 @@ package dev.warren.internal.publish;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.internal.events.Message;
+import dev.warren.internal.jdbc.Forwarding;
 import dev.warren.internal.jdbc.MessagingConfiguration.OutboxConfiguration;
 import dev.warren.internal.support.Settings;
-import dev.warren.internal.jdbc.Forwarding;
-import dev.warren.internal.events.Message;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;

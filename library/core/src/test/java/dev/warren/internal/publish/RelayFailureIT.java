@@ -5,13 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.ConnectionFactory;
-import dev.warren.local.TestBroker;
-import dev.warren.local.TestVhost;
-import dev.warren.internal.jdbc.MessagingConfiguration.OutboxConfiguration;
-import dev.warren.internal.support.Settings;
 import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.events.Tracing;
+import dev.warren.internal.jdbc.MessagingConfiguration.OutboxConfiguration;
+import dev.warren.internal.support.Settings;
+import dev.warren.local.TestBroker;
+import dev.warren.local.TestVhost;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -2,11 +2,11 @@ package dev.warren.internal.publish;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.messaging.Participant;
+import dev.warren.internal.health.Unfinished;
 import dev.warren.internal.jdbc.Forwarding;
 import dev.warren.internal.jdbc.RuntimeTables;
+import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Sql;
-import dev.warren.internal.health.Unfinished;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;

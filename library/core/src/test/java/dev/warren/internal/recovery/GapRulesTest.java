@@ -2,10 +2,10 @@ package dev.warren.internal.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.messaging.recovery.Gap.Cause;
 import dev.warren.internal.recovery.GapRules.Coverage;
 import dev.warren.internal.recovery.OpenGap.Hold;
 import dev.warren.internal.recovery.OpenGap.State;
+import dev.warren.messaging.recovery.Gap.Cause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;

@@ -2,10 +2,10 @@ package dev.warren.internal.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.messaging.Participant;
-import dev.warren.messaging.recovery.Gap.Cause;
 import dev.warren.internal.recovery.MarkerRow.Finding;
 import dev.warren.internal.recovery.MarkerRow.Observation;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.recovery.Gap.Cause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

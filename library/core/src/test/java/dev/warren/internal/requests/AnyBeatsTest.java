@@ -2,10 +2,10 @@ package dev.warren.internal.requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.messaging.registry.Instance;
-import dev.warren.messaging.registry.Instance.State;
 import dev.warren.internal.requests.RegistryEvent.Heartbeat;
 import dev.warren.internal.requests.RegistryEvent.Left;
+import dev.warren.messaging.registry.Instance;
+import dev.warren.messaging.registry.Instance.State;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;

@@ -3,11 +3,11 @@ package dev.warren.internal.requests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.messaging.requests.Format;
-import dev.warren.messaging.requests.Formats;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
+import dev.warren.messaging.requests.Format;
+import dev.warren.messaging.requests.Formats;
 import dev.warren.messaging.requests.Formats.UnreadableBodyException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

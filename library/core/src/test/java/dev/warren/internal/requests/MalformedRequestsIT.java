@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.GetResponse;
-import dev.warren.local.Await;
 import dev.warren.internal.requests.RequestsWorld.Adder;
 import dev.warren.internal.requests.Sum.Total;
+import dev.warren.local.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

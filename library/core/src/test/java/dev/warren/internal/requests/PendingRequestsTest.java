@@ -3,17 +3,16 @@ package dev.warren.internal.requests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.messaging.requests.RequestException;
-import dev.warren.messaging.requests.RequestsIT;
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.local.Await;
 import dev.warren.internal.amqp.Delivery;
+import dev.warren.local.Await;
+import dev.warren.messaging.requests.RequestException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** What one question and its answer show of it, {@link RequestsIT} shows on a real broker. */
+/** What one question and its answer show of it, {@code RequestsIT} shows on a real broker. */
 class PendingRequestsTest {
 
     private static final Object LINE = new Object();

@@ -3,13 +3,13 @@ package dev.warren.internal.requests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.warren.messaging.registry.Registry;
-import dev.warren.internal.jdbc.MessagingConfiguration.RegistryConfiguration;
-import dev.warren.messaging.Participant;
-import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.amqp.BrokerConnections;
+import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.events.EventMessages;
+import dev.warren.internal.jdbc.MessagingConfiguration.RegistryConfiguration;
 import dev.warren.internal.requests.RegistryEvent.Heartbeat;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.registry.Registry;
 import dev.warren.tally.TallyWorld;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.lang.management.ManagementFactory;

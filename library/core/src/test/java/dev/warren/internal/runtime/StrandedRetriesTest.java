@@ -3,10 +3,10 @@ package dev.warren.internal.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.messaging.Participant;
 import dev.warren.internal.health.Declared;
 import dev.warren.internal.health.Peers;
 import dev.warren.internal.runtime.StrandedRetries.Redirect;
+import dev.warren.messaging.Participant;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.warren.internal.jdbc.MessagingConfiguration;
-import dev.warren.messaging.Messaging;
 import dev.warren.internal.jdbc.MessagingConfiguration.MigrationsConfiguration;
+import dev.warren.messaging.Messaging;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -3,13 +3,13 @@ package dev.warren.messaging.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.warren.internal.jdbc.MessagingConfiguration.RegistryConfiguration;
 import dev.warren.internal.amqp.BrokerConnections;
+import dev.warren.internal.jdbc.DatabaseClock;
+import dev.warren.internal.jdbc.MessagingConfiguration.RegistryConfiguration;
 import dev.warren.messaging.registry.Instance.State;
 import dev.warren.tally.Doorway;
 import dev.warren.tally.Infrastructure;
 import dev.warren.tally.TallyWorld;
-import dev.warren.internal.jdbc.DatabaseClock;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
@@ -45,8 +45,10 @@ class RegistryIT {
     private record Node(Registry registry, BrokerConnections links) {
 
         /** Starts to listen, and announces nothing yet. */
-        static Node start(Infrastructure surroundings, String service, RegistryConfiguration configuration, Clock clock) {
-            var links = new BrokerConnections(surroundings.link(service + " publishes"), surroundings.link(service + " consumes"));
+        static Node start(
+                Infrastructure surroundings, String service, RegistryConfiguration configuration, Clock clock) {
+            var links = new BrokerConnections(
+                    surroundings.link(service + " publishes"), surroundings.link(service + " consumes"));
             var registry = new Registry(service, links, configuration, new SimpleMeterRegistry(), clock);
             links.publishing().start();
             links.consuming().start();

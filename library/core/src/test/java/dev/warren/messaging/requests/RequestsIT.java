@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.type;
 import static org.awaitility.Awaitility.await;
 
+import dev.warren.internal.events.Traces;
 import dev.warren.internal.requests.RequestsWorld;
+import dev.warren.internal.requests.RequestsWorld.Asker;
 import dev.warren.internal.requests.Sum;
+import dev.warren.internal.requests.Sum.Total;
 import dev.warren.local.Await;
 import dev.warren.local.RabbitAdmin;
-import dev.warren.internal.events.Traces;
 import dev.warren.messaging.requests.RequestException.Reason;
-import dev.warren.internal.requests.RequestsWorld.Asker;
-import dev.warren.internal.requests.Sum.Total;
 import io.opentelemetry.api.baggage.Baggage;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanContext;

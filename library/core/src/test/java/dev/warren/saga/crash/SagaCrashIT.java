@@ -6,13 +6,13 @@ import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.Warren;
+import dev.warren.internal.support.FailPoint;
 import dev.warren.local.Await;
 import dev.warren.local.Jvm;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestSeed;
 import dev.warren.local.TestVhost;
-import dev.warren.internal.support.FailPoint;
 import dev.warren.messaging.database.Sql;
 import java.io.IOException;
 import java.nio.file.Files;

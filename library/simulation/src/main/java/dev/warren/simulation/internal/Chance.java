@@ -1,7 +1,5 @@
 package dev.warren.simulation.internal;
 
-
-
 /** Everything that is left to chance in a world: the next step, and whether it goes wrong. The same answers give the same world. */
 public interface Chance {
 

@@ -1,6 +1,5 @@
 package dev.warren.simulation.internal;
 
-
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;

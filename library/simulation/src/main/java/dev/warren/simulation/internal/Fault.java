@@ -1,7 +1,5 @@
 package dev.warren.simulation.internal;
 
-
-
 /** What may go wrong in a world. Each happens by chance, more or less often from world to world; many worlds are spared most of them. */
 public enum Fault {
     CRASH_BEFORE_COMMIT(30),

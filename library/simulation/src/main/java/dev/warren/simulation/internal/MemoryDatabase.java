@@ -1,15 +1,14 @@
 package dev.warren.simulation.internal;
 
-
-import dev.warren.internal.decider.Database;
-import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.database.Transactions;
-import dev.warren.internal.events.Message;
-import dev.warren.internal.consume.Inbox;
 import dev.warren.internal.consume.CrashCounters;
+import dev.warren.internal.consume.Inbox;
+import dev.warren.internal.decider.Database;
+import dev.warren.internal.events.Message;
+import dev.warren.internal.publish.LastPublish;
 import dev.warren.internal.publish.Outbox;
 import dev.warren.internal.publish.Outbox.Backlog;
-import dev.warren.internal.publish.LastPublish;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.database.Transactions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

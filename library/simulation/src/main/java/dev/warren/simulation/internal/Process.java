@@ -1,19 +1,18 @@
 package dev.warren.simulation.internal;
 
-
+import dev.warren.internal.decider.BatchLoop;
+import dev.warren.internal.decider.BatchLoop.Surroundings;
+import dev.warren.internal.decider.Database;
+import dev.warren.internal.decider.ServiceRuntime.Service;
+import dev.warren.internal.events.Machine;
+import dev.warren.internal.requests.KnownInstances;
+import dev.warren.internal.requests.RegistryEvent.Heartbeat;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Effects;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.States;
-import dev.warren.internal.decider.BatchLoop;
-import dev.warren.internal.decider.BatchLoop.Surroundings;
-import dev.warren.internal.decider.Database;
-import dev.warren.internal.decider.ServiceRuntime.Service;
-import dev.warren.internal.requests.RegistryEvent.Heartbeat;
-import dev.warren.internal.requests.KnownInstances;
-import dev.warren.internal.events.Machine;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import java.time.Clock;

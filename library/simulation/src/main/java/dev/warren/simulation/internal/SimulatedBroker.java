@@ -1,13 +1,12 @@
 package dev.warren.simulation.internal;
 
-
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Envelope;
-import dev.warren.messaging.Participant;
 import dev.warren.internal.amqp.Delivery;
-import dev.warren.internal.events.Message;
 import dev.warren.internal.consume.FailedMessages;
+import dev.warren.internal.events.Message;
+import dev.warren.messaging.Participant;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package dev.warren.simulation.internal;
 
-
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

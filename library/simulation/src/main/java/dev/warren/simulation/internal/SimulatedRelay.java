@@ -1,9 +1,8 @@
 package dev.warren.simulation.internal;
 
-
 import dev.warren.internal.events.Message;
-import dev.warren.internal.publish.PendingConfirms;
 import dev.warren.internal.publish.Outgoing;
+import dev.warren.internal.publish.PendingConfirms;
 import io.opentelemetry.api.trace.Span;
 import java.util.List;
 import java.util.Optional;

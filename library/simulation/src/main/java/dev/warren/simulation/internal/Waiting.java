@@ -1,6 +1,5 @@
 package dev.warren.simulation.internal;
 
-
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.warren.simulation.internal;
 
-
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.jdbc.MessagingConfiguration;
 import dev.warren.internal.jdbc.MessagingConfiguration.MigrationsConfiguration;

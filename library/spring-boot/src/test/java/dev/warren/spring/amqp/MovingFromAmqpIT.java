@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.Warren;
+import dev.warren.internal.events.PlainMessages;
 import dev.warren.local.Await;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RabbitAdminException;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
-import dev.warren.internal.events.PlainMessages;
 import dev.warren.spring.WarrenTemplate;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package dev.warren.local.stripe;
 
-
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,5 @@
 package dev.warren.local.stripe;
 
-
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -2,8 +2,8 @@ package dev.warren.system.documents;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.warren.messaging.Messaging;
 import dev.warren.internal.support.Settings;
+import dev.warren.messaging.Messaging;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URL;

@@ -2,10 +2,10 @@ package dev.warren.system.documents;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.warren.messaging.Messaging;
+import dev.warren.internal.runtime.EngineSettings;
 import dev.warren.internal.support.Setting;
 import dev.warren.internal.support.Settings;
-import dev.warren.internal.runtime.EngineSettings;
+import dev.warren.messaging.Messaging;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;

@@ -32,7 +32,7 @@ record InstalledLibrary(Home home, Map<String, String> environment) {
     /** Each jar has the time of its build, and an installation rebuilds every module whose sources have changed. */
     boolean isOlderThanCheckout() {
         long installed = jars().mapToLong(File::lastModified).max().orElse(0);
-        return Stream.of("library", "events-schema")
+        return Stream.of("library", "service-support", "events-schema")
                 .flatMap(it -> sourcesIn(home.project().resolve(it).toFile()))
                 .anyMatch(it -> it.lastModified() > installed);
     }

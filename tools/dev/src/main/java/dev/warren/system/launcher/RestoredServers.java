@@ -1,10 +1,10 @@
 package dev.warren.system.launcher;
 
 import com.rabbitmq.client.ConnectionFactory;
+import dev.warren.internal.jdbc.Failures;
 import dev.warren.local.DatabaseRole;
 import dev.warren.local.LocalException;
 import dev.warren.local.RabbitAdmin;
-import dev.warren.internal.jdbc.Failures;
 import dev.warren.messaging.database.Sql;
 import dev.warren.system.launcher.DatabasePart.JdbcUrl;
 import dev.warren.system.restore.RestoredShop;

@@ -1,7 +1,7 @@
 package dev.warren.system.launcher;
 
-import dev.warren.local.stripe.StripeStandIn;
 import dev.warren.internal.amqp.ServiceNeeds;
+import dev.warren.local.stripe.StripeStandIn;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -1,8 +1,8 @@
 package dev.warren.system.production;
 
+import dev.warren.edge.configuration.Misspellings;
 import dev.warren.edge.security.SigningSecret;
 import dev.warren.events.Provider;
-import dev.warren.edge.configuration.Misspellings;
 import dev.warren.system.launcher.OperatorClient;
 import dev.warren.system.launcher.Service;
 import io.micronaut.context.exceptions.ConfigurationException;

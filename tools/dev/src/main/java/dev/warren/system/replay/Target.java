@@ -1,11 +1,11 @@
 package dev.warren.system.replay;
 
 import com.rabbitmq.client.ConnectionFactory;
-import dev.warren.local.LocalException;
-import dev.warren.messaging.Participant;
 import dev.warren.internal.amqp.Connections;
 import dev.warren.internal.recovery.Marker;
 import dev.warren.internal.recovery.MarkerQueue;
+import dev.warren.local.LocalException;
+import dev.warren.messaging.Participant;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

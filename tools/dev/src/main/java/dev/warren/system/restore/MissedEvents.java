@@ -3,9 +3,9 @@ package dev.warren.system.restore;
 import static dev.warren.system.restore.AfterRestore.NOTIFICATIONS;
 import static dev.warren.system.restore.AfterRestore.ORDERS;
 
-import dev.warren.local.RabbitAdmin.BindingView;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.consume.SagaOrigin;
+import dev.warren.local.RabbitAdmin.BindingView;
 import dev.warren.system.replay.JournalSource;
 import dev.warren.system.replay.Told;
 import dev.warren.system.topology.SystemTopology;

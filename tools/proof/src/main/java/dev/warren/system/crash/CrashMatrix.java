@@ -1,8 +1,8 @@
 package dev.warren.system.crash;
 
+import dev.warren.internal.support.FailPoint;
 import dev.warren.local.Await;
 import dev.warren.local.Together;
-import dev.warren.internal.support.FailPoint;
 import dev.warren.system.check.Checker;
 import dev.warren.system.check.ClientHistory;
 import dev.warren.system.check.Limits;

@@ -2,9 +2,9 @@ package dev.warren.system.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.internal.support.FailPoint;
 import dev.warren.local.TestSeed;
 import dev.warren.local.Together;
-import dev.warren.internal.support.FailPoint;
 import dev.warren.messaging.database.Sql;
 import dev.warren.system.crash.CrashMatrix.CrashPlan;
 import dev.warren.system.crash.CrashMatrix.CrashPlan.Crash;

@@ -28,7 +28,8 @@ public final class Sources {
         try (Stream<Path> modules = Stream.of(
                         Files.list(PROJECT),
                         Files.list(PROJECT.resolve("library")),
-                        Files.list(PROJECT.resolve("library/extras")),
+                        Files.list(PROJECT.resolve("service-support")),
+                        Files.list(PROJECT.resolve("service-support/extras")),
                         Files.list(PROJECT.resolve("tools")))
                 .flatMap(folders -> folders)) {
             return modules.map(module -> module.resolve(sourceFolder))

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.CancelCallback;
+import dev.warren.internal.amqp.Definitions;
 import dev.warren.local.EventSource;
 import dev.warren.local.EventSource.Event;
-import dev.warren.internal.amqp.Definitions;
 import dev.warren.system.load.Load;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.ServiceProcess;

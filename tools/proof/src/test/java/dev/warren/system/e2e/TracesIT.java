@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.warren.internal.events.Traces;
 import dev.warren.local.EventSource;
 import dev.warren.local.EventSource.Event;
 import dev.warren.local.RabbitAdmin;
-import dev.warren.internal.events.Traces;
 import dev.warren.system.load.Edge;
 import dev.warren.system.load.Orders;
 import dev.warren.system.rig.Rig;

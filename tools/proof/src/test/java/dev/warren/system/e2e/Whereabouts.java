@@ -2,9 +2,9 @@ package dev.warren.system.e2e;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.GetResponse;
+import dev.warren.internal.amqp.Definitions;
 import dev.warren.local.Await;
 import dev.warren.local.RabbitAdmin;
-import dev.warren.internal.amqp.Definitions;
 import dev.warren.system.rig.Rig;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

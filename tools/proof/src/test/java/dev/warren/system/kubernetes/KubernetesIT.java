@@ -3,12 +3,12 @@ package dev.warren.system.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.edge.configuration.Misspellings;
 import dev.warren.local.BuiltJar;
 import dev.warren.local.Command;
 import dev.warren.local.Jvm;
 import dev.warren.local.TestDatabase;
 import dev.warren.messaging.Participant;
-import dev.warren.edge.configuration.Misspellings;
 import dev.warren.system.kubernetes.Operators.PostgresCluster;
 import dev.warren.system.kubernetes.Operators.RabbitmqCluster;
 import dev.warren.system.rig.NeedsNoSystem;

@@ -3,9 +3,9 @@ package dev.warren.system.page;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.warren.internal.jdbc.MessagingConfiguration.RegistryConfiguration;
-import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.amqp.BrokerConnections;
+import dev.warren.internal.amqp.ReconnectingConnection;
+import dev.warren.internal.jdbc.MessagingConfiguration.RegistryConfiguration;
 import dev.warren.messaging.registry.Registry;
 import dev.warren.system.rig.Rig;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -48,7 +48,8 @@ final class AnnouncedInstance implements AutoCloseable {
         server.start();
         var broker = system.broker().administrator();
         links = new BrokerConnections(
-                new ReconnectingConnection("unwell publishes", broker::newConnection), new ReconnectingConnection("unwell hears", broker::newConnection));
+                new ReconnectingConnection("unwell publishes", broker::newConnection),
+                new ReconnectingConnection("unwell hears", broker::newConnection));
         links.publishing().start();
         links.consuming().start();
         var beats = new RegistryConfiguration(Duration.ofMillis(500), Duration.ofMillis(1500));

@@ -2,10 +2,10 @@ package dev.warren.system.rig;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.warren.internal.amqp.Definitions;
+import dev.warren.internal.recovery.MarkerQueue;
 import dev.warren.local.Secrets;
 import dev.warren.messaging.Participant;
-import dev.warren.internal.recovery.MarkerQueue;
-import dev.warren.internal.amqp.Definitions;
 import dev.warren.system.topology.DescribedService;
 import dev.warren.system.topology.SystemTopology;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.warren.system.check.collect;
 
+import dev.warren.internal.amqp.Definitions;
 import dev.warren.local.LocalException;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.messaging.Participant;
-import dev.warren.internal.amqp.Definitions;
 import dev.warren.system.check.Books;
 import dev.warren.system.check.Books.Account;
 import dev.warren.system.check.Books.Entry;

@@ -1,0 +1,35 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+    <modelVersion>4.0.0</modelVersion>
+
+    <parent>
+        <groupId>dev.warren</groupId>
+        <artifactId>warren</artifactId>
+        <version>0.1.0-SNAPSHOT</version>
+        <relativePath>../../pom.xml</relativePath>
+    </parent>
+    <artifactId>warren-streams</artifactId>
+    <name>Warren: streaming request/reply</name>
+    <description>Streaming request/reply over RabbitMQ, with back pressure. Requires no framework.</description>
+
+    <properties>
+        <module.name>dev.warren.extras.streams</module.name>
+    </properties>
+
+    <dependencies>
+        <dependency>
+            <groupId>dev.warren</groupId>
+            <artifactId>warren-messaging</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.warren</groupId>
+            <artifactId>warren-testkit</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.awaitility</groupId>
+            <artifactId>awaitility</artifactId>
+            <scope>test</scope>
+        </dependency>
+    </dependencies>
+</project>

@@ -1,0 +1,29 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+    <modelVersion>4.0.0</modelVersion>
+
+    <parent>
+        <groupId>dev.warren</groupId>
+        <artifactId>warren</artifactId>
+        <version>0.1.0-SNAPSHOT</version>
+        <relativePath>../../pom.xml</relativePath>
+    </parent>
+    <artifactId>warren-webhooks</artifactId>
+    <name>Warren: webhooks</name>
+    <description>Sends signed webhooks that follow the Standard Webhooks specification.</description>
+
+    <properties>
+        <module.name>dev.warren.extras.webhooks</module.name>
+    </properties>
+
+    <dependencies>
+        <dependency>
+            <groupId>dev.warren</groupId>
+            <artifactId>warren-messaging</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>com.standardwebhooks</groupId>
+            <artifactId>standardwebhooks</artifactId>
+        </dependency>
+    </dependencies>
+</project>

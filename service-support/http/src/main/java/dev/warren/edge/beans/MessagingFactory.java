@@ -1,0 +1,80 @@
+package dev.warren.edge.beans;
+
+import com.fasterxml.uuid.Generators;
+import com.fasterxml.uuid.NoArgGenerator;
+import com.fasterxml.uuid.UUIDClock;
+import com.rabbitmq.client.Address;
+import dev.warren.internal.events.Tracing;
+import dev.warren.internal.jdbc.AgedRows;
+import dev.warren.internal.jdbc.DatabaseClock;
+import dev.warren.internal.support.Settings;
+import dev.warren.messaging.Messaging;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micronaut.context.annotation.Bean;
+import io.micronaut.context.annotation.Factory;
+import io.micronaut.context.annotation.Requires;
+import io.micronaut.context.annotation.Value;
+import io.micronaut.context.env.Environment;
+import io.micronaut.core.type.Argument;
+import io.micronaut.rabbitmq.connect.RabbitConnectionFactoryConfig;
+import io.opentelemetry.api.OpenTelemetry;
+import jakarta.inject.Singleton;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/** The runtime, and what it takes from the outside world. */
+@Factory
+final class MessagingFactory {
+
+    @Singleton
+    @Requires(beans = DataSource.class)
+    @Bean(preDestroy = "close")
+    Messaging messaging(
+            Settings.Source settings,
+            RabbitConnectionFactoryConfig broker,
+            DataSource database,
+            List<AgedRows> aged,
+            MeterRegistry meters,
+            Tracing tracing,
+            DatabaseClock clock) {
+        List<Address> nodes =
+                broker.getAddresses().orElseGet(() -> List.of(new Address(broker.getHost(), broker.getPort())));
+        return new Messaging(
+                settings, new Messaging.Infrastructure(broker, nodes, database, aged, meters, tracing, clock));
+    }
+
+    @Singleton
+    Settings.Source settings(Environment environment) {
+        return (name, type) -> environment.getProperty(name, Argument.of(type)).orElse(null);
+    }
+
+    /**
+     * The time of the service's database, once there is one.
+     *
+     * @param offset how wrong a test wants this process's own clock, such as PT30S or -PT5S; also given as a system property
+     */
+    @Singleton
+    DatabaseClock clock(@Value("${warren.clock-offset:PT0S}") String offset) {
+        return new DatabaseClock(Clock.offset(Clock.systemUTC(), Duration.parse(offset)));
+    }
+
+    /** Ids of what people list: these are in the order of their ids, whichever instance gave them. */
+    @Singleton
+    NoArgGenerator ids(Clock clock) {
+        return Generators.timeBasedEpochGenerator(null, new UUIDClock() {
+            @Override
+            public long currentTimeMillis() {
+                return clock.millis();
+            }
+        });
+    }
+
+    /** @param telemetry null where nobody records spans */
+    @Singleton
+    Tracing tracing(@Nullable OpenTelemetry telemetry) {
+        return telemetry == null ? Tracing.none() : new Tracing(telemetry);
+    }
+}

@@ -1,0 +1,75 @@
+package dev.warren.edge.problem;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import io.micronaut.core.annotation.Introspected;
+import io.micronaut.http.HttpStatus;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The body of an error response (RFC 9457).
+ *
+ * @param type Always {@code about:blank}. Use {@code code} to identify the error.
+ * @param code A stable error code for programs.
+ * @param detail A description of the error and how to resolve it.
+ * @param field The first invalid field, if any.
+ * @param value The value of that field. Omitted for personal data.
+ * @param errors All invalid fields, if several were found.
+ * @param instance The request path.
+ */
+@Introspected
+@JsonInclude(JsonInclude.Include.NON_NULL)
+@JsonPropertyOrder({"type", "title", "status", "code", "detail", "field", "value", "errors", "instance"})
+public record Problem(
+        String type,
+        String title,
+        int status,
+        String code,
+        String detail,
+        @Nullable String field,
+        @Nullable Object value,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<FieldError> errors,
+        @Nullable String instance) {
+
+    public static final String CONTENT_TYPE = "application/problem+json";
+
+    public Problem {
+        errors = List.copyOf(errors);
+    }
+
+    static Problem of(HttpStatus status, String code, String detail) {
+        return new Problem(
+                "about:blank", status.getReason(), status.getCode(), code, detail, null, null, List.of(), null);
+    }
+
+    Problem at(String field, @Nullable Object value) {
+        return new Problem(type, title, status, code, detail, field, Shown.value(field, value), errors, instance);
+    }
+
+    /** Blamed on several fields; the first one also stands at the top. */
+    Problem with(List<FieldError> errors) {
+        FieldError first = errors.getFirst();
+        return new Problem(type, title, status, code, detail, first.field(), first.value(), errors, instance);
+    }
+
+    Problem about(String instance) {
+        return new Problem(type, title, status, code, detail, field, value, errors, instance);
+    }
+
+    /**
+     * A validation error in one field.
+     *
+     * @param field The path of the field, for example {@code items[0].quantity}.
+     * @param value The value of the field. Omitted for personal data.
+     * @param code The error code, with the same values as the code of a problem.
+     */
+    @Introspected
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record FieldError(String field, @Nullable Object value, String code, String message) {
+
+        public FieldError {
+            value = Shown.value(field, value);
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package dev.warren.edge.problem;
+
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Values as problems show them: short, and never personal data. */
+public final class Shown {
+
+    private static final int LONGEST = 100;
+
+    /** By the last name of the field's path, in lower case. */
+    private static final Set<String> PERSONAL =
+            Set.of("name", "email", "address", "phone", "password", "token", "secret");
+
+    /** Also matches the unknown fields that a caller may try, such as {@code cardNumber}. */
+    private static final Pattern PAYMENT = Pattern.compile("(?i)payment_?method|card");
+
+    private Shown() {}
+
+    /** Whether the field holds personal data, or a secret: its value appears in no problem and in no log line. */
+    public static boolean personal(String field) {
+        String last = field.substring(field.lastIndexOf('.') + 1).replaceAll("\\[\\d*]", "");
+        return PERSONAL.contains(last.toLowerCase(Locale.ROOT));
+    }
+
+    private static boolean isHidden(String field, @Nullable Object value) {
+        return personal(field) || (PAYMENT.matcher(field).find() && CardNumbers.mayBeIn(String.valueOf(value)));
+    }
+
+    /** As it stands in {@code value}: numbers and booleans as they are, everything else as text, null for personal data. */
+    static @Nullable Object value(String field, @Nullable Object value) {
+        if (value == null || isHidden(field, value)) {
+            return null;
+        }
+        String text = value.toString();
+        boolean plain = value instanceof Boolean || value instanceof Number && text.length() <= LONGEST;
+        return plain ? value : cut(text);
+    }
+
+    /** The end of a sentence, {@code " but was …"}; nothing for personal data. */
+    public static String butWas(String field, @Nullable Object value) {
+        if (isHidden(field, value)) {
+            return "";
+        }
+        boolean plain = value == null || value instanceof Number || value instanceof Boolean;
+        String text = cut(String.valueOf(value));
+        return " but was " + (plain ? text : '"' + text + '"');
+    }
+
+    /** At most 100 characters. */
+    public static String cut(String text) {
+        int characters = text.codePointCount(0, text.length());
+        return characters <= LONGEST ? text : text.substring(0, text.offsetByCodePoints(0, LONGEST)) + "…";
+    }
+}
