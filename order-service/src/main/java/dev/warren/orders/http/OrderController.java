@@ -118,8 +118,8 @@ class OrderController {
             description = "The order is stored durably and will be processed.",
             headers = {@Header(name = "Location"), @Header(name = "Idempotent-Replayed")},
             useReturnTypeSchema = true)
-    CompletionStage<HttpResponse<OrderView>> placeOrder(
-            HttpRequest<?> http, Caller caller, @Body @Valid OrderRequest request) {
+    @ExecuteOn(TaskExecutors.BLOCKING)
+    HttpResponse<OrderView> placeOrder(HttpRequest<?> http, Caller caller, @Body @Valid OrderRequest request) {
         caller.requireSelf("userId", request.userId().value());
         String operator = http.getUserPrincipal(Authentication.class)
                 .filter(token -> token.getRoles().contains(Roles.OPERATOR))
@@ -127,9 +127,11 @@ class OrderController {
                 .orElse(null);
         Duration wait = waitPreference.of(http.getHeaders());
         long began = System.nanoTime();
-        return placing.place(request, operator, caller.only().isPresent(), () -> IdempotencyKeys.of(http))
-                .thenCompose(placed -> outcomes.await(placed.order(), wait.minusNanos(System.nanoTime() - began))
-                        .thenApply(order -> accepted(http, new Placed(order, placed.isReplay()))));
+        Placed placed = placing.place(request, operator, caller.only().isPresent(), () -> IdempotencyKeys.of(http));
+        Order latest = outcomes.await(placed.order(), wait.minusNanos(System.nanoTime() - began))
+                .join();
+        var answer = HttpResponse.accepted(URI.create("/orders/" + latest.id())).body(views.withoutHold(latest, http));
+        return placed.isReplay() ? answer.header("Idempotent-Replayed", "true") : answer;
     }
 
     /** Adds the current price to the usual fields of a problem. */
@@ -154,12 +156,6 @@ class OrderController {
                         changed.price,
                         "instance",
                         http.getPath()));
-    }
-
-    private HttpResponse<OrderView> accepted(HttpRequest<?> http, Placed placed) {
-        var order = views.withoutHold(placed.order(), http);
-        var answer = HttpResponse.accepted(URI.create("/orders/" + order.id())).body(order);
-        return placed.isReplay() ? answer.header("Idempotent-Replayed", "true") : answer;
     }
 
     /**

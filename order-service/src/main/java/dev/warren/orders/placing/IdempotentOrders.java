@@ -14,7 +14,7 @@ import jakarta.inject.Singleton;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** Submits new orders to the saga, at most one for each user and idempotency key. */
+/** Submits new orders to {@link dev.warren.orders.saga.OrderSaga}, at most one for each user and idempotency key. */
 @Singleton
 public final class IdempotentOrders {
 
@@ -30,21 +30,20 @@ public final class IdempotentOrders {
     /**
      * Places an order, or finds the one that its user has placed under the same key. Never blocks. Thread-safe.
      *
-     * @param id the id that the order gets if it is new
-     * @param purchaseWithId builds the purchase for an id, so that a repeated request can be compared with the first
+     * @param purchaseWithId builds the same purchase for another id, so that a repeated request can be compared with the first
      * @return completes once the order is committed with its first event. Fails as {@link Commands#submit} does, and
      *     with a {@link ProblemException} when the key was used for another order
      */
-    public CompletableFuture<Placed> place(OrderId id, Function<OrderId, Purchase> purchaseWithId) {
-        Purchase purchase = purchaseWithId.apply(id);
+    public CompletableFuture<Placed> place(Purchase purchase, Function<OrderId, Purchase> purchaseWithId) {
         var command = new PlaceOrder(purchase);
         String key = purchase.idempotencyKey();
         if (key == null) {
             return commands.submit(command).thenApply(order -> new Placed(order, false));
         }
         return underWay.share(new Key(purchase.userId(), key), () -> commands.submit(command))
-                .thenApply(
-                        order -> order.id().equals(id) ? new Placed(order, false) : replay(order, key, purchaseWithId));
+                .thenApply(order -> order.id().equals(purchase.id())
+                        ? new Placed(order, false)
+                        : replay(order, key, purchaseWithId));
     }
 
     /** @throws ProblemException 422 if the order that has the key is not the one that the request describes */

@@ -5,16 +5,15 @@ import dev.warren.edge.problem.ProblemException;
 import dev.warren.events.OrderId;
 import dev.warren.orders.customers.Customers;
 import dev.warren.orders.placing.IdempotentOrders.Placed;
+import dev.warren.orders.placing.Pricing.Priced;
 import dev.warren.orders.saga.Order;
 import dev.warren.orders.saga.Purchase;
-import io.micronaut.core.propagation.PropagatedContext;
 import jakarta.inject.Singleton;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Places an order: validates the request, prices its items and submits it to the saga. Never blocks. Thread-safe. */
+/** Places an order: validates the request, prices its items and submits it to the saga. Thread-safe. */
 @Singleton
 public final class Placing {
 
@@ -44,17 +43,16 @@ public final class Placing {
     }
 
     /**
-     * Places the order, or returns the one that its user has placed under the same key. The first check that fails
-     * determines the response, so the sequence of the checks is part of the API.
+     * Places the order, or returns the one that its user has placed under the same key. Blocks until the order is
+     * committed. The first check that fails determines the response, so the sequence of the checks is part of the API.
      *
      * @param request a request whose fields satisfy their annotations
      * @param operator the name in the caller's token if that is an operator's, otherwise null
      * @param isCustomer whether the caller has a customer's token
      * @param idempotencyKey returns the request's key or null, and throws if the key is malformed
-     * @return completes once the order is committed
-     * @throws ProblemException if the request is invalid; the checks that need prices fail the future instead
+     * @throws ProblemException if the request is invalid
      */
-    public CompletableFuture<Placed> place(
+    public Placed place(
             OrderRequest request,
             @Nullable String operator,
             boolean isCustomer,
@@ -65,40 +63,27 @@ public final class Placing {
         openOrders.requireRoom();
         String key = idempotencyKey.get();
         request.requireSomeItems();
-        // The prices may arrive on another thread, and the order belongs to this request's trace.
-        var context = PropagatedContext.getOrEmpty();
-        return pricing.price(request, key, isCustomer)
-                .thenCompose(priced -> priced.earlier() == null
-                        ? requireKnownUserIfFree(priced.request())
-                                .thenComposeAsync(
-                                        known -> submit(known, key),
-                                        next -> context.wrap(next).run())
-                        : replay(priced.request(), priced.earlier()))
-                .thenApply(placed -> {
-                    PriceOverrides.logAuthor(request, operator, placed.order().id());
-                    return placed;
-                });
+
+        Priced priced = pricing.price(request, key, isCustomer);
+        Order earlier = priced.earlier();
+        Placed placed = earlier == null ? submit(priced.request(), key) : replay(priced.request(), earlier);
+        PriceOverrides.logAuthor(request, operator, placed.order().id());
+        return placed;
+    }
+
+    private Placed submit(OrderRequest priced, @Nullable String key) {
+        if (priced.isFree()) {
+            // The credit step rejects unknown users, but a free order skips it.
+            customers.requireKnown(priced.userId()).join();
+        }
+        Purchase purchase = priced.toPurchase(new OrderId(ids.generate()), key);
+        pricing.requirePayable(purchase.total());
+        return orders.place(purchase, id -> priced.toPurchase(id, key)).join();
     }
 
     /** The request is not submitted, because its prices are unchecked, and its key could expire in between. */
-    private static CompletableFuture<Placed> replay(OrderRequest priced, Order earlier) {
+    private static Placed replay(OrderRequest priced, Order earlier) {
         String key = Objects.requireNonNull(earlier.purchase().idempotencyKey());
-        return CompletableFuture.completedFuture(
-                IdempotentOrders.replay(earlier, key, id -> priced.toPurchase(id, key)));
-    }
-
-    /** The credit step rejects unknown users, but a free order skips it. */
-    private CompletableFuture<OrderRequest> requireKnownUserIfFree(OrderRequest priced) {
-        return priced.isFree()
-                ? customers.requireKnown(priced.userId()).thenApply(user -> priced)
-                : CompletableFuture.completedFuture(priced);
-    }
-
-    private CompletableFuture<Placed> submit(OrderRequest priced, @Nullable String key) {
-        return orders.place(new OrderId(ids.generate()), id -> {
-            Purchase purchase = priced.toPurchase(id, key);
-            pricing.requirePayable(purchase.total());
-            return purchase;
-        });
+        return IdempotentOrders.replay(earlier, key, id -> priced.toPurchase(id, key));
     }
 }

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
-/** Applies the price list, if there is one, and the payment provider's limits. Never blocks. Thread-safe. */
+/** Applies the price list, if there is one, and the payment provider's limits. Thread-safe. */
 @Singleton
 public final class Pricing {
     /** How long the existence of a price list is cached, so that an order needs no query if there is none. */
@@ -56,32 +56,27 @@ public final class Pricing {
         }
     }
 
-    private interface Reading<T> {
-        T get() throws SQLException;
-    }
-
     /** @param earlier the order that was already placed under the request's key, or null */
     record Priced(OrderRequest request, @Nullable Order earlier) {}
 
     /** A customer's order is always priced from the list. Other callers name their prices while the list is empty. */
-    CompletableFuture<Priced> price(OrderRequest request, @Nullable String key, boolean isCustomer) {
-        var usesList = isCustomer ? CompletableFuture.completedFuture(true) : hasList();
-        return usesList.thenCompose(isListed -> {
-            boolean lacksPrice = request.items().stream().anyMatch(it -> it.unitPrice() == null);
-            if (!isListed && !lacksPrice) {
-                return CompletableFuture.completedFuture(new Priced(request, null));
+    Priced price(OrderRequest request, @Nullable String key, boolean isCustomer) {
+        boolean usesList = isCustomer || hasList().join();
+        if (!usesList && request.items().stream().allMatch(it -> it.unitPrice() != null)) {
+            return new Priced(request, null);
+        }
+        try {
+            Optional<Order> earlier = key == null ? Optional.empty() : orders.placedUnder(request.userId(), key);
+            if (earlier.isPresent()) {
+                return new Priced(repeated(request, earlier.get()), earlier.get());
             }
-            return read(() -> {
-                Optional<Order> earlier = key == null ? Optional.empty() : orders.placedUnder(request.userId(), key);
-                if (earlier.isPresent()) {
-                    return new Priced(repeated(request, earlier.get()), earlier.get());
-                }
-                if (isCustomer) {
-                    requireNoTaxRate(request);
-                }
-                return new Priced(isListed ? listed(request) : request, null);
-            });
-        });
+            if (isCustomer) {
+                requireNoTaxRate(request);
+            }
+            return new Priced(usesList ? listed(request) : request, null);
+        } catch (SQLException e) {
+            throw unavailable(e);
+        }
     }
 
     /** @throws ProblemException 400 if the payment provider cannot charge this total */
@@ -98,26 +93,27 @@ public final class Pricing {
         hasList = null;
     }
 
+    /** Concurrent orders share one query. */
     private synchronized CompletableFuture<Boolean> hasList() {
         if (hasList == null
                 || hasList.isCompletedExceptionally()
                 || hasList.isDone() && System.nanoTime() - askedAt > KNOWN_FOR.toNanos()) {
             askedAt = System.nanoTime();
-            hasList = read(prices::exist);
+            hasList = CompletableFuture.supplyAsync(this::readHasList, Thread::startVirtualThread);
         }
         return hasList;
     }
 
-    private static <T> CompletableFuture<T> read(Reading<T> reading) {
-        return CompletableFuture.supplyAsync(
-                () -> {
-                    try {
-                        return reading.get();
-                    } catch (SQLException e) {
-                        throw new UnavailableException("the price list cannot be read", Duration.ofSeconds(2), e);
-                    }
-                },
-                Thread::startVirtualThread);
+    private boolean readHasList() {
+        try {
+            return prices.exist();
+        } catch (SQLException e) {
+            throw unavailable(e);
+        }
+    }
+
+    private static UnavailableException unavailable(SQLException cause) {
+        return new UnavailableException("the price list cannot be read", Duration.ofSeconds(2), cause);
     }
 
     /** A repeated request gets the prices of the first one, even if the list has changed since. */

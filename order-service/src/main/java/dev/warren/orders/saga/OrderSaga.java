@@ -58,6 +58,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The saga as a table, with one row per state and input. An order passes the credit check, its approvers if there are
  * any, and the payment. Each step publishes one event, with the order's next sequence number.
+ *
+ * <p>In each state, the first row is the normal flow. Then follow the other rows that change the order, the inputs that
+ * are refused, and the late or repeated ones that are ignored.
  */
 public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void> {
 
@@ -93,60 +96,60 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
             case null ->
                 switch (input) {
                     case PlaceOrder order -> place(order.purchase(), now);
+                    case Answer answer -> impossible(answer, "there is no such order");
+                    case Verdict verdict -> impossible(verdict, "there is no such order");
                     case CancelOrder unknown -> ignore();
                     case CancelOwnOrder unknown -> ignore();
                     case FulfillOrder unknown -> ignore();
                     case ResendRequest unknown -> ignore();
                     case DeadlinePassed unknown -> ignore();
-                    case Answer answer -> impossible(answer, "there is no such order");
-                    case Verdict verdict -> impossible(verdict, "there is no such order");
                 };
             case AwaitingCredit it ->
                 switch (input) {
                     case CreditReserved answer ->
                         afterCreditCheck(it.purchase(), it.progress().next(now), now);
                     case CreditRefused answer -> cancelWithoutCredit(it, answer, now);
-                    case PaymentCaptured answer -> impossible(answer, "no payment has been requested yet");
-                    case PaymentDeclined answer -> impossible(answer, "no payment has been requested yet");
                     case DeadlinePassed due -> it.isOverdue(now) ? cancel(it, CREDIT_TIMEOUT, RELEASE, now) : ignore();
                     case CancelOrder command -> cancelByStaff(it, command, RELEASE, now);
                     case CancelOwnOrder command -> cancel(it, BY_CUSTOMER, RELEASE, now);
-                    case FulfillOrder command -> notConfirmed(it);
                     case ResendRequest command ->
                         publish(it.again(now), it.purchase().placed());
+                    case PaymentCaptured answer -> impossible(answer, "no payment has been requested yet");
+                    case PaymentDeclined answer -> impossible(answer, "no payment has been requested yet");
+                    case FulfillOrder command -> notConfirmed(it);
+                    case PaymentDelayed answer -> impossible(answer, "no payment has been requested yet");
                     case CreditReleased answer -> ignore();
                     case PaymentRefunded answer -> ignore();
                     case PaymentChargedBack answer -> ignore();
-                    case PaymentDelayed answer -> impossible(answer, "no payment has been requested yet");
                     case PaymentNoted news -> ignore();
                     case Verdict unasked -> ignore();
                     case PlaceOrder again -> ignore();
                 };
             case AwaitingApproval it ->
                 switch (input) {
-                    case Verdict unasked when !it.pending().contains(unasked.approver()) -> ignore();
-                    case ApprovalGranted verdict -> grant(it, verdict.approver(), now);
-                    case ApprovalRefused verdict -> refuse(it, List.of(verdict.approver()), verdict.code(), now);
-                    case CreditReserved again -> ignore();
-                    case CreditRefused answer -> impossible(answer, "the order has passed the credit check");
-                    case PaymentCaptured answer -> impossible(answer, "no payment has been requested yet");
-                    case PaymentDeclined answer -> impossible(answer, "no payment has been requested yet");
+                    case ApprovalGranted verdict when it.pending().contains(verdict.approver()) ->
+                        grant(it, verdict.approver(), now);
+                    case ApprovalRefused verdict when it.pending().contains(verdict.approver()) ->
+                        refuse(it, List.of(verdict.approver()), verdict.code(), now);
                     case DeadlinePassed due -> it.isOverdue(now) ? refuse(it, it.pending(), TIMEOUT, now) : ignore();
                     case CancelOrder command -> cancelByStaff(it, command, owedFor(it), now);
                     case CancelOwnOrder command -> cancel(it, BY_CUSTOMER, owedFor(it), now);
-                    case FulfillOrder command -> notConfirmed(it);
                     case ResendRequest command -> publish(it.again(now), approvalRequested(it.purchase()));
+                    case CreditRefused answer -> impossible(answer, "the order has passed the credit check");
+                    case PaymentCaptured answer -> impossible(answer, "no payment has been requested yet");
+                    case PaymentDeclined answer -> impossible(answer, "no payment has been requested yet");
+                    case FulfillOrder command -> notConfirmed(it);
+                    case PaymentDelayed answer -> impossible(answer, "no payment has been requested yet");
+                    case CreditReserved again -> ignore();
                     case CreditReleased answer -> ignore();
                     case PaymentRefunded answer -> ignore();
                     case PaymentChargedBack answer -> ignore();
-                    case PaymentDelayed answer -> impossible(answer, "no payment has been requested yet");
                     case PaymentNoted news -> ignore();
+                    case Verdict unasked -> ignore();
                     case PlaceOrder again -> ignore();
                 };
             case AwaitingPayment it ->
                 switch (input) {
-                    case CreditReserved again -> ignore();
-                    case CreditRefused answer -> impossible(answer, "the credit is already reserved");
                     case PaymentCaptured answer ->
                         confirm(it.purchase(), it.progress().next(now));
                     case PaymentDeclined answer ->
@@ -155,27 +158,29 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                         it.isOverdue(now) ? cancel(it, PAYMENT_TIMEOUT, RELEASE_AND_REFUND, now) : ignore();
                     case CancelOrder command -> cancelByStaff(it, command, RELEASE_AND_REFUND, now);
                     case CancelOwnOrder command -> cancel(it, BY_CUSTOMER, RELEASE_AND_REFUND, now);
-                    case FulfillOrder command -> notConfirmed(it);
                     case ResendRequest command -> publish(it.again(now), paymentRequested(it.purchase()));
+                    case PaymentDelayed answer -> waitLonger(it, answer, now);
+                    case CreditRefused answer -> impossible(answer, "the credit is already reserved");
+                    case FulfillOrder command -> notConfirmed(it);
+                    case CreditReserved again -> ignore();
                     case CreditReleased answer -> ignore();
                     case PaymentRefunded answer -> ignore();
                     case PaymentChargedBack answer -> ignore();
-                    case PaymentDelayed answer -> waitLonger(it, answer, now);
                     case PaymentNoted news -> ignore();
                     case Verdict unasked -> ignore();
                     case PlaceOrder again -> ignore();
                 };
             case Confirmed it ->
                 switch (input) {
-                    case CreditReserved again -> ignore();
-                    case CreditRefused answer -> impossible(answer, "the credit is already reserved");
-                    case PaymentCaptured again -> ignore();
-                    case PaymentDeclined answer -> impossible(answer, "the payment is already captured");
-                    case DeadlinePassed late -> ignore();
+                    case FulfillOrder command -> it.fulfilledAt() == null ? fulfill(it, now) : ignore();
                     case CancelOrder command -> cancelByStaff(it, command, owedFor(it), now);
                     case CancelOwnOrder command -> cancelIfAllowed(it, command.window(), now);
-                    case FulfillOrder command -> it.fulfilledAt() == null ? fulfill(it, now) : ignore();
+                    case CreditRefused answer -> impossible(answer, "the credit is already reserved");
+                    case PaymentDeclined answer -> impossible(answer, "the payment is already captured");
                     case ResendRequest command -> nothingToResend(it);
+                    case CreditReserved again -> ignore();
+                    case PaymentCaptured again -> ignore();
+                    case DeadlinePassed late -> ignore();
                     case CreditReleased answer -> ignore();
                     case PaymentRefunded answer -> ignore();
                     case PaymentChargedBack answer -> ignore();
@@ -186,18 +191,18 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                 };
             case Cancelled it ->
                 switch (input) {
+                    case CreditReleased answer -> note(it, it.outstanding().withoutRelease(), now);
+                    case PaymentRefunded answer -> note(it, it.outstanding().withoutRefund(), now);
+                    case PaymentDeclined answer -> note(it, it.outstanding().withoutRefund(), now);
+                    case ResendRequest command -> resend(it, now);
+                    case PaymentChargedBack answer -> note(it, it.outstanding().withoutRefund(), now);
+                    case FulfillOrder command -> notConfirmed(it);
                     case CreditReserved late -> ignore(); // the release undoes it
                     case CreditRefused late -> ignore(); // the release, of nothing, follows
                     case PaymentCaptured late -> ignore(); // the refund undoes it
-                    case PaymentDeclined answer -> note(it, it.outstanding().withoutRefund(), now);
                     case DeadlinePassed late -> ignore();
                     case CancelOrder again -> ignore();
                     case CancelOwnOrder again -> ignore();
-                    case FulfillOrder command -> notConfirmed(it);
-                    case ResendRequest command -> resend(it, now);
-                    case CreditReleased answer -> note(it, it.outstanding().withoutRelease(), now);
-                    case PaymentRefunded answer -> note(it, it.outstanding().withoutRefund(), now);
-                    case PaymentChargedBack answer -> note(it, it.outstanding().withoutRefund(), now);
                     case PaymentDelayed late -> ignore();
                     case PaymentNoted news -> ignore();
                     case Verdict unasked -> ignore();

@@ -221,11 +221,11 @@ final class Customers {
             var amount = new Amount(
                     total.getAmountMinorLong(), total.getCurrencyUnit().getCode());
 
+            Function<OrderId, Purchase> purchase = id -> new Purchase(placement(id, total), key);
             ask(
                     edge,
                     new Call.Place(user.value(), key, amount),
-                    new IdempotentOrders(edge.commands())
-                            .place(new OrderId(world.newId()), id -> new Purchase(placement(id, total), key)),
+                    new IdempotentOrders(edge.commands()).place(purchase.apply(new OrderId(world.newId())), purchase),
                     Placed::order);
         }
 
