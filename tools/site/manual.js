@@ -17,7 +17,7 @@ const onDisk = (file) => path.join(project, file);
 const read = (file) => readFileSync(onDisk(file), 'utf8');
 const isFolder = (file) => statSync(onDisk(file)).isDirectory();
 const isImage = (file) => /\.(png|jpe?g|gif|svg|webp)$/i.test(file);
-const isManualPage = (file) => /^docs\/.*\.md$/.test(file) && !read(file).startsWith('# This page has moved\n');
+const isManualPage = (file) => /^docs\/.*\.md$/.test(file);
 const textOf = (inline) =>
   inline.children
     .filter((token) => token.type === 'text' || token.type === 'code_inline')

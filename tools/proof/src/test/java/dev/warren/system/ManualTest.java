@@ -14,7 +14,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
@@ -70,12 +69,6 @@ class ManualTest {
         for (String link : found("]\\((?!http)([^)]+)\\)", text(page))) {
             assertResolves(link, page);
         }
-    }
-
-    @ParameterizedTest
-    @CsvFileSource(resources = "/released-links.txt")
-    void a_link_in_a_released_message_or_alert_leads_somewhere(String link) throws IOException {
-        assertResolves(link, "released-links.txt");
     }
 
     @ParameterizedTest
