@@ -369,11 +369,10 @@
                     <version>3.2.0</version>
                 </plugin>
                 <plugin>
-                    <!-- The profiles release and site set api.sources. -->
                     <artifactId>maven-javadoc-plugin</artifactId>
                     <version>3.12.0</version>
                     <configuration>
-                        <sourceFileIncludes>${api.sources}</sourceFileIncludes>
+                        <excludePackageNames>*.internal,*.internal.*</excludePackageNames>
                         <doclint>all,-missing</doclint>
                         <quiet>true</quiet>
                         <bottom>Warren ${project.version}</bottom>
@@ -769,26 +768,6 @@
             <build>
                 <plugins>
                     <plugin>
-                        <!-- Only the compiler's own configuration names this folder. -->
-                        <groupId>org.codehaus.mojo</groupId>
-                        <artifactId>build-helper-maven-plugin</artifactId>
-                        <executions>
-                            <execution>
-                                <id>further-sources</id>
-                                <phase>package</phase>
-                                <goals>
-                                    <goal>add-source</goal>
-                                </goals>
-                                <configuration>
-                                    <sources>
-                                        <source>src/main/module</source>
-                                    </sources>
-                                    <skipAddSourceIfMissing>true</skipAddSourceIfMissing>
-                                </configuration>
-                            </execution>
-                        </executions>
-                    </plugin>
-                    <plugin>
                         <artifactId>maven-source-plugin</artifactId>
                         <version>3.4.0</version>
                         <configuration>
@@ -805,45 +784,7 @@
                         </executions>
                     </plugin>
                     <plugin>
-                        <!-- Javadoc cannot filter by annotation, so it gets the list of the stable types' source files. -->
-                        <artifactId>maven-antrun-plugin</artifactId>
-                        <executions>
-                            <execution>
-                                <id>api-sources</id>
-                                <phase>prepare-package</phase>
-                                <goals>
-                                    <goal>run</goal>
-                                </goals>
-                                <configuration>
-                                    <exportAntProperties>true</exportAntProperties>
-                                    <target>
-                                        <pathconvert property="api.sources" pathsep="," dirsep="/" setonempty="false">
-                                            <fileset dir="${project.build.sourceDirectory}" erroronmissingdir="false">
-                                                <contains text="@API(status = STABLE" />
-                                            </fileset>
-                                            <map from="${project.build.sourceDirectory}/" to="" />
-                                        </pathconvert>
-                                        <!-- A module without stable types documents all its types. -->
-                                        <condition property="api.visibility" value="protected" else="package">
-                                            <isset property="api.sources" />
-                                        </condition>
-                                        <property name="api.sources" value="dev/**/*.java" />
-                                        <!-- Javadoc replaces this page, except in a module that has no types. -->
-                                        <echo file="${project.build.directory}/reports/apidocs/index.html" encoding="UTF-8"><![CDATA[<!DOCTYPE html>
-<html lang="en"><title>${project.name}</title><h1>${project.name}</h1>
-<p>${project.description}</p><p>This artifact has no classes. See <a href="${project.url}">the project</a>.</p></html>
-]]></echo>
-                                    </target>
-                                </configuration>
-                            </execution>
-                        </executions>
-                    </plugin>
-                    <plugin>
                         <artifactId>maven-javadoc-plugin</artifactId>
-                        <configuration>
-                            <additionalOptions>-sourcepath '${project.build.sourceDirectory}'</additionalOptions>
-                            <show>${api.visibility}</show>
-                        </configuration>
                         <executions>
                             <execution>
                                 <id>javadoc</id>
@@ -873,44 +814,16 @@
             </build>
         </profile>
         <profile>
-            <!-- For ./warren site: one Javadoc of the stable types of all modules. It needs no compiled classes. -->
+            <!-- For ./warren site: one Javadoc of all published modules. It needs no compiled classes. -->
             <id>site</id>
             <build>
                 <plugins>
-                    <plugin>
-                        <artifactId>maven-antrun-plugin</artifactId>
-                        <inherited>false</inherited>
-                        <executions>
-                            <execution>
-                                <id>api-sources</id>
-                                <phase>validate</phase>
-                                <goals>
-                                    <goal>run</goal>
-                                </goals>
-                                <configuration>
-                                    <exportAntProperties>true</exportAntProperties>
-                                    <target>
-                                        <pathconvert property="api.sources" pathsep="," dirsep="/">
-                                            <fileset dir="${project.basedir}" includes="events-schema/src/main/java/**,library/**/src/main/java/**">
-                                                <contains text="@API(status = STABLE" />
-                                            </fileset>
-                                            <regexpmapper from="^.*/src/main/java/(.*)$" to="\1" handledirsep="true" />
-                                        </pathconvert>
-                                        <pathconvert property="api.sourcepath" dirsep="/">
-                                            <dirset dir="${project.basedir}" includes="events-schema/src/main/java,library/**/src/main/java" />
-                                        </pathconvert>
-                                    </target>
-                                </configuration>
-                            </execution>
-                        </executions>
-                    </plugin>
                     <plugin>
                         <artifactId>maven-javadoc-plugin</artifactId>
                         <inherited>false</inherited>
                         <configuration>
                             <outputDirectory>${project.basedir}/tools/site/target</outputDirectory>
-                            <additionalOptions>-sourcepath '${api.sourcepath}'</additionalOptions>
-                            <doctitle>Warren ${project.version}: the stable API</doctitle>
+                            <doctitle>Warren ${project.version}: the API</doctitle>
                             <windowtitle>Warren API</windowtitle>
                             <header><![CDATA[<a style="color: inherit" href="{@docRoot}/../index.html">Warren manual</a>]]></header>
                             <disableNoFonts>true</disableNoFonts>

@@ -61,5 +61,16 @@
                 </configuration>
             </plugin>
         </plugins>
+        <pluginManagement>
+            <plugins>
+                <plugin>
+                    <!-- Maven Central requires Javadoc, and most of these modules have no public type. -->
+                    <artifactId>maven-javadoc-plugin</artifactId>
+                    <configuration>
+                        <show>package</show>
+                    </configuration>
+                </plugin>
+            </plugins>
+        </pluginManagement>
     </build>
 </project>

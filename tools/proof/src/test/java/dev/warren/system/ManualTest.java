@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.events.ShopEvents;
 import dev.warren.system.documents.CommandsPage;
+import dev.warren.system.documents.Sources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -69,6 +71,16 @@ class ManualTest {
         for (String link : found("]\\((?!http)([^)]+)\\)", text(page))) {
             assertResolves(link, page);
         }
+    }
+
+    @Test
+    void a_link_in_a_message_or_a_comment_leads_somewhere() throws IOException {
+        var links = new TreeSet<String>();
+        for (Path source : Sources.ofProduct()) {
+            links.addAll(found("(?<![\\w/])(docs/[\\w/-]+\\.md(#[\\w-]+)?)", Files.readString(source)));
+        }
+
+        assertThat(links).isNotEmpty().allSatisfy(link -> assertResolves(link, "README.md"));
     }
 
     @ParameterizedTest

@@ -39,7 +39,7 @@ class ReleaseIT {
     private static final String VERSION = "9.8.7-rc1";
     private static final String KEY = "release@example.org";
     private static final String PASSPHRASE = "for this test only";
-    private static final Pattern STABLE_TYPE = Pattern.compile("(?m)^@API\\(status = (API\\.Status\\.)?STABLE");
+    private static final Pattern PUBLIC_TYPE = Pattern.compile("(?m)^public ");
 
     /** Only the full run has built every published module. */
     private static final boolean REUSES_CLASSES =
@@ -184,28 +184,26 @@ class ReleaseIT {
 
     @ParameterizedTest
     @MethodSource("jars")
-    void a_jar_has_the_javadoc_of_its_stable_types_or_else_of_all_types(String artifact) throws IOException {
+    void a_jar_has_the_javadoc_of_its_api_and_of_no_internal_type(String artifact) throws IOException {
         Pom pom = published(artifact);
-        var types = new ArrayList<String>();
-        var stable = new ArrayList<String>();
+        var api = new ArrayList<String>();
         try (var sources = new ZipFile(pom.sibling("-sources.jar").toFile())) {
             for (ZipEntry source : sources.stream()
                     .filter(it -> it.getName().matches(".*/\\w+\\.java"))
                     .toList()) {
                 String page = source.getName().replaceFirst("java$", "html");
-                types.add(page);
-                if (STABLE_TYPE
+                if (!page.contains("/internal/") && PUBLIC_TYPE
                         .matcher(new String(sources.getInputStream(source).readAllBytes(), StandardCharsets.UTF_8))
                         .find()) {
-                    stable.add(page);
+                    api.add(page);
                 }
             }
         }
 
         assertThat(entries(pom.sibling("-javadoc.jar")))
                 .contains("index.html")
-                .filteredOn(types::contains)
-                .containsExactlyInAnyOrderElementsOf(stable.isEmpty() ? types : stable);
+                .containsAll(api)
+                .noneMatch(it -> it.contains("/internal/"));
     }
 
     @Test
