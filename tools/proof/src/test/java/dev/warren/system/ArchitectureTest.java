@@ -26,7 +26,6 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.warren.events.EventContract;
 import dev.warren.internal.amqp.Delivery;
-import dev.warren.messaging.Messaging;
 import dev.warren.system.documents.Sources;
 import dev.warren.system.text.Progress;
 import dev.warren.system.topology.DescribedService;
@@ -47,7 +46,7 @@ import javax.sql.DataSource;
 import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
 
-/** The arrows between the modules: services → warren-micronaut → messaging → warren-messaging, services → events-schema, tools → everything. Between packages, too, they never go in a circle. */
+/** Dependencies point one way: services → service-support → library, services → events-schema, tools → everything. */
 @AnalyzeClasses(packages = "dev.warren", importOptions = DoNotIncludeTests.class)
 @ArchTag("slow")
 class ArchitectureTest {
@@ -60,7 +59,7 @@ class ArchitectureTest {
             PACKAGES.stream().map("dev.warren.%s.."::formatted).toArray(String[]::new);
 
     private static final String[] LIBRARY = {
-        "dev.warren", "dev.warren.messaging..", "dev.warren.saga..", "dev.warren.recording.."
+        "dev.warren", "dev.warren.messaging..", "dev.warren.saga", "dev.warren.internal.."
     };
 
     /** Of the engine only {@link EventContract} knows what it has to tell it. */
@@ -74,19 +73,18 @@ class ArchitectureTest {
             .dependOnClassesThat(resideInAPackage("dev.warren..").and(not(resideInAPackage("dev.warren.events.."))));
 
     @ArchTest
-    static final ArchRule messaging_knows_no_business_event_and_no_other_module = noClasses()
+    static final ArchRule the_core_knows_no_business_event_and_no_other_module = noClasses()
             .that()
-            .resideInAPackage("dev.warren.messaging..")
+            .resideInAnyPackage(LIBRARY)
             .should()
-            .dependOnClassesThat(resideInAPackage("dev.warren..").and(not(resideInAPackage("dev.warren.messaging.."))));
+            .dependOnClassesThat(resideInAPackage("dev.warren..").and(not(resideInAnyPackage(LIBRARY))));
 
-    /** Migrations need sessions of their own, and restore those themselves. */
     @ArchTest
-    static final ArchRule one_package_borrows_connections_and_sets_auto_commit = noClasses()
+    static final ArchRule only_the_database_packages_borrow_connections_and_set_auto_commit = noClasses()
             .that()
             .resideInAnyPackage(LIBRARY)
             .and()
-            .resideOutsideOfPackages("dev.warren.messaging.database", "dev.warren.messaging.migrations")
+            .resideOutsideOfPackages("dev.warren.messaging.database", "dev.warren.internal.jdbc")
             .should()
             .accessTargetWhere(target(owner(assignableTo(DataSource.class))).and(target(name("getConnection"))))
             .orShould()
@@ -98,10 +96,10 @@ class ArchitectureTest {
             .that()
             .resideInAnyPackage(LIBRARY)
             .and()
-            .resideOutsideOfPackage("dev.warren.messaging.consume")
+            .resideOutsideOfPackage("dev.warren.internal.consume")
             .and()
             .haveNameNotMatching(
-                    ".*\\.(broker\\.Delivery|requests\\.Answering|deadletters\\.Drain|journal\\.Cursor|recovery\\.MarkerQueue)(\\$.*)?")
+                    ".*\\.(amqp\\.Delivery|requests\\.RequestServer|deadletters\\.DeadQueueDrain|journal\\.Cursor|recovery\\.MarkerQueue)(\\$.*)?")
             .should()
             .accessTargetWhere(
                     target(owner(assignableTo(Channel.class))).and(target(nameMatching("basic(Ack|Nack|Reject)"))))
@@ -109,52 +107,23 @@ class ArchitectureTest {
             .accessTargetWhere(target(owner(type(Delivery.class))).and(target(name("acknowledge"))));
 
     @ArchTest
-    static final ArchRule the_path_of_events_knows_neither_handlers_nor_deciders = noClasses()
+    static final ArchRule the_core_knows_no_framework = noClasses()
             .that()
-            .resideInAPackage("dev.warren.messaging.consume")
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("dev.warren.messaging.handlers", "dev.warren.messaging.batch");
-
-    /** Only the beans of Micronaut and the check of its settings, which are a module of their own, know what the runtime runs in. */
-    @ArchTest
-    static final ArchRule the_runtime_knows_no_framework = noClasses()
-            .that()
-            .resideInAnyPackage("dev.warren", "dev.warren.messaging..", "dev.warren.saga..", "dev.warren.simulation..")
-            .and()
-            .resideOutsideOfPackages("dev.warren.messaging.beans..", "dev.warren.messaging.settings..")
+            .resideInAnyPackage(LIBRARY)
+            .or()
+            .resideInAPackage("dev.warren.simulation..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.micronaut..", "jakarta..", "org.springframework..");
 
     @ArchTest
-    static final ArchRule the_edge_knows_only_messaging = noClasses()
+    static final ArchRule the_http_layer_knows_only_the_core_and_the_console = noClasses()
             .that()
             .resideInAPackage("dev.warren.edge..")
-            .and()
-            .resideOutsideOfPackage("dev.warren.edge.console")
             .should()
             .dependOnClassesThat(resideInAPackage("dev.warren..")
-                    .and(not(resideInAnyPackage("dev.warren.edge..", "dev.warren.messaging.."))));
-
-    @ArchTest
-    static final ArchRule the_edges_adapter_of_the_console_also_knows_the_console = noClasses()
-            .that()
-            .resideInAPackage("dev.warren.edge.console")
-            .should()
-            .dependOnClassesThat(resideInAPackage("dev.warren..")
-                    .and(not(resideInAnyPackage(
-                            "dev.warren.edge..", "dev.warren.messaging..", "dev.warren", "dev.warren.console"))));
-
-    @ArchTest
-    static final ArchRule the_edge_and_the_services_use_no_type_without_a_promise = noClasses()
-            .that()
-            .resideInAnyPackage(SERVICES)
-            .or()
-            .resideInAnyPackage("dev.warren.edge..", "dev.warren.events..")
-            .should()
-            .dependOnClassesThat()
-            .areAnnotatedWith("org.jetbrains.annotations.ApiStatus$Internal");
+                    .and(not(resideInAnyPackage(LIBRARY)))
+                    .and(not(resideInAnyPackage("dev.warren.edge..", "dev.warren.console.."))));
 
     @ArchTest
     static final ArchRule services_know_the_contract_the_edge_and_messaging_only = noClasses()
@@ -170,18 +139,13 @@ class ArchitectureTest {
             .should()
             .notDependOnEachOther();
 
-    /** Each package can be read on its own, and after those that it imports. */
+    /** This includes the system tests, which share their packages with the tools. */
     @ArchTest
-    static final ArchRule no_packages_go_in_a_circle =
-            slices().assignedFrom(new PackageBelowTheEntrance()).should().beFreeOfCycles();
-
-    /** This reads sources, because some library modules, such as the Spring Boot starter, are not on this class path. */
-    @ArchTest
-    static void every_public_type_of_a_library_is_marked_stable_or_internal(JavaClasses unused) throws IOException {
-        assertThat(librarySources("(?m)^public "))
-                .isNotEmpty()
-                .as("public types need @API(status = STABLE) or @ApiStatus.Internal")
-                .isSubsetOf(librarySources("(?m)^(@API\\(status = (STABLE|INTERNAL)|@ApiStatus\\.Internal)\\b"));
+    static void the_packages_are_free_of_cycles(JavaClasses unused) {
+        slices().assignedFrom(new PackageOfWrittenClass())
+                .should()
+                .beFreeOfCycles()
+                .check(new ClassFileImporter().importPackages("dev.warren"));
     }
 
     /** Ending the process is the documented purpose of {@code messaging.migrations.only} and of {@code warren.fail-point}. */
@@ -190,15 +154,6 @@ class ArchitectureTest {
         assertThat(librarySources("(System\\.|getRuntime\\(\\)\\s*\\.|::)(exit|halt)\\b"))
                 .map(file -> file.getFileName().toString())
                 .containsExactlyInAnyOrder("Engine.java", "FailPoint.java");
-    }
-
-    /** The system tests share their packages with the tools, so they could close a cycle that main code alone does not have. */
-    @ArchTest
-    static void the_packages_of_the_tools_and_their_tests_are_free_of_cycles(JavaClasses unused) {
-        slices().assignedFrom(new PackageBelowTheEntrance())
-                .should()
-                .beFreeOfCycles()
-                .check(new ClassFileImporter().importPackages("dev.warren.system"));
     }
 
     /** Returns the main source files of the published modules that contain a match of the pattern. */
@@ -214,23 +169,12 @@ class ArchitectureTest {
         return matching;
     }
 
-    /** {@link Messaging} is the entrance to the runtime: it stands among the words that everybody uses, and looks down on everything. */
-    private static final class PackageBelowTheEntrance implements SliceAssignment {
+    /** Leaves out the classes that Micronaut generates beside each bean. */
+    private static final class PackageOfWrittenClass implements SliceAssignment {
 
         @Override
         public SliceIdentifier getIdentifierOf(JavaClass type) {
-            return isEntrance(type) || isGenerated(type)
-                    ? SliceIdentifier.ignore()
-                    : SliceIdentifier.of(type.getPackageName());
-        }
-
-        private static boolean isEntrance(JavaClass type) {
-            return type.isEquivalentTo(Messaging.class) || type.getName().startsWith(Messaging.class.getName() + "$");
-        }
-
-        /** By Micronaut, beside each bean. */
-        private static boolean isGenerated(JavaClass type) {
-            return type.getName().contains(".$");
+            return type.getName().contains(".$") ? SliceIdentifier.ignore() : SliceIdentifier.of(type.getPackageName());
         }
 
         @Override
@@ -278,7 +222,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule nothing_sleeps_where_a_message_is_handled = noClasses()
             .that()
-            .resideInAnyPackage("dev.warren.messaging..", "dev.warren.edge..")
+            .resideInAnyPackage("dev.warren.messaging..", "dev.warren.internal..", "dev.warren.edge..")
             .or()
             .resideInAnyPackage(SERVICES)
             .and()

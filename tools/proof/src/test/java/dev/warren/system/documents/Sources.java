@@ -23,6 +23,15 @@ public final class Sources {
         return in("src/test/java");
     }
 
+    public static List<Path> ofExamples() throws IOException {
+        try (Stream<Path> examples = Files.list(PROJECT.resolve("examples"))) {
+            return examples.map(example -> example.resolve("src"))
+                    .filter(Files::isDirectory)
+                    .flatMap(Sources::javaFiles)
+                    .toList();
+        }
+    }
+
     /** Returns the files below a folder such as {@code src/main/java} of each module, sorted by path. */
     private static List<Path> in(String sourceFolder) throws IOException {
         try (Stream<Path> modules = Stream.of(
