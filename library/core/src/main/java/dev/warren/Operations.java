@@ -5,6 +5,7 @@ import dev.warren.internal.codec.Encodings;
 import dev.warren.internal.codec.ForeignMessage;
 import dev.warren.internal.consume.ServicePauses;
 import dev.warren.internal.deadletters.DeadLetterGroups;
+import dev.warren.internal.deadletters.JdbcDeadLetters;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.PlainMessages;
 import dev.warren.internal.handlers.Handlers;
@@ -21,7 +22,6 @@ import dev.warren.internal.runtime.StoredMessages;
 import dev.warren.internal.saga.Programs;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.saga.SagaModel;
 import java.sql.SQLException;
 import java.util.List;
@@ -47,7 +47,7 @@ public final class Operations {
     record Targets(
             Optional<Handlers> handlers,
             Consumers consumers,
-            DeadLetters deadLetters,
+            JdbcDeadLetters deadLetters,
             InstanceDeclarations instances) {}
 
     Operations(

@@ -1,11 +1,11 @@
 package dev.warren;
 
 import dev.warren.internal.consume.Predecessors;
+import dev.warren.internal.deadletters.DeadLetterRows;
 import dev.warren.internal.runtime.StoredMessages;
 import dev.warren.internal.runtime.WaitingMessage;
 import dev.warren.messaging.Privacy;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.deadletters.Audit;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Instant;
@@ -29,7 +29,7 @@ public final class OperatorLog {
              from /*warren.*/dead_letter_audit order by at desc limit ?)
             union all
             (select at, action, 'saga ' || saga || ' ' || key, actor, null from /*warren.*/warren_saga_audit order by at desc limit ?)
-            order by at desc limit ?""".formatted(Audit.ACTION_SQL);
+            order by at desc limit ?""".formatted(DeadLetterRows.ACTION_SQL);
 
     public record Entry(Instant at, String action, String target, String actor) {}
 

@@ -103,10 +103,12 @@ class BrokerLimitsIT {
             assertThat(letter.bodySize()).isGreaterThan(LIMIT);
             assertThat(letter.reason()).contains("cannot be published", String.valueOf(LIMIT));
             assertThat(warren.deadLetters().forecast(Filter.PARKED).skipped()).isOne();
-            assertThat(MessageSize.wholeBody(letter.properties())).isEmpty();
-            assertThat(MessageSize.wholeBody(storedProperties()))
-                    .as("the header for which an older release refuses the redrive")
-                    .isPresent();
+            assertThat(MessageSize.wholeBody(storedProperties())).isEmpty();
+            // Earlier releases have stored the size of the whole body in such a dead letter.
+            byte[] earlier = WireProperties.write(MessageSize.firstPartOf((int) letter.bodySize(), storedProperties()));
+            Sql.transact(shop.database, it -> Sql.update(it, "update dead_letters set properties = ?", earlier));
+            assertThat(MessageSize.wholeBody(warren.deadLetters().find(letter.id()).properties()))
+                    .isEmpty();
             assertThat(redriveAll(warren).outcome()).contains("1 still parked");
             assertThat(shop.awaitDeadLetters(1).getFirst().id()).isEqualTo(letter.id());
 

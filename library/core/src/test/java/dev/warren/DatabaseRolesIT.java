@@ -11,9 +11,9 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.Workshop.Job;
 import dev.warren.internal.jdbc.Availability;
 import dev.warren.internal.jdbc.ConnectionWatchdog;
-import dev.warren.internal.jdbc.JdbcTransactions;
 import dev.warren.internal.jdbc.MessagingConfiguration.MigrationsConfiguration;
 import dev.warren.internal.jdbc.Migrations;
+import dev.warren.internal.support.Waits;
 import dev.warren.local.DatabaseRole;
 import dev.warren.local.LocalPgBouncer;
 import dev.warren.local.LocalPostgres;
@@ -21,6 +21,7 @@ import dev.warren.local.Ports;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestTool;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.database.Transactions;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -226,7 +227,7 @@ class DatabaseRolesIT {
             }
         }
 
-        Availability.require(new JdbcTransactions(pool));
+        Availability.require(Transactions.of(pool));
     }
 
     @Test
@@ -268,7 +269,7 @@ class DatabaseRolesIT {
         return CompletableFuture.supplyAsync(
                 () -> {
                     if (isBackground) {
-                        ConnectionWatchdog.runsBackgroundJob();
+                        Waits.runsBackgroundJob();
                     }
                     try {
                         Sql.transact(pool, work);

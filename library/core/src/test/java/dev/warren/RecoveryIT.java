@@ -309,7 +309,7 @@ class RecoveryIT {
         isFailing.set(false);
         warehouse.execute("delete from warren_pauses");
         warehouse.awaitNoGap(moved);
-        assertThat(warehouse.texts("select gap_cause from warren_markers")).containsOnlyNulls();
+        assertThat(warehouse.texts("select gap_cause from warren_markers")).containsExactly("DATABASE_RESTARTED");
         assertThat(second.health()).doesNotContainKeys("gap", "suspectedGap", "recovery");
     }
 }

@@ -8,7 +8,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.internal.jdbc.ConnectionWatchdog;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.jdbc.FailurePolicy;
 import dev.warren.local.Await;
 import dev.warren.local.Door;
 import dev.warren.messaging.database.Sql;
@@ -53,7 +53,7 @@ class StalledLoginIT {
 
             assertThatThrownBy(() -> Sql.select(direct, "select 1", row -> true))
                     .isInstanceOfSatisfying(
-                            SQLException.class, e -> assertThat(Failures.of(e)).isEqualTo(Failures.OUTAGE));
+                            SQLException.class, e -> assertThat(FailurePolicy.kindOf(e).mayBeOutage()).isTrue());
             assertThat(Sql.select(direct, "select 1", row -> true)).hasSize(1);
         } finally {
             ended.complete(null);

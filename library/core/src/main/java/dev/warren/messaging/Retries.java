@@ -143,17 +143,4 @@ public final class Retries {
                 ? Optional.of(delays.get((int) attempts - 1).pick())
                 : Optional.empty();
     }
-
-    /**
-     * Like {@link #delayAfter}, but rounded up to the delay of a retry queue: 1, 10 or 60 seconds.
-     *
-     * @param attempts the number of failed attempts, from 1
-     */
-    public Optional<Duration> queueDelayAfter(long attempts) {
-        return delayAfter(attempts)
-                .map(delay -> Participant.RETRY_QUEUE_DELAYS.stream()
-                        .filter(queueDelay -> queueDelay.compareTo(delay) >= 0)
-                        .findFirst()
-                        .orElse(Participant.RETRY_QUEUE_DELAYS.getLast()));
-    }
 }

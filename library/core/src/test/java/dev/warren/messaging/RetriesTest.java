@@ -17,7 +17,7 @@ class RetriesTest {
         var retries = Retries.times(2, Duration.ofSeconds(1)).then(1, Duration.ofMinutes(1));
 
         assertThat(LongStream.rangeClosed(1, 4)
-                        .mapToObj(attempt -> retries.queueDelayAfter(attempt).orElse(null)))
+                        .mapToObj(attempt -> retries.delayAfter(attempt).orElse(null)))
                 .containsExactly(Duration.ofSeconds(1), Duration.ofSeconds(1), Duration.ofMinutes(1), null);
     }
 
@@ -33,17 +33,6 @@ class RetriesTest {
             assertThat(delays).hasSizeGreaterThan(1).allMatch(it -> it >= step / 2 && it <= step);
         });
         assertThat(retries.delayAfter(101)).isEmpty();
-    }
-
-    @Test
-    void a_decider_waits_in_the_next_longer_retry_queue() {
-        var retries = Retries.times(1, Duration.ofMillis(5))
-                .then(1, Duration.ofSeconds(2))
-                .then(1, Duration.ofDays(1));
-
-        assertThat(LongStream.rangeClosed(1, 3)
-                        .mapToObj(attempt -> retries.queueDelayAfter(attempt).orElseThrow()))
-                .containsExactly(Duration.ofSeconds(1), Duration.ofSeconds(10), Duration.ofMinutes(1));
     }
 
     @Test

@@ -7,12 +7,12 @@ import static org.awaitility.Awaitility.await;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.sun.management.ThreadMXBean;
 import dev.warren.internal.amqp.ReconnectingConnection;
+import dev.warren.internal.deadletters.JdbcDeadLetters;
 import dev.warren.internal.events.Message;
 import dev.warren.messaging.Privacy;
 import dev.warren.messaging.deadletters.Audit;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.DeadLetter.Status;
-import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.deadletters.Edit;
 import dev.warren.messaging.deadletters.Filter;
 import dev.warren.messaging.deadletters.Redrive;
@@ -45,7 +45,7 @@ class DeadLettersIT {
     private TallyWorld world;
     private TallyService service;
     private ReconnectingConnection link;
-    private DeadLetters letters;
+    private JdbcDeadLetters letters;
 
     @BeforeEach
     void start() {
@@ -56,15 +56,15 @@ class DeadLettersIT {
         letters = drain();
     }
 
-    private DeadLetters drain() {
-        var drain = new DeadLetters(
+    private JdbcDeadLetters drain() {
+        var drain = new JdbcDeadLetters(
                 TallyService.TALLY,
                 service.database,
                 service.path::relay,
                 service.path.dryRun()::of,
-                new DeadLetters.Settings(Duration.ofDays(30), 20, Privacy.NONE),
+                new JdbcDeadLetters.Settings(Duration.ofDays(30), 20, Privacy.NONE),
                 clock);
-        drain.start(link);
+        drain.start(link, () -> false, () -> false);
         return drain;
     }
 

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.internal.consume.Trial;
+import dev.warren.internal.deadletters.JdbcDeadLetters;
 import dev.warren.internal.jdbc.RuntimeTables;
 import dev.warren.internal.publish.WireProperties;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.Privacy;
-import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.deadletters.Filter;
-import dev.warren.messaging.deadletters.Forecast;
 import dev.warren.messaging.deadletters.Redrive;
 import java.time.Duration;
 import java.util.List;
@@ -33,20 +33,20 @@ class SlowRedriveIT {
 
     private final ShiftedClock clock = new ShiftedClock();
 
-    private DeadLetters sixDeadLetters(Forecast.Trial trial) throws Exception {
+    private JdbcDeadLetters sixDeadLetters(Trial trial) throws Exception {
         tables.run("""
         insert into dead_letters select id, id, '', 'a.b.v1', '', 'slow', 1, now(), now(), 'PARKED', 1, ?, ''
         from (select gen_random_uuid() as id from generate_series(1, 6)) as ids""", WireProperties.write(new BasicProperties()));
         return instance(trial);
     }
 
-    private DeadLetters instance(Forecast.Trial trial) {
-        return new DeadLetters(
+    private JdbcDeadLetters instance(Trial trial) {
+        return new JdbcDeadLetters(
                 new Participant("slow", "a", Set.of()),
                 tables.database,
                 sent -> {},
                 trial,
-                new DeadLetters.Settings(Duration.ofDays(30), 50, Privacy.NONE),
+                new JdbcDeadLetters.Settings(Duration.ofDays(30), 50, Privacy.NONE),
                 clock);
     }
 

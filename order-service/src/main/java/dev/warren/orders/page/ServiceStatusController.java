@@ -2,7 +2,6 @@ package dev.warren.orders.page;
 
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Roles;
-import dev.warren.internal.requests.RegistryEvent;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.UnavailableException;
 import dev.warren.messaging.registry.Instance;
@@ -101,7 +100,7 @@ class ServiceStatusController {
     @Delete("/missing/{name}")
     @Status(HttpStatus.NO_CONTENT)
     void dismiss(String name) {
-        if (!registry().relay(new RegistryEvent.Left(find(name).id(), name)).join()) {
+        if (!registry().dismiss(find(name)).join()) {
             throw new UnavailableException(
                     "the dismissal could not be published to the broker", Duration.ofSeconds(1), null);
         }

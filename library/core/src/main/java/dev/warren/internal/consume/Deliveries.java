@@ -8,7 +8,6 @@ import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.health.InstanceDeclarations;
 import dev.warren.internal.jdbc.MessagingConfiguration;
 import dev.warren.internal.journal.CatchUp;
-import dev.warren.messaging.deadletters.Forecast;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.Map;
@@ -129,7 +128,7 @@ public final class Deliveries {
         return new RetryQueueMigration(context, copies, link);
     }
 
-    public Forecast.Trial dryRun() {
+    public Trial dryRun() {
         return new DryRun(context.transactions(), router);
     }
 

@@ -9,7 +9,6 @@ import dev.warren.internal.jdbc.FailurePolicy.Work;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.deadletters.DeadLetter;
-import dev.warren.messaging.deadletters.Forecast;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -25,7 +24,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Executes dead letters in transactions that are rolled back, each on the threads of its route. */
-record DryRun(Transactions transactions, Router router) implements Forecast.Trial {
+record DryRun(Transactions transactions, Router router) implements Trial {
 
     /** The one way to a rollback that every transaction manager knows. */
     private static final class RollbackException extends RuntimeException {}

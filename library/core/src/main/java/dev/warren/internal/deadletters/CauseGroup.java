@@ -1,6 +1,7 @@
 package dev.warren.internal.deadletters;
 
 import dev.warren.internal.events.Subjects;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,20 @@ public final class CauseGroup {
             "(?i)(http|http/[0-9.]+|status|code|error|errno|sqlstate|exception|answered|returned|responded)( with| is| was)?\\W{1,4}$");
     private static final int LONGEST_BEFORE_CODE = 20;
 
+    private static final Pattern INTERNAL_CLASS = Pattern.compile("dev\\.warren\\.internal\\.\\w+\\.(\\w+)");
+
+    /** A reason can name one of Warren's exceptions, and stored hashes have the package that the class had before. */
+    private static final Map<String, String> FORMER_PACKAGES = Map.of(
+            "BatchTooLargeException", "messaging.batch",
+            "PostponedException", "messaging.batch",
+            "CommitAndFailException", "messaging.consume",
+            "ChangedValueException", "messaging.encoding",
+            "MisnamedFieldException", "messaging.encoding",
+            "UnreadableMessageException", "messaging.events",
+            "UntrustedPeerException", "messaging",
+            "UnreadableStateException", "saga.store",
+            "Calls", "saga.store");
+
     private CauseGroup() {}
 
     /** Returns a text that is true for each reason that has it. */
@@ -38,6 +53,10 @@ public final class CauseGroup {
     }
 
     public static long hash(String handler, @Nullable String type, String reason) {
-        return Subjects.id(handler + " " + type + " " + label(reason)).getMostSignificantBits();
+        String stable = INTERNAL_CLASS.matcher(reason).replaceAll(name -> {
+            String former = FORMER_PACKAGES.get(name.group(1));
+            return former == null ? "$0" : "dev.warren." + former + ".$1";
+        });
+        return Subjects.id(handler + " " + type + " " + label(stable)).getMostSignificantBits();
     }
 }

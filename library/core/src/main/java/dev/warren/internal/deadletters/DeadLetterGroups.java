@@ -75,17 +75,17 @@ public final class DeadLetterGroups {
         }
     }
 
-    private final DeadLetters letters;
+    private final JdbcDeadLetters letters;
     private final DataSource database;
 
-    public DeadLetterGroups(DeadLetters letters, DataSource database) {
+    public DeadLetterGroups(JdbcDeadLetters letters, DataSource database) {
         this.letters = letters;
         this.database = database;
     }
 
     /** Returns the groups from the largest to the smallest, and skips the first {@code from}. */
     public List<Group> list(long from, int limit) throws SQLException {
-        return Sql.select(database, GROUPS, DeadLetterGroups::group, letters.store.participant.name(), from, limit);
+        return Sql.select(database, GROUPS, DeadLetterGroups::group, letters.participant.name(), from, limit);
     }
 
     /** Returns the dead letters of a group, newest first, starting below an id. */
@@ -95,7 +95,7 @@ public final class DeadLetterGroups {
                 database,
                 select,
                 DeadLetterGroups::member,
-                letters.store.participant.name(),
+                letters.participant.name(),
                 key,
                 below == null ? new UUID(-1, -1) : below,
                 limit);
@@ -104,7 +104,7 @@ public final class DeadLetterGroups {
     /** Returns these dead letters, the parked ones first. */
     public List<Member> find(List<UUID> ids) throws SQLException {
         String select = MEMBER + OWN + "id = any(?) order by status <> 'PARKED', id desc";
-        return Sql.select(database, select, DeadLetterGroups::member, letters.store.participant.name(), Sql.ids(ids));
+        return Sql.select(database, select, DeadLetterGroups::member, letters.participant.name(), Sql.ids(ids));
     }
 
     /** Returns the ids of the parked dead letters that match, oldest first. */
@@ -118,14 +118,14 @@ public final class DeadLetterGroups {
                 database,
                 "select id" + IN_GROUP + "order by id limit ?",
                 row -> row.id("id"),
-                letters.store.participant.name(),
+                letters.participant.name(),
                 key,
                 limit);
     }
 
     /** Like {@link DeadLetters#forecast(Filter, boolean)}, for these dead letters. */
     public Forecast forecast(List<UUID> ids, boolean force) throws SQLException, InterruptedException {
-        return letters.actions.forecast(ids, force);
+        return letters.forecast(ids, force);
     }
 
     /** Throws the {@link RefusedException} that a bulk redrive would get while another is running. */
@@ -142,7 +142,7 @@ public final class DeadLetterGroups {
     public int discard(List<UUID> ids, String reason, String actor) throws SQLException {
         int discarded = 0;
         for (int from = 0; from < ids.size(); from += DISCARDED_AT_ONCE) {
-            discarded += letters.actions.discard(
+            discarded += letters.discard(
                     ids.subList(from, Math.min(ids.size(), from + DISCARDED_AT_ONCE)), reason, actor);
         }
         return discarded;

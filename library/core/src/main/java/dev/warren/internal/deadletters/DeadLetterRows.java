@@ -26,10 +26,18 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /** The table of dead letters. Stateless; the caller owns the transaction. */
 public final class DeadLetterRows {
+
+    /** A restore is stored as an edit with this note, because the table and the previous release allow no such action. */
+    static final String RESTORE_NOTE = "Restored after it was discarded";
+
+    /** The SQL expression for the {@link Audit.Action} of a row of the audit log. */
+    public static final String ACTION_SQL =
+            "case when action = 'EDITED' and note = '" + RESTORE_NOTE + "' then 'RESTORED' else action end";
 
     private static final UUID ABOVE_ALL = new UUID(-1, -1);
 
@@ -129,18 +137,8 @@ public final class DeadLetterRows {
                 letter.lastFailedAt(),
                 letter.status(),
                 letter.version(),
-                stored(letter, letter.properties(), letter.body()),
+                WireProperties.write(letter.properties()),
                 letter.body());
-    }
-
-    /**
-     * An older release would redrive an unpublished event to the service's own queue, so no other service would get it.
-     * That release refuses a dead letter that states the size of its whole body. {@link #whole} removes the header.
-     */
-    private byte[] stored(DeadLetter letter, BasicProperties properties, byte[] body) {
-        boolean isGuarded = unpublished.includes(letter)
-                && MessageSize.wholeBody(properties).isEmpty();
-        return WireProperties.write(isGuarded ? MessageSize.firstPartOf(body.length, properties) : properties);
     }
 
     /** Gives an unpublished event that an older release has stored the label by which {@link #settle} finds it. */
@@ -158,7 +156,10 @@ public final class DeadLetterRows {
         Sql.update(transaction, SETTLE, participant.name(), unpublished.label(), hashedLabels());
     }
 
-    /** An unpublished event that is not settled is still in the outbox. */
+    /**
+     * Parks the redriven dead letters again that may have been lost: those of one handler unless that is null, and of
+     * some types unless they are empty. An unpublished event that is not settled is still in the outbox.
+     */
     public void parkRedriven(Connection transaction, @Nullable String handler, Set<String> types) throws SQLException {
         settle(transaction);
         String park = "update /*warren.*/dead_letters set status = 'PARKED', version = version + 1 where " + IS_OWN
@@ -173,7 +174,7 @@ public final class DeadLetterRows {
                 new Sql.Values("text", types.toArray()));
     }
 
-    public Optional<DeadLetter> find(Connection connection, UUID id, int shown) throws SQLException {
+    Optional<DeadLetter> find(Connection connection, UUID id, int shown) throws SQLException {
         return select(connection, shown, "id = ?", DeadLetterRows::whole, id).stream()
                 .findFirst();
     }
@@ -184,7 +185,7 @@ public final class DeadLetterRows {
                 .isEmpty();
     }
 
-    public Optional<DeadLetter> original(Connection connection, UUID id, int shown) throws SQLException {
+    Optional<DeadLetter> original(Connection connection, UUID id, int shown) throws SQLException {
         return Sql.selectBytes(connection, ORIGINAL, 0, DeadLetterRows::whole, shown, participant.name(), id).stream()
                 .findFirst();
     }
@@ -201,8 +202,7 @@ public final class DeadLetterRows {
     }
 
     /** Without their messages, however large those are: their correlation ids are all that is kept of them. */
-    public List<DeadLetter> list(Connection transaction, Filter filter, Optional<UUID> below, int limit)
-            throws SQLException {
+    List<DeadLetter> list(Connection transaction, Filter filter, Optional<UUID> below, int limit) throws SQLException {
         var values = matching(filter);
         values.add(below.orElse(ABOVE_ALL));
         values.add(limit);
@@ -293,7 +293,7 @@ public final class DeadLetterRows {
                     select from /*warren.*/dead_letters other where other.message_id = ? and other.body_hash = ? and other.id <> ?)""",
                 messageId,
                 type,
-                stored(letter, ForeignSubjects.identified(properties, body), body),
+                WireProperties.write(ForeignSubjects.identified(properties, body)),
                 body,
                 hash,
                 letter.id(),
@@ -301,6 +301,33 @@ public final class DeadLetterRows {
                 hash,
                 letter.id());
         return replaced == 1;
+    }
+
+    void audit(Connection transaction, DeadLetter letter, Audit.Entry entry) throws SQLException {
+        Sql.update(
+                transaction,
+                """
+                insert into /*warren.*/dead_letter_audit (dead_letter_id, message_id, action, by_whom, note, at)
+                values (?, ?, ?, ?, ?, ?)""",
+                letter.id(),
+                letter.messageId(),
+                entry.action(),
+                entry.byWhom(),
+                entry.note(),
+                entry.at());
+    }
+
+    static List<Audit.Entry> auditLog(DataSource database, UUID letter) throws SQLException {
+        return Sql.select(
+                database,
+                "select %s as action, by_whom, note, at from /*warren.*/dead_letter_audit where dead_letter_id = ? order by id"
+                        .formatted(ACTION_SQL),
+                row -> new Audit.Entry(
+                        row.constant(Audit.Action.class, "action"),
+                        row.text("by_whom"),
+                        row.text("note"),
+                        row.time("at")),
+                letter);
     }
 
     private byte[] hash(DeadLetter letter, byte[] body) {
@@ -318,6 +345,7 @@ public final class DeadLetterRows {
 
     private static DeadLetter whole(Row row) throws SQLException {
         var properties = WireProperties.read(row.bytes("properties"));
+        // Earlier releases have stored this header on whole, unpublished events too.
         boolean isGuarded = MessageSize.wholeBody(properties).equals(Optional.of(row.number("size")));
         return letter(
                 row, isGuarded ? UnpublishedEvents.without(properties, List.of(MessageSize.WHOLE_BODY)) : properties);

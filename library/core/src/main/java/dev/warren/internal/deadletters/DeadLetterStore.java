@@ -1,11 +1,17 @@
 package dev.warren.internal.deadletters;
 
+import com.fasterxml.uuid.Generators;
+import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.amqp.Delivery;
+import dev.warren.internal.amqp.Headers;
+import dev.warren.internal.amqp.MessageSize;
+import dev.warren.internal.consume.FailedMessages;
 import dev.warren.internal.events.ErasedEvents;
 import dev.warren.internal.events.ErasedLetters;
 import dev.warren.internal.events.Erasures;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.jdbc.GaugeCount;
+import dev.warren.internal.jdbc.StorableText;
 import dev.warren.internal.publish.Outbox;
 import dev.warren.internal.publish.WireProperties;
 import dev.warren.messaging.Participant;
@@ -22,12 +28,14 @@ import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /** Stores, counts and reads the dead letters of a service, and leaves out those of erased persons. Thread-safe. */
 public final class DeadLetterStore {
@@ -35,9 +43,8 @@ public final class DeadLetterStore {
     /** So few are cheap to count, and an operator sees the result of a restore at once. */
     private static final int ALWAYS_COUNTED = 100;
 
-    public final Participant participant;
-    public final DataSource database;
-    public final DeadLetterRows rows;
+    final DataSource database;
+    final DeadLetterRows rows;
     private final Privacy privacy;
     private final Clock clock;
     private final Erasures erasures;
@@ -45,8 +52,7 @@ public final class DeadLetterStore {
     private volatile long parked;
     private volatile Optional<String> unfinishedErasures = Optional.empty();
 
-    public DeadLetterStore(Participant participant, DataSource database, Privacy privacy, Clock clock) {
-        this.participant = participant;
+    DeadLetterStore(Participant participant, DataSource database, Privacy privacy, Clock clock) {
         this.database = database;
         this.clock = clock;
         rows = new DeadLetterRows(participant);
@@ -54,11 +60,11 @@ public final class DeadLetterStore {
         erasures = new Erasures(privacy);
     }
 
-    public long parked() {
+    long parked() {
         return parked;
     }
 
-    public Optional<String> unfinishedErasures() {
+    Optional<String> unfinishedErasures() {
         return unfinishedErasures;
     }
 
@@ -66,13 +72,14 @@ public final class DeadLetterStore {
         Sql.transact(database, transaction -> {
             erasures.holdOff(transaction);
             for (Delivery delivery : deliveries) {
-                store(transaction, rows, erasures, DeadLetter.of(Erasures.searchable(delivery), now()), true, now());
+                store(transaction, rows, erasures, delivery, true, now());
             }
             unfinishedErasures = ErasedLetters.unfinished(transaction);
             return deliveries.size();
         });
     }
 
+    /** Moves a message that the broker cannot take from the outbox to the dead letters, whole. */
     public static void park(
             Connection transaction, Participant service, Privacy privacy, UUID id, String reason, Instant now)
             throws SQLException {
@@ -81,8 +88,7 @@ public final class DeadLetterStore {
         Optional<Message> message = new Outbox().remove(transaction, id);
         if (message.isPresent()) {
             var delivery = new UnpublishedEvents(service).toDeadLetter(message.get(), reason, now);
-            var letter = DeadLetter.of(Erasures.searchable(delivery), now);
-            store(transaction, new DeadLetterRows(service), erasures, letter, false, now);
+            store(transaction, new DeadLetterRows(service), erasures, delivery, false, now);
         }
     }
 
@@ -90,16 +96,54 @@ public final class DeadLetterStore {
             Connection transaction,
             DeadLetterRows rows,
             Erasures erasures,
-            DeadLetter received,
+            Delivery delivery,
             boolean mayBeRepeat,
             Instant now)
             throws SQLException {
-        DeadLetter letter = received.storableIn(transaction);
+        DeadLetter letter = toLetter(transaction, Erasures.searchable(delivery), now);
         byte[] properties = WireProperties.write(letter.properties());
         if (!erasures.mustForget(transaction, letter.messageId(), letter.type(), properties, letter.body(), now)) {
             rows.store(transaction, letter, mayBeRepeat);
         } else if (ErasedEvents.isOrdered(properties)) {
             ErasedEvents.finish(transaction, letter.handler(), letter.messageId(), now);
+        }
+    }
+
+    /** A publisher may have written anything into the headers, so what is missing or invalid is replaced. */
+    private static DeadLetter toLetter(Connection transaction, Delivery delivery, Instant now) throws SQLException {
+        BasicProperties properties = delivery.properties();
+        var headers = Headers.of(properties);
+        Instant last = time(headers.get(FailedMessages.LAST_FAILED_AT), now);
+        String reason = text(
+                headers.get(FailedMessages.REASON),
+                "unknown: the message arrived in the dead-letter queue without a failure reason");
+        String handler = text(headers.get(FailedMessages.HANDLER), "unknown");
+        return new DeadLetter(
+                Generators.timeBasedEpochGenerator().generate(),
+                StorableText.of(transaction, text(properties.getMessageId(), "none")),
+                properties.getType() == null ? null : StorableText.of(transaction, text(properties.getType(), "")),
+                StorableText.of(transaction, MessageSize.shortened(reason)),
+                StorableText.of(transaction, MessageSize.shortened(handler)),
+                Math.max(1, FailedMessages.attempts(headers)),
+                time(headers.get(FailedMessages.FIRST_FAILED_AT), last),
+                last,
+                Status.PARKED,
+                1,
+                properties,
+                delivery.body(),
+                delivery.body().length);
+    }
+
+    /** PostgreSQL's text holds every character but NUL. */
+    private static String text(@Nullable Object value, String otherwise) {
+        return value == null ? otherwise : value.toString().replace('\0', '\uFFFD');
+    }
+
+    private static Instant time(@Nullable Object value, Instant otherwise) {
+        try {
+            return value == null ? otherwise : Instant.parse(value.toString());
+        } catch (DateTimeParseException notATime) {
+            return otherwise;
         }
     }
 
@@ -126,20 +170,21 @@ public final class DeadLetterStore {
     }
 
     /** As what became of those that were redriven is known now. */
-    public <T> T settled(Sql.Work<T> work) throws SQLException {
+    <T> T settled(Sql.Work<T> work) throws SQLException {
         return Sql.transact(database, transaction -> {
             rows.settle(transaction);
             return work.in(transaction);
         });
     }
 
-    public DeadLetter find(UUID id) throws SQLException {
+    DeadLetter find(UUID id) throws SQLException {
         return settled(
                 transaction -> rows.find(transaction, id, DeadLetters.SHOWN).orElseThrow(() -> unknown(id)));
     }
 
-    public List<UUID> parkedIds(Filter filter) throws SQLException {
-        return Sql.transact(database, transaction -> rows.ids(transaction, filter.parked()));
+    List<UUID> parkedIds(Filter filter) throws SQLException {
+        var parkedOnly = new Filter(Optional.of(Status.PARKED), filter.type(), filter.reason());
+        return Sql.transact(database, transaction -> rows.ids(transaction, parkedOnly));
     }
 
     Instant now() {

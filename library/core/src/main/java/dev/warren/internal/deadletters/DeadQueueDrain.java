@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * Moves what comes to a service's dead queue into its table: stored first, then acknowledged. A message that comes again finds its
  * row; what the database cannot take now stays in the queue and comes again.
  */
-public final class DeadQueueDrain implements AutoCloseable {
+final class DeadQueueDrain implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(DeadQueueDrain.class);
     private static final int AT_ONCE = 100;
@@ -46,15 +46,14 @@ public final class DeadQueueDrain implements AutoCloseable {
     private final Backoff backoff = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
     private volatile boolean isOutage;
 
-    public DeadQueueDrain(
-            ReconnectingConnection link, String queue, DeadLetterStore letters, BooleanSupplier isAtRest) {
+    DeadQueueDrain(ReconnectingConnection link, String queue, DeadLetterStore letters, BooleanSupplier isAtRest) {
         this.isAtRest = isAtRest;
         this.letters = letters;
         this.listener = new QueueReader(link, queue, AT_ONCE, new Upkeep() {}, waiting::add);
         this.thread = Waits.thread("dead-letters", this::run);
     }
 
-    public void start(BooleanSupplier isHeld) {
+    void start(BooleanSupplier isHeld) {
         listener.start(
                 new ConsumerGate(() -> isOutage || isHeld.getAsBoolean(), letters::settle, channel -> waiting.size()));
         thread.start();

@@ -33,7 +33,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Redrives of many: canaries first. One at a time for a service, whatever the number of its instances. */
-public final class Redrives {
+final class Redrives {
 
     private static final Logger log = LoggerFactory.getLogger(Redrives.class);
     private static final Duration LOOK = Duration.ofMillis(100);
@@ -73,7 +73,7 @@ public final class Redrives {
         from /*warren.*/redrives\s""";
 
     private final DeadLetterStore store;
-    private final DeadLetterActions letters;
+    private final JdbcDeadLetters letters;
     private final DataSource database;
     private final int rate;
     private final Clock clock;
@@ -81,17 +81,17 @@ public final class Redrives {
     private volatile @Nullable Thread latest;
 
     /** Returns the names of the paused handlers, or of the service if its decider is paused. */
-    public volatile Supplier<Set<String>> paused = Set::of;
+    volatile Supplier<Set<String>> paused = Set::of;
 
-    public Redrives(DeadLetterStore store, DeadLetterActions letters, int rate, Clock clock) {
+    Redrives(JdbcDeadLetters letters, int rate, Clock clock) {
         this.letters = letters;
-        this.store = store;
+        this.store = letters.store;
         this.database = store.database;
         this.rate = rate;
         this.clock = clock;
     }
 
-    public Redrive start(List<UUID> ids, boolean force, String byWhom) throws SQLException {
+    Redrive start(List<UUID> ids, boolean force, String byWhom) throws SQLException {
         Instant now = clock.instant();
         UUID id = Generators.timeBasedEpochGenerator().generate();
         while (Sql.transact(database, it -> Sql.update(it, INSERT, id, byWhom, ids.size(), now, now)) == 0) {
@@ -113,17 +113,17 @@ public final class Redrives {
         }
     }
 
-    public Redrive find(UUID id) throws SQLException {
+    Redrive find(UUID id) throws SQLException {
         return select("where id = ?", id).stream()
                 .findFirst()
                 .orElseThrow(() -> new RefusedException(Reason.NO_SUCH_REDRIVE, "There is no redrive " + id));
     }
 
-    public List<Redrive> latest(int limit) throws SQLException {
+    List<Redrive> latest(int limit) throws SQLException {
         return select("order by id desc limit ?", limit);
     }
 
-    public Redrive stop(UUID id, String actor) throws SQLException {
+    Redrive stop(UUID id, String actor) throws SQLException {
         Sql.transact(database, it -> Sql.update(it, SET_STATUS, Redrive.Status.STOPPED, "stopped by " + actor, id));
         return find(id);
     }
@@ -342,7 +342,7 @@ public final class Redrives {
             return Sql.transact(database, it -> store.rows.find(it, letter, 0)).stream()
                     .flatMap(it -> Stream.of(
                             Objects.requireNonNullElse(
-                                    Recipient.of(store.participant, it.handler())
+                                    Recipient.of(letters.participant, it.handler())
                                             .name(),
                                     String.valueOf(it.type())),
                             it.handler()))
@@ -381,7 +381,7 @@ public final class Redrives {
         }
     }
 
-    public void close() throws InterruptedException {
+    void close() throws InterruptedException {
         stopping.complete("the service stops");
         Thread thread = latest;
         if (thread != null) {

@@ -3,26 +3,19 @@ package dev.warren.internal.deadletters;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.RefusedException;
 import dev.warren.messaging.deadletters.RefusedException.Reason;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.time.Instant;
-import java.util.Optional;
 
 /**
  * Why a parked dead letter is not redriven.
  *
  * @param cause has no value of the dead letter, so that a forecast can count it
  */
-public record Refusal(Reason reason, String cause, String remedy) {
+record Refusal(Reason reason, String cause, String remedy) {
 
     static final Refusal DUPLICATE_ID = new Refusal(
             Reason.DUPLICATE_ID,
             "its message id was already handled, skipped or redriven, so no handler would be called",
             "Discard it, or edit it and give it a new message id to have it handled anyway");
-
-    public interface Rule {
-        Optional<Refusal> of(Connection connection, DeadLetter letter) throws SQLException;
-    }
 
     static Refusal incomplete(long stored, long whole) {
         return new Refusal(

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * Converts between outbox rows that the broker cannot take and dead letters. Such a row is either an event that the
  * service published, or its copy of a message that it consumed. Only the first kind is redriven to an exchange.
  */
-public record UnpublishedEvents(Participant service) {
+record UnpublishedEvents(Participant service) {
 
     /** Has the form of a handler's label, so that no real handler takes the dead letter for its own. */
     String label() {
@@ -53,7 +53,7 @@ public record UnpublishedEvents(Participant service) {
     }
 
     /** Returns whether the dead letter is an event of this service that has never reached its exchange. */
-    public boolean includes(DeadLetter letter) {
+    boolean includes(DeadLetter letter) {
         var headers = Headers.of(letter.properties());
         // A consumed message can arrive with any header, but it has one of these when it becomes a dead letter.
         if (!headers.containsKey(UNPUBLISHABLE)

@@ -174,7 +174,7 @@ final class Attempt {
             return true;
         } catch (Throwable e) {
             thrown = e;
-            Availability.discardIfReadOnly(transaction, e);
+            Eviction.discardIfReadOnly(transaction, e);
             connectionClosed = Eviction.isBroken(transaction);
             throw new RollbackException(e);
         }

@@ -126,7 +126,7 @@ public final class Availability {
                     }
                     return work.in(transaction);
                 } catch (SQLException | RuntimeException e) {
-                    discardIfReadOnly(transaction, e);
+                    Eviction.discardIfReadOnly(transaction, e);
                     failure.set(e);
                     throw e;
                 }
@@ -142,20 +142,6 @@ public final class Availability {
                 throw sql;
             }
             throw (RuntimeException) first;
-        }
-    }
-
-    /**
-     * Closes the physical connection if the failure shows that it is read-only. After a fail-over a pool would keep
-     * handing it out, because it still passes validation. A connection that the application set to read-only is kept.
-     */
-    public static void discardIfReadOnly(Connection connection, Throwable failure) {
-        try {
-            if (Failures.isReadOnly(failure) && !connection.isClosed() && !connection.isReadOnly()) {
-                Eviction.abort(connection);
-            }
-        } catch (SQLException | RuntimeException e) {
-            failure.addSuppressed(e);
         }
     }
 }

@@ -70,11 +70,6 @@ public final class BackgroundIndex implements AutoCloseable {
                 "create index concurrently if not exists %s %s".formatted(name, definition.replaceAll("\\n *", " ")));
     }
 
-    /** Returns at once. The table must exist. */
-    public void start() {
-        Waits.thread("index-" + name, this::buildUntilSettled).start();
-    }
-
     /** Builds one index after the other, because concurrent builds on one table wait for each other. Blocks. */
     public static void buildAll(List<BackgroundIndex> indexes) throws InterruptedException {
         for (BackgroundIndex index : indexes) {

@@ -2,6 +2,7 @@ package dev.warren.internal.jdbc;
 
 import dev.warren.internal.jdbc.SessionProbe.Verdict;
 import dev.warren.internal.support.Supervisor;
+import dev.warren.internal.support.Waits;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -38,7 +39,6 @@ public final class ConnectionWatchdog {
     /** The open connections that were used, because a pool may validate them later without a timeout. */
     private static final Map<PgConnection, Source> known = new ConcurrentHashMap<>();
 
-    private static final ThreadLocal<Boolean> background = ThreadLocal.withInitial(() -> false);
     private static final AtomicBoolean running = new AtomicBoolean();
     private static volatile boolean wasUsed;
 
@@ -56,7 +56,7 @@ public final class ConnectionWatchdog {
     public static final class Use implements AutoCloseable {
         private final Source source;
         private final Thread thread = Thread.currentThread();
-        final boolean isRepeatable = background.get();
+        final boolean isRepeatable = Waits.isBackgroundJob();
         private final long began = System.nanoTime();
         private volatile @Nullable PgConnection driver;
 
@@ -95,15 +95,6 @@ public final class ConnectionWatchdog {
     private final StalledLogins logins = new StalledLogins();
 
     private ConnectionWatchdog() {}
-
-    /** Marks the calling thread as one that repeats failed work, so its connection may be closed without proof. */
-    public static void runsBackgroundJob() {
-        background.set(true);
-    }
-
-    public static boolean isBackgroundJob() {
-        return background.get();
-    }
 
     public static Use begin(Source source) {
         var use = new Use(source);

@@ -52,4 +52,18 @@ public final class Eviction {
                     e);
         }
     }
+
+    /**
+     * Closes the physical connection if the failure shows that it is read-only. After a fail-over a pool would keep
+     * handing it out, because it still passes validation. A connection that the application set to read-only is kept.
+     */
+    public static void discardIfReadOnly(Connection connection, Throwable failure) {
+        try {
+            if (Failures.isReadOnly(failure) && !connection.isClosed() && !connection.isReadOnly()) {
+                abort(connection);
+            }
+        } catch (SQLException | RuntimeException e) {
+            failure.addSuppressed(e);
+        }
+    }
 }

@@ -2,10 +2,12 @@ package dev.warren.internal.jdbc;
 
 import dev.warren.messaging.database.Transactions;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.postgresql.util.PSQLException;
 
 /**
  * Decides whether a failure is an outage, is repeated at once, or ends an attempt. An instance counts the calls within one
@@ -237,20 +239,48 @@ public final class FailurePolicy {
     }
 
     public static Kind kindOf(Throwable failure) {
-        return switch (Failures.of(failure)) {
-            case COLLISION -> Kind.CONFLICT;
-            case TAKEN -> Kind.DUPLICATE_KEY;
-            case REJECTED -> Failures.isStalePlan(failure) ? Kind.STALE_PLAN : Kind.OTHER;
-            case OUTAGE -> {
-                if (!Failures.isAmbiguous(failure)) {
-                    yield Failures.isUnexplained(failure) ? Kind.UNEXPLAINED : Kind.MISSING_RESOURCE;
-                }
-                if (Failures.isReadOnly(failure)) {
-                    yield Kind.READ_ONLY;
-                }
-                yield Failures.isLostConnection(failure) ? Kind.LOST_CONNECTION : Kind.TIMEOUT;
-            }
+        Kind kind = Failures.sqlException(failure).map(FailurePolicy::byState).orElse(Kind.OTHER);
+        return kind == Kind.OTHER && isStalePlan(failure) ? Kind.STALE_PLAN : kind;
+    }
+
+    /** The PostgreSQL manual lists the SQLSTATEs in appendix A. */
+    private static Kind byState(SQLException e) {
+        // A pool that has no connection reports no SQLSTATE, or that of its last attempt to connect.
+        boolean isFromPool = e instanceof SQLTransientConnectionException;
+        String state = e.getSQLState();
+        if (state == null || state.length() != 5) {
+            return isFromPool ? Kind.MISSING_RESOURCE : Kind.UNEXPLAINED;
+        }
+        if (Failures.isLostConnection(e)) {
+            return Failures.isReadOnly(e) ? Kind.READ_ONLY : Kind.LOST_CONNECTION;
+        }
+        return switch (state) {
+            case "23505", "23P01" -> Kind.DUPLICATE_KEY;
+            // a constraint that was deferred to the commit; an SQL error that application code has caught
+            case "40002", TransactionState.ABORTED -> Kind.OTHER;
+            // no such table, no right to it: a deployment that is not finished, not a message that is wrong
+            case "42P01", "42501", "3F000" -> Kind.MISSING_RESOURCE;
+            // a named statement is missing or exists already: a pooler has changed the session
+            case "26000", "42P05" -> Kind.MISSING_RESOURCE;
+            default ->
+                switch (state.substring(0, 2)) {
+                    case "40" -> Kind.CONFLICT;
+                    // transaction state, lock not available, operator intervention such as a statement timeout
+                    case "25", "55", "57" -> isFromPool ? Kind.MISSING_RESOURCE : Kind.TIMEOUT;
+                    // connection, login, no such database, resources, system error
+                    case "08", "28", "3D", "53", "58" -> Kind.MISSING_RESOURCE;
+                    default -> Kind.OTHER;
+                };
         };
+    }
+
+    /** "Cached plan must not change result type". The text is translated, and other errors have the same SQLSTATE. */
+    private static boolean isStalePlan(Throwable e) {
+        return Failures.causes(e).stream()
+                .anyMatch(it -> it instanceof PSQLException refused
+                        && refused.getServerErrorMessage() != null
+                        && "RevalidateCachedQuery"
+                                .equals(refused.getServerErrorMessage().getRoutine()));
     }
 
     /** Only Warren's own connection counts as lost: a handler may get the same SQLSTATE from another database. */

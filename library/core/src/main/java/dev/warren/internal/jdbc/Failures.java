@@ -13,19 +13,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.postgresql.util.PSQLException;
 
-/** What a database error means for the batch that met it. */
-public enum Failures {
-    /**
-     * The database may be unavailable, or lacks something that the service needs: the same batch again, when it is back.
-     * {@link FailurePolicy} checks whether it really is.
-     */
-    OUTAGE,
-    /** Another transaction was faster: roll back and decide again, as often as it takes. */
-    COLLISION,
-    /** A row was there already. Either another instance was faster, or the input breaks a rule: decide again, but not for ever. */
-    TAKEN,
-    /** Something in the batch cannot be stored: find out which input, alone. */
-    REJECTED;
+/** Reads the causes of a failure, and describes it for people. */
+public final class Failures {
 
     /** PostgreSQL's {@code read_only_sql_transaction}. */
     private static final String READ_ONLY = "25006";
@@ -36,13 +25,10 @@ public enum Failures {
     private static final Set<String> LOST_CONNECTION =
             Set.of("08003", "08006", "08P01", "25P03", "25P04", "57P01", "57P02", "57P05", READ_ONLY);
 
-    /** By SQLSTATE (PostgreSQL manual, appendix A). What the database has not said is the fault of something in the batch. */
-    public static Failures of(Throwable e) {
-        return said(e).map(Failures::ofState).orElse(REJECTED);
-    }
+    private Failures() {}
 
-    /** What the database or its pool has said; libraries over JDBC throw exceptions of their own because of it. */
-    private static Optional<SQLException> said(Throwable e) {
+    /** Returns what the database or its pool has reported. Libraries over JDBC wrap that in their own exceptions. */
+    public static Optional<SQLException> sqlException(Throwable e) {
         return causes(e).stream()
                 .filter(SQLException.class::isInstance)
                 .map(SQLException.class::cast)
@@ -51,7 +37,7 @@ public enum Failures {
 
     /** Returns the SQLSTATE of the first {@link SQLException} among the failure and its causes. */
     public static Optional<String> sqlState(Throwable e) {
-        return said(e).map(SQLException::getSQLState);
+        return sqlException(e).map(SQLException::getSQLState);
     }
 
     /** Returns the failure followed by its causes, at most 32 in all, because causes can form a cycle. */
@@ -59,60 +45,6 @@ public enum Failures {
         return Stream.iterate(e, Objects::nonNull, Throwable::getCause)
                 .limit(32)
                 .toList();
-    }
-
-    private static Failures ofState(SQLException said) {
-        // The pool's own time-outs carry no state.
-        String state = hasState(said) ? said.getSQLState() : "08000";
-        return switch (state) {
-            case "23505", "23P01" -> TAKEN;
-            // a constraint that was deferred to the commit
-            case "40002" -> REJECTED;
-            // application code caught an SQL error; the database itself is healthy
-            case TransactionState.ABORTED -> REJECTED;
-            // no such table, no right to it: a deployment that is not finished, not a message that is wrong
-            case "42P01", "42501", "3F000" -> OUTAGE;
-            // a named statement is missing or exists already: a pooler has changed the session
-            case "26000", "42P05" -> OUTAGE;
-            default -> ofClass(state.substring(0, 2));
-        };
-    }
-
-    private static boolean hasState(SQLException e) {
-        return e.getSQLState() != null && e.getSQLState().length() == 5;
-    }
-
-    /** Returns whether neither an SQLSTATE nor the class of an {@link SQLException} shows its cause. */
-    static boolean isUnexplained(Throwable e) {
-        return said(e).filter(it -> !hasState(it) && !(it instanceof SQLTransientConnectionException))
-                .isPresent();
-    }
-
-    /** "Cached plan must not change result type". The text is translated, and other errors have the same SQLSTATE. */
-    static boolean isStalePlan(Throwable e) {
-        return causes(e).stream()
-                .anyMatch(it -> it instanceof PSQLException refused
-                        && refused.getServerErrorMessage() != null
-                        && "RevalidateCachedQuery"
-                                .equals(refused.getServerErrorMessage().getRoutine()));
-    }
-
-    private static Failures ofClass(String stateClass) {
-        return switch (stateClass) {
-            case "40" -> COLLISION;
-            // connection, login, resources, operator intervention (shutdown, statement time-out), system error,
-            // read-only after failover, lock not available
-            case "08", "28", "3D", "53", "57", "58", "25", "55" -> OUTAGE;
-            default -> REJECTED;
-        };
-    }
-
-    /** Returns whether the failure is an {@link #OUTAGE} that one transaction can also cause in a healthy database. */
-    public static boolean isAmbiguous(Throwable e) {
-        return of(e) == OUTAGE
-                && stateOfStatement(e)
-                        .filter(state -> LOST_CONNECTION.contains(state) || state.matches("(25|55|57)..."))
-                        .isPresent();
     }
 
     /** Returns whether the connection is gone. Another one may work, and a commit that was under way may have succeeded. */
@@ -132,7 +64,7 @@ public enum Failures {
 
     /** A pool that has no connection reports the SQLSTATE of its last attempt to connect, which is left out here. */
     private static Optional<String> stateOfStatement(Throwable e) {
-        return said(e).filter(it -> !(it instanceof SQLTransientConnectionException))
+        return sqlException(e).filter(it -> !(it instanceof SQLTransientConnectionException))
                 .map(SQLException::getSQLState);
     }
 
@@ -154,7 +86,7 @@ public enum Failures {
      * Foreign keys do not count, because an event that was overtaken may still add or delete the other row.
      */
     public static boolean isAboutValues(Throwable e) {
-        return said(e).map(SQLException::getSQLState)
+        return sqlException(e).map(SQLException::getSQLState)
                 .filter(state -> state.startsWith("22") || state.startsWith("23"))
                 .filter(state -> !FOREIGN_KEY_VIOLATIONS.contains(state))
                 .isPresent();

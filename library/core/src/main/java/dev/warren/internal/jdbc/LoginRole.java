@@ -7,7 +7,7 @@ import java.sql.SQLException;
  * PostgreSQL shows a session's state to, and lets it be ended by, those who have the privileges of the role that logged
  * in. After {@code SET ROLE}, a connection may lack them even for its own session.
  */
-final class LoginRole {
+public final class LoginRole {
 
     /** Statements that change no data. */
     public interface Query<T> {

@@ -207,23 +207,7 @@ public record MessagingConfiguration(
 
         /** Everything by the role of {@code datasources.default}. */
         public static final MigrationsConfiguration BY_APPLICATION =
-                new MigrationsConfiguration(null, null, false, false);
-
-        /** With the scripts of the application. */
-        public MigrationsConfiguration(
-                @Nullable String username, @Nullable String password, boolean byOwnerOnly, boolean only) {
-            this(username, password, byOwnerOnly, only, true);
-        }
-
-        /** Without a URL of their own. */
-        public MigrationsConfiguration(
-                @Nullable String username,
-                @Nullable String password,
-                boolean byOwnerOnly,
-                boolean only,
-                boolean applicationScripts) {
-            this(username, password, byOwnerOnly, only, applicationScripts, null);
-        }
+                new MigrationsConfiguration(null, null, false, false, true, null);
 
         public MigrationsConfiguration {
             url = url == null || url.isBlank() ? null : url;

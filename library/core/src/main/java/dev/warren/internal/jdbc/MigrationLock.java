@@ -35,7 +35,7 @@ final class MigrationLock {
                 if (Thread.currentThread().isInterrupted()) {
                     throw new SQLException("Interrupted while waiting for another instance to finish its migrations");
                 }
-                isTrue(connection, "select pg_sleep(0.1) is null");
+                Sql.select(connection, "select pg_sleep(0.1)", row -> true);
                 connection.rollback();
             }
             // The last query keeps its snapshot until another statement replaces it, and "create index concurrently"
@@ -52,7 +52,8 @@ final class MigrationLock {
         // A stricter level would keep a snapshot until the end.
         Sql.update(transaction, "set transaction isolation level read committed");
         MigrationSessions.liftTimeoutsInTransaction(transaction);
-        return isTrue(transaction, "select pg_try_advisory_xact_lock(%s)");
+        return !Sql.select(transaction, "select where pg_try_advisory_xact_lock(?)", row -> true, LOCK)
+                .isEmpty();
     }
 
     void end() {
@@ -62,13 +63,6 @@ final class MigrationLock {
             log.info(
                     "The connection that held the migration lock was lost, which released the lock: {}",
                     e.getMessage());
-        }
-    }
-
-    private static boolean isTrue(Connection connection, String question) throws SQLException {
-        try (var statement = connection.createStatement();
-                var answer = statement.executeQuery(question.formatted(LOCK))) {
-            return answer.next() && answer.getBoolean(1);
         }
     }
 }

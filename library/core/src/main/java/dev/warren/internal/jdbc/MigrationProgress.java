@@ -1,8 +1,8 @@
 package dev.warren.internal.jdbc;
 
+import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.StringJoiner;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -57,18 +57,13 @@ final class MigrationProgress implements AutoCloseable {
     }
 
     private String look() {
-        try (var connection = database.getConnection();
-                var statement = connection.createStatement()) {
+        try (var connection = database.getConnection()) {
             connection.setNetworkTimeout(Runnable::run, LONGEST_LOOK_MILLIS);
-            var rows = statement.executeQuery(SQL);
-            var underway = new StringJoiner("; ");
-            while (rows.next()) {
-                underway.add(rows.getString(1));
-            }
-            if (underway.length() > 0) {
+            String underway = String.join("; ", Sql.select(connection, SQL, row -> row.text("format")));
+            if (!underway.isEmpty()) {
                 log.info("Database migrations are running: {}", underway);
             }
-            return underway.toString();
+            return underway;
         } catch (SQLException e) {
             // The migration has a connection of its own, and says itself when it is lost.
             log.info("Could not query the progress of the database migrations: {}", e.getMessage());

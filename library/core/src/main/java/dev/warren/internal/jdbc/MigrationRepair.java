@@ -1,5 +1,6 @@
 package dev.warren.internal.jdbc;
 
+import dev.warren.messaging.database.Sql;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -49,9 +50,9 @@ final class MigrationRepair {
 
     /** Deletes only where there is something: whoever has nothing to migrate may not be allowed to. */
     private static void forgetFailures(Connection connection, String history) throws SQLException {
-        if (isTrue(connection, "select to_regclass('%s') is not null".formatted(history))
-                && isTrue(connection, "select exists (select from %s where not success)".formatted(history))) {
-            execute(connection, "delete from %s where not success".formatted(history));
+        if (hasRow(connection, "select where to_regclass(?) is not null", history)
+                && hasRow(connection, "select from %s where not success".formatted(history))) {
+            Sql.update(connection, "delete from %s where not success".formatted(history));
         }
     }
 
@@ -72,27 +73,15 @@ final class MigrationRepair {
 
     /** Flyway's lock is held, by this connection: nobody is making it at this moment. */
     private static void dropUnfinished(Connection connection, String index) throws SQLException {
-        if (isTrue(
-                connection,
-                "select exists (select from pg_index where indexrelid = to_regclass('%s') and not indisvalid)"
-                        .formatted(index))) {
+        if (hasRow(connection, "select from pg_index where indexrelid = to_regclass(?) and not indisvalid", index)) {
             log.info(
                     "Index {} is invalid because an earlier migration was interrupted; it is dropped and created again",
                     index);
-            execute(connection, "drop index concurrently " + index);
+            Sql.update(connection, "drop index concurrently " + index);
         }
     }
 
-    private static boolean isTrue(Connection connection, String question) throws SQLException {
-        try (var statement = connection.createStatement();
-                var answer = statement.executeQuery(question)) {
-            return answer.next() && answer.getBoolean(1);
-        }
-    }
-
-    private static void execute(Connection connection, String sql) throws SQLException {
-        try (var statement = connection.createStatement()) {
-            statement.execute(sql);
-        }
+    private static boolean hasRow(Connection connection, String query, Object... values) throws SQLException {
+        return !Sql.select(connection, query, row -> true, values).isEmpty();
     }
 }

@@ -7,10 +7,8 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.callback.Callback;
@@ -228,7 +226,7 @@ public final class Migrations {
     }
 
     private static Optional<SQLException> refusal(Throwable e, String state) {
-        return Stream.iterate(e, Objects::nonNull, Throwable::getCause)
+        return Failures.causes(e).stream()
                 .filter(SQLException.class::isInstance)
                 .map(SQLException.class::cast)
                 .filter(it -> state.equals(it.getSQLState()))

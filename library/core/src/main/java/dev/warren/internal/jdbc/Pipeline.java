@@ -2,25 +2,37 @@ package dev.warren.internal.jdbc;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends several statements of a transaction in one round trip. A {@linkplain Sql#defer deferred} statement waits for the
+ * Sends several statements of a transaction in one round trip. A deferred statement waits for the
  * next statement whose result is needed, or for the commit. The server runs them in order, each with its own snapshot,
  * and skips the rest after an error. This needs no session state, so it also works behind a pooler. Not thread-safe.
  */
 public final class Pipeline {
 
-    /** The connection that {@link Sql} recognizes. */
+    /** The connection that {@code Sql} recognizes. */
     public interface Pipelined extends Connection {
         Pipeline pipeline();
+    }
+
+    /** The values of one statement. */
+    public interface Parameters {
+        Parameters NONE = (statement, first) -> first;
+
+        /** Returns the index of the next placeholder. */
+        int bind(PreparedStatement statement, int first) throws SQLException;
+    }
+
+    public interface Reader<T> {
+        List<T> read(ResultSet rows) throws SQLException;
     }
 
     private final Connection target;
@@ -44,14 +56,14 @@ public final class Pipeline {
         });
     }
 
-    /** Statements on this connection overtake the deferred ones. */
-    Connection target() {
-        return target;
+    /** Returns a connection whose JDBC calls overtake the deferred statements, and do not end the pipelining. */
+    public static Connection target(Connection connection) {
+        return connection instanceof Pipelined it ? it.pipeline().target : connection;
     }
 
     /** @param reader null for a statement that returns no rows */
-    public <T> Call<T> add(String sql, Sql.@Nullable Reader<T> reader, @Nullable Object[] values) throws SQLException {
-        var call = new Call<>(sql, reader, values);
+    public <T> Call<T> add(String sql, Parameters values, @Nullable Reader<T> reader) throws SQLException {
+        var call = new Call<>(sql, values, reader);
         waiting.add(call);
         if (!defers) {
             flush();
@@ -64,7 +76,7 @@ public final class Pipeline {
         if (!waiting.isEmpty() && !BorrowedConnection.mayCommitInStatement(target)) {
             flush();
         } else if (!waiting.isEmpty()) {
-            waiting.add(new Call<>("commit", null, new Object[0]));
+            waiting.add(new Call<>("commit", Parameters.NONE, null));
             // No reader may run: its failure would be taken for a rollback.
             send(false);
         }
@@ -80,16 +92,17 @@ public final class Pipeline {
         // The server answers the driver's BEGIN separately, which costs both sides a system call and a context switch.
         boolean begins = BorrowedConnection.mayBeginInStatement(target);
         if (begins) {
-            waiting.addFirst(new Call<>("begin", null, new Object[0]));
+            waiting.addFirst(new Call<>("begin", Parameters.NONE, null));
         }
         var calls = List.copyOf(waiting);
         waiting.clear();
         // On a line of its own, so that a comment at the end of a statement cannot hide the semicolon.
         try (var statement =
                 TableMarkers.prepare(target, calls.stream().map(it -> it.sql).collect(joining("\n;")))) {
-            Sql.bind(
-                    statement,
-                    calls.stream().flatMap(it -> Arrays.stream(it.values)).toArray());
+            int next = 1;
+            for (var call : calls) {
+                next = call.values.bind(statement, next);
+            }
             if (begins) {
                 Driver.executeWithOwnBegin(statement);
             } else {
@@ -100,21 +113,21 @@ public final class Pipeline {
                 statement.getMoreResults();
             }
         } catch (SQLException e) {
-            Availability.discardIfReadOnly(target, e);
+            Eviction.discardIfReadOnly(target, e);
             throw e;
         }
     }
 
     /** One statement and, once it was sent, its result. */
-    public final class Call<T> implements Sql.Deferred<List<T>> {
+    public final class Call<T> {
 
         private final String sql;
-        private final Sql.@Nullable Reader<T> reader;
-        private final @Nullable Object[] values;
+        private final Parameters values;
+        private final @Nullable Reader<T> reader;
         private @Nullable List<T> rows;
         private int count;
 
-        private Call(String sql, Sql.@Nullable Reader<T> reader, @Nullable Object[] values) {
+        private Call(String sql, Parameters values, @Nullable Reader<T> reader) {
             this.sql = sql;
             this.reader = reader;
             this.values = values;
@@ -125,10 +138,9 @@ public final class Pipeline {
             if (reader != null && count >= 0) {
                 throw new SQLException("The statement returned no result set; use Sql.update for it: " + sql);
             }
-            rows = reader == null ? List.of() : Sql.rows(executed.getResultSet(), reader);
+            rows = reader == null ? List.of() : reader.read(executed.getResultSet());
         }
 
-        @Override
         public List<T> get() throws SQLException {
             if (rows == null) {
                 flush();

@@ -36,15 +36,10 @@ final class StalledRequest {
 
     /** @param isRepeatable whether the connection may be closed if the server cannot be asked */
     StalledRequest(PgConnection driver, ConnectionWatchdog.Source source, Thread user, boolean isRepeatable) {
-        this(driver, source, user, isRepeatable, System.nanoTime());
+        this(driver, source, user, isRepeatable, System.nanoTime(), Driver.INTERNALS);
     }
 
     /** @param began a value of {@link System#nanoTime} */
-    StalledRequest(
-            PgConnection driver, ConnectionWatchdog.Source source, Thread user, boolean isRepeatable, long began) {
-        this(driver, source, user, isRepeatable, began, Driver.INTERNALS);
-    }
-
     StalledRequest(
             PgConnection driver,
             ConnectionWatchdog.Source source,

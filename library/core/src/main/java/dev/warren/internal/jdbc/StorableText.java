@@ -31,9 +31,7 @@ public final class StorableText {
         if (isAscii(text)) {
             return text;
         }
-        // Using the pipeline's own connection would end the pipelining.
-        Connection target =
-                connection instanceof Pipeline.Pipelined it ? it.pipeline().target() : connection;
+        Connection target = Pipeline.target(connection);
         String encoding = encoding(target);
         if (UNLIMITED.contains(encoding)) {
             return text;

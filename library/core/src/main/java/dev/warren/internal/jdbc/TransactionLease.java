@@ -1,11 +1,10 @@
 package dev.warren.internal.jdbc;
 
 import dev.warren.internal.support.ProcessPause;
-import dev.warren.messaging.database.Sql;
+import dev.warren.internal.support.Settings;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -70,7 +69,7 @@ public final class TransactionLease {
         return of(transaction, true);
     }
 
-    /** Starts a lease with a statement of its own, which is {@linkplain Sql#defer deferred} if possible. */
+    /** Starts a lease with a statement of its own, which is deferred if possible. */
     public static void begin(Connection transaction) throws SQLException {
         of(transaction, true).set(transaction);
     }
@@ -81,9 +80,7 @@ public final class TransactionLease {
     }
 
     private static TransactionLease of(Connection transaction, boolean remembersTimeout) throws SQLException {
-        // A JDBC call on a pipelined connection would end its pipelining.
-        Connection target =
-                transaction instanceof Pipeline.Pipelined it ? it.pipeline().target() : transaction;
+        Connection target = Pipeline.target(transaction);
         PgConnection driver = Driver.physical(target);
         if (driver == null) {
             return NONE;
@@ -102,8 +99,12 @@ public final class TransactionLease {
 
     /** SHOW takes no snapshot, so the transaction can still set its isolation level. */
     private static Duration currentTimeout(Connection connection) throws SQLException {
-        return parse(Sql.select(connection, "show " + SETTING, row -> row.text(SETTING))
-                .getFirst());
+        try (var show = connection.prepareStatement("show " + SETTING);
+                var row = show.executeQuery()) {
+            row.next();
+            String shown = row.getString(1);
+            return shown.equals("0") ? Duration.ZERO : Settings.duration(shown.replace("min", "m"));
+        }
     }
 
     static TransactionLease start(PgConnection driver, Duration ownTimeout) {
@@ -113,22 +114,13 @@ public final class TransactionLease {
         return lease;
     }
 
-    private static Duration parse(String shown) {
-        String unit = shown.replaceFirst("\\d+", "");
-        return Duration.of(
-                Long.parseLong(shown.substring(0, shown.length() - unit.length())),
-                switch (unit) {
-                    case "d" -> ChronoUnit.DAYS;
-                    case "h" -> ChronoUnit.HOURS;
-                    case "min" -> ChronoUnit.MINUTES;
-                    case "s" -> ChronoUnit.SECONDS;
-                    default -> ChronoUnit.MILLIS;
-                });
-    }
-
     private void set(Connection transaction) throws SQLException {
-        if (driver != null) {
-            Sql.defer(transaction, SET);
+        if (driver != null && transaction instanceof Pipeline.Pipelined it) {
+            it.pipeline().add(SET, Pipeline.Parameters.NONE, null);
+        } else if (driver != null) {
+            try (var statement = transaction.prepareStatement(SET)) {
+                statement.executeUpdate();
+            }
         }
     }
 

@@ -13,7 +13,7 @@ import org.postgresql.core.BaseConnection;
 public final class TransactionState {
 
     /** PostgreSQL's {@code in_failed_sql_transaction}. */
-    static final String ABORTED = "25P02";
+    public static final String ABORTED = "25P02";
 
     private TransactionState() {}
 

@@ -46,9 +46,6 @@ public final class CatchUp {
     /** A bookmark that is not met though nothing more comes was lost with a broker that had just started. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-    /** A stream gives the chunk with which the prefetch is reached whole; its entries are counted in two bytes. */
-    private static final int LARGEST_CHUNK = 65_535;
-
     /** Who handles what is read. Both methods return at once, and the broker delivers on as deliveries are acknowledged. */
     public interface Handler {
         void receive(Delivery delivery);
@@ -143,8 +140,8 @@ public final class CatchUp {
             /** Deliveries are acknowledged in their order, so no more than the prefetch and a chunk of those that came can be unhandled. */
             @Override
             public Map<String, Object> arguments() {
-                long sure = offset.get() - surroundings.prefetch() - LARGEST_CHUNK;
-                return Map.of("x-stream-offset", sure < 0 ? "first" : sure);
+                long sure = offset.get() - surroundings.prefetch() - JournalScan.LARGEST_CHUNK;
+                return Map.of(JournalScan.OFFSET, sure < 0 ? "first" : sure);
             }
         };
         try (var journal = new QueueReader(
@@ -220,7 +217,7 @@ public final class CatchUp {
             return;
         }
         var properties = delivery.properties();
-        if (Headers.of(properties).get("x-stream-offset") instanceof Long at) {
+        if (Headers.of(properties).get(JournalScan.OFFSET) instanceof Long at) {
             offset.accumulateAndGet(at, Math::max);
         }
         if (BOOKMARK.equals(properties.getType()) && bookmark.equals(properties.getMessageId())) {

@@ -21,8 +21,6 @@ import org.jspecify.annotations.Nullable;
 /** Moves through the journal entry by entry, on a channel of its own, and takes no more from the broker than so many ahead. For one thread. */
 final class Cursor implements AutoCloseable {
 
-    private static final String OFFSET = "x-stream-offset";
-
     private final Channel channel;
     private final int prefetch;
     private final BlockingQueue<Delivery> arrived = new LinkedBlockingQueue<>();
@@ -36,7 +34,7 @@ final class Cursor implements AutoCloseable {
         this.channel = ReconnectingConnection.channel(connection);
         this.prefetch = prefetch;
         try {
-            subscription = new Subscription(channel, Definitions.JOURNAL, prefetch, Map.of(OFFSET, from), arrived::add);
+            subscription = new Subscription(channel, Definitions.JOURNAL, prefetch, Map.of(JournalScan.OFFSET, from), arrived::add);
         } catch (IOException | ShutdownSignalException e) {
             channel.abort();
             throw e;
@@ -101,7 +99,7 @@ final class Cursor implements AutoCloseable {
      */
     boolean isBehindEnd() throws IOException, InterruptedException {
         var given = new CompletableFuture<Delivery>();
-        var last = new Subscription(channel, Definitions.JOURNAL, 1, Map.of(OFFSET, "last"), given::complete);
+        var last = new Subscription(channel, Definitions.JOURNAL, 1, Map.of(JournalScan.OFFSET, "last"), given::complete);
         Waits.until(CompletableFuture.anyOf(given, last.gone()));
         last.requireAlive();
         Waits.until(last.cancel());

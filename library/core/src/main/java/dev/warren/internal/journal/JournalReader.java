@@ -17,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,7 +51,6 @@ public final class JournalReader implements AutoCloseable {
             return size() > REMEMBERED;
         }
     });
-    private final AtomicLong duplicates = new AtomicLong();
     private final CompletableFuture<String> stopped = new CompletableFuture<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile @Nullable String trouble = "not reading yet";
@@ -84,11 +82,6 @@ public final class JournalReader implements AutoCloseable {
     public @Nullable String trouble() {
         String connecting = link.trouble();
         return connecting == null ? trouble : connecting;
-    }
-
-    /** Messages that were not given because they were before. */
-    public long duplicates() {
-        return duplicates.get();
     }
 
     /** Completes when the receiver is called no more; exceptionally with what it threw. */
@@ -189,8 +182,6 @@ public final class JournalReader implements AutoCloseable {
         }
         if (isNew) {
             receiver.accept(entry);
-        } else {
-            duplicates.incrementAndGet();
         }
         reached(entry);
     }

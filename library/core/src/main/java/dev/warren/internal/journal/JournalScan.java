@@ -24,7 +24,10 @@ public final class JournalScan implements AutoCloseable {
     public static final String OFFSET = "x-stream-offset";
 
     private static final int PREFETCH = 500;
-    private static final int LARGEST_CHUNK = 65_535;
+
+    /** A stream delivers whole chunks, even beyond the prefetch. The entries of a chunk are counted in two bytes. */
+    static final int LARGEST_CHUNK = 65_535;
+
     private static final Duration FIRST_ENTRY = Duration.ofSeconds(2);
     private static final Duration NEXT_ENTRY = Duration.ofSeconds(30);
 

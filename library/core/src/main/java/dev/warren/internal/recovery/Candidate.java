@@ -8,6 +8,7 @@ import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.journal.JournalScan;
 import dev.warren.messaging.Participant;
+import dev.warren.messaging.deadletters.DeadLetter;
 import io.cloudevents.CloudEvent;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -31,7 +32,7 @@ record Candidate(Subscriber subscriber, UUID id, UUID inboxId, Delivery entry) {
             return stated;
         }
         // A delayed event states when it is due, which can be before it was published.
-        return Collections.max(List.of(stated, Instant.ofEpochMilli(id.getMostSignificantBits() >>> 16)));
+        return Collections.max(List.of(stated, Marker.timeOf(id)));
     }
 
     boolean isPublishedBy(Participant service) {
@@ -86,5 +87,24 @@ record Candidate(Subscriber subscriber, UUID id, UUID inboxId, Delivery entry) {
                 subscriber.recipient(),
                 subscriber.queue(),
                 new Delivery(entry.channel(), entry.envelope(), properties, entry.body()));
+    }
+
+    /** Returns the form in which a forecast tries it. */
+    DeadLetter asDeadLetter(Instant now) {
+        Message message = message();
+        return new DeadLetter(
+                message.id(),
+                id.toString(),
+                subscriber.type(),
+                "missing",
+                subscriber.recipient().label(),
+                0,
+                now,
+                now,
+                DeadLetter.Status.PARKED,
+                1,
+                message.properties(),
+                message.body(),
+                message.body().length);
     }
 }

@@ -30,7 +30,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the selected events of the journal with what the database accounts for, in batches. Use each object once. */
-public final class Comparison {
+final class Comparison {
 
     /** A relay publishes an event again within seconds. The inbox skips the rare duplicate that comes later. */
     private static final int REMEMBERED = 50_000;
@@ -65,7 +65,7 @@ public final class Comparison {
     private final Tally tally = new Tally();
 
     /** @param marker the last one that this instance has sent, or null */
-    public Comparison(RecoveryContext context, Selection selection, JournalPart part, @Nullable Marker marker)
+    Comparison(RecoveryContext context, Selection selection, JournalPart part, @Nullable Marker marker)
             throws SQLException {
         this.context = context;
         this.selection = selection;
@@ -95,7 +95,7 @@ public final class Comparison {
     }
 
     /** Returns whether the gap must be left to other instances. Only those with the erasure rules may deliver. */
-    public boolean isPartial() {
+    boolean isPartial() {
         return stored.isLeftToOthers(context)
                 || peers.lacking(Declared.Kind.ERASURE).findAny().isPresent();
     }
@@ -105,17 +105,17 @@ public final class Comparison {
         return context.hasStopped(peers);
     }
 
-    public Tally count() throws IOException, SQLException, InterruptedException {
+    Tally count() throws IOException, SQLException, InterruptedException {
         run(-1, batch -> true);
         return tally;
     }
 
-    public Tally tally() {
+    Tally tally() {
         return tally;
     }
 
     /** Returns false if the sink has ended it. */
-    public boolean run(long afterOffset, Sink sink) throws IOException, SQLException, InterruptedException {
+    boolean run(long afterOffset, Sink sink) throws IOException, SQLException, InterruptedException {
         Limitations.describe(context, scope, stored, peers, tally);
         if (!known.hasAllRetries()) {
             tally.unknown(

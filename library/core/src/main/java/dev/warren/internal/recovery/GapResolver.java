@@ -2,9 +2,9 @@ package dev.warren.internal.recovery;
 
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.internal.amqp.BrokerFailures;
+import dev.warren.internal.deadletters.DeadLetterRows;
 import dev.warren.internal.publish.OutboxTable;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.recovery.Gap;
 import dev.warren.messaging.recovery.Recovery;
 import java.io.IOException;
@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -191,7 +192,7 @@ final class GapResolver {
                 if (GapRules.AUTOMATIC.equals(after.approvedBy())) {
                     context.table().audit(transaction, "RECOVERED", "gap " + id, GapRules.AUTOMATIC);
                 } else if (!before.isReported()) {
-                    DeadLetters.parkRedriven(transaction, context.service());
+                    new DeadLetterRows(context.service()).parkRedriven(transaction, null, Set.of());
                 }
             }
             return input;

@@ -13,10 +13,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The state machine of a gap. Pure. */
-public final class GapRules {
+final class GapRules {
 
     /** The actor of a delivery that a setting has approved. */
-    public static final String AUTOMATIC = "(automatic)";
+    static final String AUTOMATIC = "(automatic)";
 
     sealed interface Input {}
 
@@ -29,7 +29,7 @@ public final class GapRules {
     record Approved(String actor) implements Input {}
 
     /** Recovered events are on their way to the queues, which can now be consumed. */
-    public record Queued() implements Input {}
+    record Queued() implements Input {}
 
     /** The other database's marker is no longer on this database's broker. */
     record Separated() implements Input {}
@@ -106,7 +106,7 @@ public final class GapRules {
         queues.addAll(pending.queues());
         return new OpenGap(
                 found.id(),
-                found.cause().weight() > gap.cause().weight() ? found.cause() : gap.cause(),
+                weight(found.cause()) > weight(gap.cause()) ? found.cause() : gap.cause(),
                 found.noticedAt(),
                 found.isUndone() || pending.isUndone(),
                 found.broker() == null ? gap.broker() : found.broker(),
@@ -114,5 +114,14 @@ public final class GapRules {
                 null,
                 needsApproval ? NEEDS_APPROVAL : NOT_STARTED,
                 Collections.max(List.of(gap.hold(), found.hold())));
+    }
+
+    private static int weight(Cause cause) {
+        return switch (cause) {
+            case DATABASE_RESTARTED -> -2;
+            case REQUESTED -> -1;
+            case MARKER_LOST -> 0;
+            case QUEUE_REPLACED, NEW_BROKER, RESTORED, SHARED_QUEUE -> cause.ordinal();
+        };
     }
 }

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Objects;
 
 /** Selects the events of an open gap, whose period Warren has derived from the markers. */
-public record GapSelection(OpenGap gap, Scope scope) implements Selection {
+record GapSelection(OpenGap gap, Scope scope) implements Selection {
 
     /** The UUID version of the ids of sagas' commands. */
     private static final int SAGA_COMMAND = 8;
 
-    public static GapSelection of(MarkerRow row) {
+    static GapSelection of(MarkerRow row) {
         OpenGap gap = Objects.requireNonNull(row.gap());
         boolean isOtherBroker = gap.broker() != null;
         // The progress on the old broker does not apply to the journal of the new one.

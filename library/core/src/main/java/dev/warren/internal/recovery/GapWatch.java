@@ -52,7 +52,7 @@ public final class GapWatch implements RestoreStatus {
     private final RecoveryContext context;
     private final Readiness readiness;
     private final WorkHold hold;
-    public final CompletableFuture<Boolean> stopping = new CompletableFuture<>();
+    final CompletableFuture<Boolean> stopping = new CompletableFuture<>();
     private final Semaphore changes = new Semaphore(0);
     private final Thread thread = Waits.thread("recovery", this::run);
 
@@ -89,7 +89,7 @@ public final class GapWatch implements RestoreStatus {
     }
 
     /** Makes the job read the gap again. */
-    public void changed() {
+    void changed() {
         changes.release();
     }
 
@@ -219,7 +219,7 @@ public final class GapWatch implements RestoreStatus {
                 database in development, run: update /*warren.*/warren_markers set ignored_until = now()""");
     }
 
-    public @Nullable Marker marker() {
+    @Nullable Marker marker() {
         MarkerExchange markers = exchange;
         return markers == null ? null : markers.latest();
     }
@@ -230,7 +230,7 @@ public final class GapWatch implements RestoreStatus {
     }
 
     /** Returns whether this instance's broker has the journal in which the gap's events are. */
-    public boolean canResolve(OpenGap open) {
+    boolean canResolve(OpenGap open) {
         Marker marker = marker();
         return open.broker() == null || (marker != null && open.broker().equals(marker.broker()));
     }

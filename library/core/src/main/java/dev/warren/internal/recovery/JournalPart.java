@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param end the last offset, or -1 if there is no entry
  * @param problem why the service has no journal, or null if it has one
  */
-public record JournalPart(long end, @Nullable String problem) {
+record JournalPart(long end, @Nullable String problem) {
 
     /** Call it while the service's queues are bound. */
-    public static JournalPart untilNow(RecoveryContext context) throws IOException, SQLException, InterruptedException {
+    static JournalPart untilNow(RecoveryContext context) throws IOException, SQLException, InterruptedException {
         if (context.running(Sql.transact(context.database(), context.instances()::read))
                 .isEmpty()) {
             return new JournalPart(-1, null);

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param isDismissed whether an operator has set {@code ignored_until} since the last check
  * @param isDisposable whether the session has the parameter {@code warren.disposable}
  */
-public record MarkerRow(
+record MarkerRow(
         List<UUID> written,
         @Nullable UUID confirmed,
         List<UUID> brokers,
@@ -53,6 +53,7 @@ public record MarkerRow(
             boolean hasKeptQueue) {}
 
     static MarkerRow of(Row row) throws SQLException {
+        // Earlier releases have stored DATABASE_RESTARTED as null, and MARKER_LOST as REQUESTED with a broker.
         Cause cause =
                 Optional.ofNullable(row.text("gap_cause")).map(Cause::valueOf).orElse(Cause.DATABASE_RESTARTED);
         return new MarkerRow(
@@ -80,7 +81,7 @@ public record MarkerRow(
                                 Hold.valueOf(row.text("hold"))));
     }
 
-    public Hold hold() {
+    Hold hold() {
         return gap == null ? Hold.NONE : gap.hold();
     }
 

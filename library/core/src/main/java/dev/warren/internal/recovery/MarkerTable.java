@@ -2,7 +2,6 @@ package dev.warren.internal.recovery;
 
 import dev.warren.internal.recovery.OpenGap.Hold;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.recovery.Gap.Cause;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -12,7 +11,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** The statements for one service's row in {@code warren_markers}. The caller owns the transaction. */
-public record MarkerTable(String service) {
+record MarkerTable(String service) {
 
     /** Covers deliveries that are not acknowledged, which the broker takes back after 30 minutes, and clocks. */
     static final Duration MARGIN = Duration.ofHours(1);
@@ -75,7 +74,7 @@ public record MarkerTable(String service) {
     }
 
     /** Creates the row if there is none. */
-    public MarkerRow lock(Connection transaction) throws SQLException {
+    MarkerRow lock(Connection transaction) throws SQLException {
         Sql.select(transaction, TIMEOUTS, row -> true);
         var rows = Sql.select(transaction, SELECT + " for update", MarkerRow::of, service);
         if (rows.isEmpty()) {
@@ -99,7 +98,7 @@ public record MarkerTable(String service) {
         Sql.update(transaction, WAIT, found.id(), gap, completeUntil, service);
     }
 
-    public void set(Connection transaction, String assignments, @Nullable Object value) throws SQLException {
+    void set(Connection transaction, String assignments, @Nullable Object value) throws SQLException {
         Sql.update(transaction, UPDATE + assignments + " where service = ?", value, service);
     }
 
@@ -111,22 +110,18 @@ public record MarkerTable(String service) {
     }
 
     /** Stores and returns the state that follows that of the locked row. */
-    public @Nullable OpenGap apply(Connection transaction, @Nullable OpenGap before, GapRules.Input input)
+    @Nullable OpenGap apply(Connection transaction, @Nullable OpenGap before, GapRules.Input input)
             throws SQLException {
         OpenGap gap = GapRules.next(before, input);
         if (gap == null) {
             set(transaction, "gap_id = ?::uuid", null);
         } else if (!gap.equals(before)) {
-            // Earlier releases cannot read the names of these two causes.
-            Cause cause = gap.cause() == Cause.DATABASE_RESTARTED
-                    ? null
-                    : gap.cause() == Cause.MARKER_LOST ? Cause.REQUESTED : gap.cause();
             var queues = Sql.array("text", gap.queues(), it -> it);
             Sql.update(
                     transaction,
                     WRITE,
                     gap.id(),
-                    cause,
+                    gap.cause(),
                     gap.noticedAt(),
                     gap.isUndone(),
                     gap.broker(),

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param offset up to which the journal is delivered, or one of the two constants
  * @param hold which work waits for an operator, or for the recovered events
  */
-public record OpenGap(
+record OpenGap(
         UUID id,
         Cause cause,
         Instant noticedAt,
@@ -27,7 +27,7 @@ public record OpenGap(
         Hold hold) {
 
     static final long NOT_STARTED = -1;
-    public static final long NEEDS_APPROVAL = -2;
+    static final long NEEDS_APPROVAL = -2;
 
     enum State {
         NOTICED,
@@ -36,14 +36,14 @@ public record OpenGap(
         DELIVERED
     }
 
-    public enum Hold {
+    enum Hold {
         NONE,
         /** The queues are consumed, so that the recovered events are handled before a deadline. */
         DELAYED_EVENTS,
         ALL
     }
 
-    /** The state has no column, because instances of earlier releases change the same row. */
+    /** The state has no column, so it is derived from the approval and the offset. */
     State state() {
         if (approvedBy != null) {
             return State.DELIVERING;
@@ -52,7 +52,7 @@ public record OpenGap(
     }
 
     /** A restart of the database is routine, so it is reported only when events look missing. */
-    public boolean isReported() {
+    boolean isReported() {
         return cause != Cause.DATABASE_RESTARTED || state() != State.NOTICED;
     }
 

@@ -1,21 +1,21 @@
 package dev.warren.internal.recovery;
 
+import dev.warren.internal.deadletters.DeadLetterRows;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.recovery.Recovery;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 
 /** Delivers the missing events of a period, and records the decision and its outcome in the audit log. */
-public record PeriodDelivery(RecoveryContext context, PeriodSelection selection, String actor) {
+record PeriodDelivery(RecoveryContext context, PeriodSelection selection, String actor) {
 
-    public Recovery.Result run(Comparison comparison, CompletableFuture<?> stopping)
+    Recovery.Result run(Comparison comparison, CompletableFuture<?> stopping)
             throws SQLException, IOException, InterruptedException {
         Sql.transact(context.database(), transaction -> {
             // A redriven message may be among the lost ones, and the journal has neither its edits nor its redrive.
-            DeadLetters.parkRedriven(
-                    transaction, context.service(), selection.period().handler(), selection.types());
+            new DeadLetterRows(context.service())
+                    .parkRedriven(transaction, selection.period().handler(), selection.types());
             context.table().audit(transaction, "RECOVERED", selection.describe(), actor);
             return true;
         });

@@ -16,11 +16,11 @@ import java.util.TreeSet;
  * @param types the selected event types, or empty for all
  * @param snapshot the period's end if that is taken for the time of the backup, and otherwise the epoch
  */
-public record PeriodSelection(RecoveryPeriod period, Set<String> types, Instant snapshot, Scope scope)
+record PeriodSelection(RecoveryPeriod period, Set<String> types, Instant snapshot, Scope scope)
         implements Selection {
 
     /** @throws IllegalArgumentException if it begins in the future, or names a handler or a type that is not running */
-    public static PeriodSelection of(
+    static PeriodSelection of(
             RecoveryContext context, RecoveryPeriod period, Set<String> types, Instant startedAt) throws SQLException {
         Instant now = context.clock().instant();
         if (period.from().isAfter(now)) {
@@ -31,7 +31,7 @@ public record PeriodSelection(RecoveryPeriod period, Set<String> types, Instant 
         var consumed = new TreeSet<String>();
         for (Subscriber it : context.running(Sql.transact(context.database(), context.instances()::read))) {
             names.add(it.recipient().label());
-            if (period.isFor(it)) {
+            if (isFor(period, it)) {
                 consumed.add(it.type());
             }
         }
@@ -56,6 +56,11 @@ public record PeriodSelection(RecoveryPeriod period, Set<String> types, Instant 
                 snapshot,
                 new Scope(
                         start, complete, period.to(), dismissed, /* isOtherBroker= */ false, /* repeatsWork= */ true));
+    }
+
+    private static boolean isFor(RecoveryPeriod period, Subscriber subscriber) {
+        return period.handler() == null
+                || period.handler().equals(subscriber.recipient().label());
     }
 
     /** Returns the target of its entries in the audit log. */
@@ -85,7 +90,7 @@ public record PeriodSelection(RecoveryPeriod period, Set<String> types, Instant 
 
     @Override
     public boolean includes(Subscriber subscriber) {
-        return period.isFor(subscriber) && (types.isEmpty() || types.contains(subscriber.type()));
+        return isFor(period, subscriber) && (types.isEmpty() || types.contains(subscriber.type()));
     }
 
     @Override

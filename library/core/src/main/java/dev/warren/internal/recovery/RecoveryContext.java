@@ -9,6 +9,7 @@ import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.amqp.TopologySettings;
 import dev.warren.internal.consume.OpenDeliveries;
 import dev.warren.internal.consume.Recipient;
+import dev.warren.internal.deadletters.DeadLetterRows;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.health.Declared;
 import dev.warren.internal.health.InstanceDeclarations;
@@ -16,7 +17,6 @@ import dev.warren.internal.health.Peers;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.deadletters.DeadLetters;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -59,7 +59,7 @@ public record RecoveryContext(
         OpenDeliveries deliveries,
         Consumer<List<Message>> relay) {
 
-    public MarkerTable table() {
+    MarkerTable table() {
         return new MarkerTable(service.name());
     }
 
@@ -81,20 +81,20 @@ public record RecoveryContext(
         return subscribers.stream().map(Subscriber::queue).collect(Collectors.toSet());
     }
 
-    public Optional<MarkerRow> row() throws SQLException {
+    Optional<MarkerRow> row() throws SQLException {
         return Sql.transact(database, table()::find);
     }
 
-    public Instant now(Connection transaction) throws SQLException {
+    Instant now(Connection transaction) throws SQLException {
         return Sql.select(transaction, "select now()", row -> row.time("now")).getFirst();
     }
 
     /** Opens a gap, or widens the one that the locked row has. */
-    public void open(Connection transaction, MarkerRow row, OpenGap found) throws SQLException {
+    void open(Connection transaction, MarkerRow row, OpenGap found) throws SQLException {
         table().apply(transaction, row.gap(), new GapRules.Found(found));
         if (found.isReported()) {
             // A redriven message may be among the lost ones, and the journal has neither its edits nor its redrive.
-            DeadLetters.parkRedriven(transaction, service);
+            new DeadLetterRows(service).parkRedriven(transaction, null, Set.of());
         }
     }
 
@@ -126,7 +126,7 @@ public record RecoveryContext(
     }
 
     /** Returns the most messages that can be ready for each running subscriber, including dead letters. */
-    public Map<String, Long> depths() throws IOException {
+    Map<String, Long> depths() throws IOException {
         List<String> queues = running(instances.peers()).stream()
                 .map(Subscriber::queue)
                 .distinct()

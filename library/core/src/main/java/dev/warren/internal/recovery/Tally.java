@@ -19,7 +19,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** The result of one comparison of the journal with the database. Not thread-safe. */
-public final class Tally {
+final class Tally {
 
     /** The reasons for which an event that the database lacks is not delivered. */
     enum Skipped {
@@ -71,7 +71,7 @@ public final class Tally {
     }
 
     /** What a recovery would repeat. Unlike what is unknown, it does not keep the gap open. */
-    public Set<String> warnings() {
+    Set<String> warnings() {
         return warnings;
     }
 
@@ -91,7 +91,7 @@ public final class Tally {
         return unknown.isEmpty() ? complete : Coverage.LACKS_EVENTS;
     }
 
-    public void unknown(String sentence) {
+    void unknown(String sentence) {
         unknown.add(sentence);
     }
 
@@ -104,7 +104,7 @@ public final class Tally {
         return Math.max(0, byQueue.getOrDefault(queue, 0L) - MOST_IDS);
     }
 
-    public Recovery.Result result() {
+    Recovery.Result result() {
         var all = new ArrayList<>(unknown);
         String sentence = "Events of %s that are not delivered because they %s: %s";
         skipped.forEach((reason, counts) ->
@@ -114,7 +114,7 @@ public final class Tally {
     }
 
     /** @param depths the most messages that can be waiting for each queue */
-    public Gap toGap(OpenGap gap, Map<String, Long> depths) {
+    Gap toGap(OpenGap gap, Map<String, Long> depths) {
         List<String> all = result().warnings();
         long queued = byQueue.entrySet().stream()
                 .mapToLong(it -> Math.min(it.getValue(), depths.getOrDefault(it.getKey(), 0L)))

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Heartbeats are not confirmed and not stored: the next one says the same.
  */
-public final class HeartbeatSender {
+final class HeartbeatSender {
 
     private static final Logger log = LoggerFactory.getLogger(HeartbeatSender.class);
 
@@ -56,7 +56,7 @@ public final class HeartbeatSender {
     private long sequence;
 
     /** @param eachTime done before each heartbeat, on the heartbeat thread */
-    public HeartbeatSender(
+    HeartbeatSender(
             ReconnectingConnection link, EventMessages<RegistryEvent> messages, Clock clock, Runnable eachTime) {
         this.link = link;
         this.messages = messages;
@@ -68,7 +68,7 @@ public final class HeartbeatSender {
     }
 
     /** Says it from now on, asked for each time on the heartbeat thread; what was said before is replaced. */
-    public void start(Supplier<Heartbeat> said) {
+    void start(Supplier<Heartbeat> said) {
         thread.execute(() -> {
             announced = said;
             beatIn(0);
@@ -79,7 +79,7 @@ public final class HeartbeatSender {
      * Brings the next heartbeat forward to a random moment within that time, if it is not due sooner. However many ask for it, it is one
      * heartbeat, and in the long run there are no more of them. Does nothing before the start.
      */
-    public void hurry(Duration within) {
+    void hurry(Duration within) {
         thread.execute(() -> {
             long delay = ThreadLocalRandom.current().nextLong(within.toMillis() + 1);
             if (announced != null && (next == null || next.getDelay(TimeUnit.MILLISECONDS) > delay)) {
@@ -88,16 +88,16 @@ public final class HeartbeatSender {
         });
     }
 
-    public long said() {
+    long said() {
         return said.sum();
     }
 
     /** To be called when a heartbeat of this instance has come back from the broker. */
-    public void accepted() {
+    void accepted() {
         problem = null;
     }
 
-    public Optional<String> problem() {
+    Optional<String> problem() {
         return Optional.ofNullable(problem);
     }
 
@@ -127,7 +127,7 @@ public final class HeartbeatSender {
     }
 
     /** Publishes for another instance; false if the broker takes nothing. */
-    public CompletableFuture<Boolean> relay(RegistryEvent event) {
+    CompletableFuture<Boolean> relay(RegistryEvent event) {
         return CompletableFuture.supplyAsync(() -> !link.isBlocked() && say(event), thread)
                 .completeOnTimeout(false, 2, TimeUnit.SECONDS);
     }
@@ -169,7 +169,7 @@ public final class HeartbeatSender {
         channel.basicPublish(Definitions.REGISTRY, "", properties, message.body());
     }
 
-    public void leave() {
+    void leave() {
         thread.execute(() -> {
             if (announced != null) {
                 if (next != null) {
@@ -183,7 +183,7 @@ public final class HeartbeatSender {
     }
 
     /** Leaves, if that was not said before. Blocks for at most a second. */
-    public void stop() throws InterruptedException {
+    void stop() throws InterruptedException {
         leave();
         thread.shutdown();
         thread.awaitTermination(1, TimeUnit.SECONDS);

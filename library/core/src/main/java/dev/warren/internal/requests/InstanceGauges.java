@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** How many instances are known, by service and state. For one thread. */
-public final class InstanceGauges {
+final class InstanceGauges {
 
     /** Names come from whoever sends a heartbeat. */
     private static final int MOST_SERVICES = 100;
@@ -22,11 +22,11 @@ public final class InstanceGauges {
 
     private volatile Map<String, Map<State, Long>> counts = Map.of();
 
-    public InstanceGauges(MeterRegistry registry) {
+    InstanceGauges(MeterRegistry registry) {
         this.registry = registry;
     }
 
-    public void show(List<Instance> view) {
+    void show(List<Instance> view) {
         counts = view.stream()
                 .collect(Collectors.groupingBy(
                         Instance::service, Collectors.groupingBy(Instance::state, Collectors.counting())));

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The requests that await an answer: as many as allowed, each until its deadline. However one ends (answer, failure, deadline, the
  * caller's cancellation), nothing of it stays. Thread-safe; callers' code never runs on the broker's or the timer's thread.
  */
-public final class PendingRequests {
+final class PendingRequests {
 
     /** @param line what the answer can come back on, and nothing else */
     private record Call(CompletableFuture<Delivery> reply, Object line) {}
@@ -27,7 +27,7 @@ public final class PendingRequests {
     private final Semaphore free;
     private final AtomicLong late = new AtomicLong();
 
-    public PendingRequests(int most) {
+    PendingRequests(int most) {
         this.most = most;
         this.free = new Semaphore(most);
     }
@@ -38,7 +38,7 @@ public final class PendingRequests {
      * @param reader turns a reply into the answer, or throws what the caller is to see
      * @return fails with a {@link RequestException}; cancelled, it is forgotten
      */
-    public <A> CompletableFuture<A> await(
+    <A> CompletableFuture<A> await(
             String id, String what, Duration deadline, Object line, Function<Delivery, A> reader) {
         if (!free.tryAcquire()) {
             return CompletableFuture.failedFuture(new RequestException(
@@ -88,7 +88,7 @@ public final class PendingRequests {
         return call;
     }
 
-    public void settle(Delivery reply) {
+    void settle(Delivery reply) {
         Call call = take(reply.properties().getCorrelationId());
         if (call == null) {
             late.incrementAndGet();
@@ -97,7 +97,7 @@ public final class PendingRequests {
         }
     }
 
-    public void fail(@Nullable String id, Reason reason, String detail) {
+    void fail(@Nullable String id, Reason reason, String detail) {
         Call call = take(id);
         if (call != null) {
             call.reply().completeExceptionally(new RequestException(reason, detail));
@@ -105,7 +105,7 @@ public final class PendingRequests {
     }
 
     /** Fails all whose answer can no longer come. */
-    public void failAll(@Nullable Object line, String detail) {
+    void failAll(@Nullable Object line, String detail) {
         calls.forEach((id, call) -> {
             if (call.line() == line) {
                 fail(id, Reason.BROKER_AWAY, detail);
@@ -113,12 +113,12 @@ public final class PendingRequests {
         });
     }
 
-    public int count() {
+    int count() {
         return most - free.availablePermits();
     }
 
     /** Answers that nobody awaited any more: too late, cancelled, or given twice. */
-    public long late() {
+    long late() {
         return late.get();
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import dev.warren.internal.requests.RegistryEvent.Heartbeat;
@@ -19,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The only two events that the runtime itself says. */
-public final class RegistryContract {
+final class RegistryContract {
 
     private static final String HEARTBEAT = "registry.heartbeat.v1";
 
@@ -38,11 +39,11 @@ public final class RegistryContract {
 
     private RegistryContract() {}
 
-    public static Set<String> types() {
+    static Set<String> types() {
         return RECORDS.keySet();
     }
 
-    public static Contract<RegistryEvent> contract() {
+    static Contract<RegistryEvent> contract() {
         return new Contract<>(
                 RegistryContract::type,
                 type -> URI.create("urn:warren:schema:" + type),
@@ -62,18 +63,14 @@ public final class RegistryContract {
     private static RegistryEvent read(String type, byte[] body) {
         try {
             ObjectNode event = JSON.readValue(body, ObjectNode.class);
-            if (type.equals(HEARTBEAT) && !event.has("routes")) {
-                // Instances of the first release do not say what they answer.
-                event.putArray("routes");
-            }
-            if (type.equals(HEARTBEAT) && !event.has("profile")) {
-                event.set("profile", JSON.valueToTree(Profile.UNKNOWN));
-            }
-            if (type.equals(HEARTBEAT) && !event.has(DEAD_LETTERS)) {
-                event.put(DEAD_LETTERS, -1);
-            }
-            if (type.equals(HEARTBEAT) && event.path(DEAD_LETTERS).isNull()) {
-                throw new IOException(DEAD_LETTERS + " must be a number but was null");
+            if (type.equals(HEARTBEAT)) {
+                // The schema makes these optional, for services in other languages.
+                event.putIfAbsent("routes", JSON.createArrayNode());
+                event.putIfAbsent("profile", JSON.valueToTree(Profile.UNKNOWN));
+                event.putIfAbsent(DEAD_LETTERS, IntNode.valueOf(-1));
+                if (event.get(DEAD_LETTERS).isNull()) {
+                    throw new IOException(DEAD_LETTERS + " must be a number but was null");
+                }
             }
             if (event.get("profile") instanceof ObjectNode profile) {
                 profile.putIfAbsent("paused", BooleanNode.FALSE);

@@ -50,45 +50,14 @@ public sealed interface RegistryEvent {
             Settings.between("port", port, 1, 65_535);
             Settings.between("length of service", service.length(), 1, LONGEST_TEXT);
             Settings.between("length of address", address.length(), 1, LONGEST_TEXT);
-            requireHost(address);
+            // An address that no URI can hold would make its callers fail for all other instances too.
+            if (!isHost(address)) {
+                throw new IllegalArgumentException("address must be an IP address or a host name but was " + address);
+            }
             Settings.between("length of version", version.length(), 0, LONGEST_TEXT);
             Settings.between("number of routes", routes.size(), 0, MOST_ROUTES);
             routes.forEach(route -> Settings.between("length of a route", route.length(), 1, LONGEST_ROUTE));
             routes = List.copyOf(routes);
-        }
-
-        /** Without a number of dead letters. */
-        public Heartbeat(
-                UUID instanceId,
-                String service,
-                String address,
-                int port,
-                String version,
-                Instant startedAt,
-                Duration interval,
-                List<String> routes,
-                Profile profile) {
-            this(instanceId, service, address, port, version, startedAt, interval, routes, profile, -1);
-        }
-
-        /** Without a profile. */
-        public Heartbeat(
-                UUID instanceId,
-                String service,
-                String address,
-                int port,
-                String version,
-                Instant startedAt,
-                Duration interval,
-                List<String> routes) {
-            this(instanceId, service, address, port, version, startedAt, interval, routes, Profile.UNKNOWN);
-        }
-
-        /** What no URI can hold nobody can call, and whoever tried would fail at all others, too. */
-        private static void requireHost(String address) {
-            if (!isHost(address)) {
-                throw new IllegalArgumentException("address must be an IP address or a host name but was " + address);
-            }
         }
 
         private static boolean isHost(String address) {

@@ -4,14 +4,14 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.events.Traces;
 import dev.warren.messaging.requests.Format;
-import dev.warren.messaging.requests.RequestException;
+import dev.warren.messaging.requests.RequestException.Reason;
 import io.opentelemetry.api.trace.SpanContext;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,11 +20,15 @@ import org.jspecify.annotations.Nullable;
  * <p>The time allowed travels as a duration, never as an instant: clocks of two machines differ by more than most deadlines. The broker
  * counts it in the queue ({@code expiration}), the handler from the moment of delivery.
  */
-public final class RequestMessages {
+final class RequestMessages {
 
-    public static final String REPLIES_PREFIX = "replies.";
+    static final String REPLIES_PREFIX = "replies.";
 
     static final String PROBLEM = "application/problem+json";
+
+    /** The reasons that a reply can have. The others are failures on the way to the service. */
+    static final Set<Reason> REPLIED =
+            Set.of(Reason.NOT_FOUND, Reason.BAD_REQUEST, Reason.UNSUPPORTED_CONTENT_TYPE, Reason.FAILED);
 
     private static final String ACCEPT = "accept";
     private static final String CAUSATION = "causationid";
@@ -54,7 +58,7 @@ public final class RequestMessages {
     /** The body of a reply that is no answer. Always JSON: the format that was wanted may be what is refused. */
     public record Refusal(String code, String detail) {}
 
-    public static BasicProperties question(
+    static BasicProperties question(
             String id, String type, String replyTo, Format format, Duration timeAllowed, SpanContext trace) {
         String millis = Long.toString(timeAllowed.toMillis());
         var headers = new HashMap<String, Object>(Map.of(ACCEPT, format.mediaType(), TIME_ALLOWED, millis));
@@ -95,7 +99,7 @@ public final class RequestMessages {
         return reply(question, OK, format.mediaType());
     }
 
-    static BasicProperties refusal(Received question, RequestException.Reason reason) {
+    static BasicProperties refusal(Received question, Reason reason) {
         return reply(question, reason.name(), PROBLEM);
     }
 
@@ -111,15 +115,13 @@ public final class RequestMessages {
         return properties.build();
     }
 
-    public static boolean isAnswer(BasicProperties reply) {
+    static boolean isAnswer(BasicProperties reply) {
         return OK.equals(Headers.text(reply, STATUS));
     }
 
     /** Why the service has not answered, if that is what the reply says. */
-    public static Optional<RequestException.Reason> reason(BasicProperties reply) {
+    static Optional<Reason> reason(BasicProperties reply) {
         String status = Headers.text(reply, STATUS);
-        return Stream.of(RequestException.Reason.values())
-                .filter(reason -> reason.isAnswered() && reason.name().equals(status))
-                .findFirst();
+        return REPLIED.stream().filter(reason -> reason.name().equals(status)).findFirst();
     }
 }

@@ -136,16 +136,26 @@ public final class RequestServer implements AutoCloseable {
         try {
             Format format = wanted(question);
             String schema = question.type() + ".answer";
-            // Before the handler does what nobody could be told of.
-            Formats.require(format, schema);
+            requireSchema(format, schema);
             answer = formats.write(format, schema, answerTo(question, body));
             properties = RequestMessages.answer(question, format);
         } catch (Exception | Error e) {
-            var why = e instanceof RequestException known && known.reason().isAnswered() ? known : failed(question, e);
+            var why = e instanceof RequestException known && RequestMessages.REPLIED.contains(known.reason())
+                    ? known
+                    : failed(question, e);
             answer = formats.write(Format.JSON, why.problem());
             properties = RequestMessages.refusal(question, why.reason());
         }
         send(question.replyTo(), properties, answer);
+    }
+
+    /** The handler must not run if its reply could not be encoded. */
+    private static void requireSchema(Format format, String schema) {
+        try {
+            Encodings.of(format.mediaType()).ifPresent(it -> it.require(schema));
+        } catch (IllegalArgumentException e) {
+            throw new RequestException(Reason.UNSUPPORTED_CONTENT_TYPE, String.valueOf(e.getMessage()));
+        }
     }
 
     private static Format wanted(Received question) {

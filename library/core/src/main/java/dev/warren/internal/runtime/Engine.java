@@ -13,6 +13,7 @@ import dev.warren.internal.jdbc.Schema;
 import dev.warren.internal.journal.CatchUp;
 import dev.warren.internal.publish.RecurringEvents;
 import dev.warren.internal.recovery.GapWatch;
+import dev.warren.internal.requests.RequestClient;
 import dev.warren.internal.requests.RequestServer;
 import dev.warren.internal.support.Lifecycle;
 import dev.warren.internal.support.Lifecycle.Phase;
@@ -214,7 +215,7 @@ public final class Engine {
     /** Starts and returns the client that sends requests. Call it once. */
     public Requests startRequests(Formats formats) {
         MessagePath path = service().path;
-        var client = new Requests(
+        var client = new RequestClient(
                 path.participant.name(),
                 path.links().publishing(),
                 formats,

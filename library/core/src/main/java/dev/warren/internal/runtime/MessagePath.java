@@ -6,7 +6,9 @@ import dev.warren.internal.consume.Background;
 import dev.warren.internal.consume.Deliveries;
 import dev.warren.internal.consume.Recipient;
 import dev.warren.internal.consume.Route;
+import dev.warren.internal.consume.Trial;
 import dev.warren.internal.consume.UnknownTypes;
+import dev.warren.internal.deadletters.DeadLetterStore;
 import dev.warren.internal.decider.BatchLoop;
 import dev.warren.internal.decider.Database;
 import dev.warren.internal.decider.DeciderLoop;
@@ -35,8 +37,6 @@ import dev.warren.messaging.Commands;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Transactions;
-import dev.warren.messaging.deadletters.DeadLetters;
-import dev.warren.messaging.deadletters.Forecast;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -109,7 +109,7 @@ public final class MessagePath {
                 relay,
                 configuration.outbox(),
                 (transaction, id, reason, now) ->
-                        DeadLetters.park(transaction, participant, contract.privacy(), id, reason, now));
+                        DeadLetterStore.park(transaction, participant, contract.privacy(), id, reason, now));
         sweeping = Waits.thread(
                 "outbox-sweep", this::isStopping, () -> new OutboxDrain(sweep, machine).until(sweep.run(machine)));
         waitingRetries = new WaitingRetries(participant, resources.database(), machine.clock(), sweep);
@@ -232,7 +232,7 @@ public final class MessagePath {
         return sweep.isIdle() && decider.map(DeciderLoop::isIdle).orElse(true);
     }
 
-    public Forecast.Trial dryRun() {
+    public Trial dryRun() {
         return deliveries.dryRun();
     }
 

@@ -6,6 +6,7 @@ import dev.warren.internal.amqp.Declaration;
 import dev.warren.internal.amqp.JournalBindings;
 import dev.warren.internal.consume.OpenDeliveries;
 import dev.warren.internal.consume.RetryQueueMigration;
+import dev.warren.internal.deadletters.JdbcDeadLetters;
 import dev.warren.internal.decider.Resources;
 import dev.warren.internal.events.Machine;
 import dev.warren.internal.handlers.HandlerDefinition;
@@ -29,16 +30,17 @@ import dev.warren.internal.publish.OutboxTable;
 import dev.warren.internal.publish.RecurringEvents;
 import dev.warren.internal.publish.StoredWork;
 import dev.warren.internal.recovery.GapWatch;
+import dev.warren.internal.recovery.JournalRecovery;
 import dev.warren.internal.recovery.RecoveryContext;
 import dev.warren.internal.recovery.Subscriber;
+import dev.warren.internal.requests.HeartbeatRegistry;
+import dev.warren.internal.requests.RequestClient;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.recovery.Recovery;
 import dev.warren.messaging.registry.Profile;
-import dev.warren.messaging.registry.Registry;
-import dev.warren.messaging.requests.Requests;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.SQLException;
@@ -69,8 +71,8 @@ public final class RunningService {
     public final Optional<Handlers> handlers;
 
     public final InstanceDeclarations instances;
-    public final DeadLetters deadLetters;
-    public final Registry registry;
+    public final JdbcDeadLetters deadLetters;
+    public final HeartbeatRegistry registry;
     public final Recovery recovery;
     public final UnconsumedQueues unconsumedQueues;
     final RetryQueueMigration retryQueues;
@@ -79,7 +81,7 @@ public final class RunningService {
     final Cleaner cleaner;
     final LargeTableIndexes indexes;
     final Optional<JournalAge> journalAge;
-    volatile Optional<Requests> requests = Optional.empty();
+    volatile Optional<RequestClient> requests = Optional.empty();
     private final EngineSettings settings;
     private final Dependencies dependencies;
     private final ProgressMonitor progress;
@@ -141,16 +143,16 @@ public final class RunningService {
         retryQueues = path.deliveries.retryQueueMigration(links.consuming());
         handlers = Optional.ofNullable(definition.handlers()).map(it -> newHandlers(it, machine));
         consumers = new Consumers(path, handlers);
-        deadLetters = new DeadLetters(
+        deadLetters = new JdbcDeadLetters(
                 participant,
                 dependencies.database(),
                 path::relay,
                 path.dryRun(),
-                new DeadLetters.Settings(
+                new JdbcDeadLetters.Settings(
                         settings.retention().inbox(), settings.deadLetters().redriveRate(), contract.privacy()),
                 clock);
         deadLetters.observePauses(this::pausedHandlers);
-        registry = new Registry(name, links, configuration.registry(), meters, clock);
+        registry = new HeartbeatRegistry(name, links, configuration.registry(), meters, clock);
         var recoverable = recoveryContext(definition);
         instances.declare(new OwnDeclarations(participant).list(path.deliveries, recoverable));
         path.deliveries.shareWith(instances);
@@ -159,7 +161,7 @@ public final class RunningService {
                 recoverable,
                 timeout -> consumers.awaitConsuming(timeout) == null && path.databaseTrouble() == null,
                 meters);
-        recovery = new Recovery(recoverable, gaps, path.dryRun());
+        recovery = new JournalRecovery(recoverable, gaps, path.dryRun());
         unconsumedQueues = new UnconsumedQueues(
                 new KnownQueues(participant, dependencies.database(), bindings.management()),
                 links.consuming(),
@@ -238,11 +240,15 @@ public final class RunningService {
     }
 
     Profile profile() {
-        return Profile.of(
-                        participant,
-                        contract.types().stream().filter(participant::publishes).toList(),
-                        isReady())
-                .withPaused(consumers.isPaused());
+        return new Profile(
+                isReady(),
+                /* foreign= */ false,
+                contract.types().stream().filter(participant::publishes).toList(),
+                List.copyOf(participant.consumes()),
+                List.copyOf(participant.answers()),
+                Map.of(),
+                consumers.isPaused(),
+                /* checksTokens= */ false);
     }
 
     private void measure() {
@@ -329,7 +335,7 @@ public final class RunningService {
         registry.problem().ifPresent(it -> details.put("registry", it));
         declaration
                 .flatMap(Declaration::requestsProblem)
-                .or(() -> requests.flatMap(Requests::problem))
+                .or(() -> requests.flatMap(RequestClient::problem))
                 .ifPresent(it -> details.put("requests", it));
         declaration
                 .flatMap(Declaration::journalProblem)

@@ -21,7 +21,7 @@ public final class ProcessPause {
         if (text == null) {
             return Duration.ZERO;
         }
-        Duration pause = text.matches("[0-9]{1,5}[smh]") ? (Duration) Settings.parsed(text, Duration.class) : null;
+        Duration pause = text.matches("[0-9]{1,5}[smh]") ? Settings.duration(text) : null;
         if (pause == null || pause.compareTo(MOST) > 0) {
             throw new IllegalArgumentException(
                     "The system property %s must be a duration up to 12h, such as 90s or 30m, but was %s"

@@ -95,21 +95,26 @@ public final class Settings {
                 : Known.of(component).in(configuration);
     }
 
-    static Object parsed(String written, Type type) {
+    private static Object parsed(String written, Type type) {
         if (type == Duration.class) {
-            String unit = written.replaceFirst("\\d+", "");
-            long times = Long.parseLong(written.substring(0, written.length() - unit.length()));
-            return UNITS.stream()
-                    .filter(it -> it.name().equals(unit))
-                    .findFirst()
-                    .orElseThrow()
-                    .length()
-                    .multipliedBy(times);
+            return duration(written);
         }
         if (type == int.class) {
             return Integer.valueOf(written);
         }
         return type == boolean.class ? (Object) Boolean.valueOf(written) : written;
+    }
+
+    /** Parses a number with a unit, such as {@code 90d}. */
+    public static Duration duration(String written) {
+        String unit = written.replaceFirst("\\d+", "");
+        long times = Long.parseLong(written.substring(0, written.length() - unit.length()));
+        return UNITS.stream()
+                .filter(it -> it.name().equals(unit))
+                .findFirst()
+                .orElseThrow()
+                .length()
+                .multipliedBy(times);
     }
 
     /**

@@ -1,6 +1,5 @@
 package dev.warren.internal.support;
 
-import dev.warren.internal.jdbc.ConnectionWatchdog;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -10,6 +9,8 @@ import java.util.function.BooleanSupplier;
 
 /** Threads that go on until they are interrupted, and how they wait for things that happen once. */
 public final class Waits {
+
+    private static final ThreadLocal<Boolean> background = ThreadLocal.withInitial(() -> false);
 
     private Waits() {}
 
@@ -35,7 +36,7 @@ public final class Waits {
     /** Like the other method, for a task that calls application code: only the stop ends it, not an interrupt. */
     public static Thread thread(String name, BooleanSupplier isStopped, Task task) {
         return Supervisor.PROCESS.thread(name, isStopped, () -> {
-            ConnectionWatchdog.runsBackgroundJob();
+            runsBackgroundJob();
             task.run();
         });
     }
@@ -55,5 +56,14 @@ public final class Waits {
         } catch (ExecutionException e) {
             throw new IllegalStateException("A background operation failed while this thread was waiting for it", e);
         }
+    }
+
+    /** Marks the calling thread as one that repeats failed work, so its database connection may be closed without proof. */
+    public static void runsBackgroundJob() {
+        background.set(true);
+    }
+
+    public static boolean isBackgroundJob() {
+        return background.get();
     }
 }

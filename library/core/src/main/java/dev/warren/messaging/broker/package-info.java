@@ -1,4 +1,4 @@
-/** Connections to RabbitMQ that reconnect automatically, queue consumers, and message size limits. */
+/** The exception for a message that exceeds the size limits. */
 @NullMarked
 package dev.warren.messaging.broker;
 

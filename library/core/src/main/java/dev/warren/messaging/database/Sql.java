@@ -1,12 +1,12 @@
 package dev.warren.messaging.database;
 
-import dev.warren.internal.jdbc.Availability;
 import dev.warren.internal.jdbc.BorrowedConnection;
-import dev.warren.internal.jdbc.ConnectionWatchdog;
+import dev.warren.internal.jdbc.Eviction;
 import dev.warren.internal.jdbc.Pipeline;
 import dev.warren.internal.jdbc.TableMarkers;
 import dev.warren.internal.jdbc.TransactionLease;
 import dev.warren.internal.jdbc.TransactionState;
+import dev.warren.internal.support.Waits;
 import java.io.ByteArrayInputStream;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -93,7 +93,7 @@ public final class Sql {
      */
     public static <T> T transact(DataSource database, Work<T> work) throws SQLException {
         return transactWithoutLease(database, transaction -> {
-            if (ConnectionWatchdog.isBackgroundJob()) {
+            if (Waits.isBackgroundJob()) {
                 TransactionLease.beginJob(transaction);
             }
             return work.in(transaction);
@@ -101,7 +101,7 @@ public final class Sql {
     }
 
     /** For work that starts its lease with one of its own statements, which saves a round trip. */
-    public static <T> T transactWithoutLease(DataSource database, Work<T> work) throws SQLException {
+    static <T> T transactWithoutLease(DataSource database, Work<T> work) throws SQLException {
         try (var borrowed = BorrowedConnection.forTransactions(database)) {
             Connection transaction = borrowed.connection();
             try {
@@ -110,7 +110,7 @@ public final class Sql {
                 borrowed.commit();
                 return result;
             } catch (Throwable e) {
-                Availability.discardIfReadOnly(transaction, e);
+                Eviction.discardIfReadOnly(transaction, e);
                 throw e;
             }
         }
@@ -119,13 +119,13 @@ public final class Sql {
     /** Runs a statement such as an insert, update or delete, and returns the number of affected rows. */
     public static int update(Connection connection, String sql, @Nullable Object... values) throws SQLException {
         if (connection instanceof Pipeline.Pipelined pipelined) {
-            return pipelined.pipeline().add(sql, null, values).count();
+            return pipelined.pipeline().add(sql, parameters(values), null).count();
         }
         try (var statement = TableMarkers.prepare(connection, sql)) {
-            bind(statement, values);
+            bind(statement, 1, values);
             return statement.executeUpdate();
         } catch (SQLException e) {
-            Availability.discardIfReadOnly(connection, e);
+            Eviction.discardIfReadOnly(connection, e);
             throw e;
         }
     }
@@ -136,7 +136,7 @@ public final class Sql {
      */
     public static void defer(Connection connection, String sql, @Nullable Object... values) throws SQLException {
         if (connection instanceof Pipeline.Pipelined pipelined) {
-            pipelined.pipeline().add(sql, null, values);
+            pipelined.pipeline().add(sql, parameters(values), null);
         } else {
             update(connection, sql, values);
         }
@@ -149,7 +149,7 @@ public final class Sql {
     public static <T> Deferred<List<T>> deferSelect(
             Connection connection, String sql, Reader<T> reader, @Nullable Object... values) throws SQLException {
         if (connection instanceof Pipeline.Pipelined pipelined) {
-            return pipelined.pipeline().add(sql, reader, values);
+            return pipelined.pipeline().add(sql, parameters(values), it -> rows(it, reader))::get;
         }
         var rows = select(connection, sql, reader, values);
         return () -> rows;
@@ -166,13 +166,13 @@ public final class Sql {
     /** Runs a query on the given connection and returns all rows. */
     public static <T> List<T> select(Connection connection, String sql, Reader<T> reader, @Nullable Object... values)
             throws SQLException {
-        if (connection instanceof Pipeline.Pipelined pipelined) {
-            return pipelined.pipeline().add(sql, reader, values).get();
+        if (connection instanceof Pipeline.Pipelined) {
+            return deferSelect(connection, sql, reader, values).get();
         }
         try (var statement = TableMarkers.prepare(connection, sql)) {
             return read(statement, reader, values);
         } catch (SQLException e) {
-            Availability.discardIfReadOnly(connection, e);
+            Eviction.discardIfReadOnly(connection, e);
             throw e;
         }
     }
@@ -191,7 +191,7 @@ public final class Sql {
             statement.setFetchSize(atOnce);
             return read(statement, reader, values);
         } catch (SQLException e) {
-            Availability.discardIfReadOnly(connection, e);
+            Eviction.discardIfReadOnly(connection, e);
             throw e;
         }
     }
@@ -208,11 +208,11 @@ public final class Sql {
 
     private static <T> List<T> read(PreparedStatement statement, Reader<T> reader, @Nullable Object... values)
             throws SQLException {
-        bind(statement, values);
+        bind(statement, 1, values);
         return rows(statement.executeQuery(), reader);
     }
 
-    public static <T> List<T> rows(ResultSet rows, Reader<T> reader) throws SQLException {
+    private static <T> List<T> rows(ResultSet rows, Reader<T> reader) throws SQLException {
         var all = new ArrayList<T>();
         try (rows) {
             while (rows.next()) {
@@ -222,17 +222,23 @@ public final class Sql {
         return all;
     }
 
-    public static void bind(PreparedStatement statement, @Nullable Object... values) throws SQLException {
+    private static Pipeline.Parameters parameters(@Nullable Object[] values) {
+        return (statement, first) -> bind(statement, first, values);
+    }
+
+    /** Returns the index of the next placeholder. */
+    private static int bind(PreparedStatement statement, int first, @Nullable Object[] values) throws SQLException {
         for (int i = 0; i < values.length; i++) {
             switch (values[i]) {
-                case Instant time -> statement.setObject(i + 1, time.atOffset(ZoneOffset.UTC));
-                case Text text -> statement.setString(i + 1, text.value());
-                case Enum<?> constant -> statement.setString(i + 1, constant.name());
-                case byte[] bytes -> statement.setBinaryStream(i + 1, new ByteArrayInputStream(bytes), bytes.length);
+                case Instant time -> statement.setObject(first + i, time.atOffset(ZoneOffset.UTC));
+                case Text text -> statement.setString(first + i, text.value());
+                case Enum<?> constant -> statement.setString(first + i, constant.name());
+                case byte[] bytes -> statement.setBinaryStream(first + i, new ByteArrayInputStream(bytes), bytes.length);
                 case Values array ->
-                    statement.setArray(i + 1, statement.getConnection().createArrayOf(array.type(), array.elements()));
-                case null, default -> statement.setObject(i + 1, values[i]);
+                    statement.setArray(first + i, statement.getConnection().createArrayOf(array.type(), array.elements()));
+                case null, default -> statement.setObject(first + i, values[i]);
             }
         }
+        return first + values.length;
     }
 }

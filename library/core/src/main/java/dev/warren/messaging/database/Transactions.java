@@ -1,6 +1,5 @@
 package dev.warren.messaging.database;
 
-import dev.warren.internal.jdbc.JdbcTransactions;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 
@@ -22,6 +21,6 @@ public interface Transactions {
 
     /** Returns an implementation that uses plain JDBC; see {@link Sql#transact}. */
     static Transactions of(DataSource database) {
-        return new JdbcTransactions(database);
+        return new PlainTransactions(database);
     }
 }

@@ -1,18 +1,7 @@
 package dev.warren.messaging.deadletters;
 
-import com.fasterxml.uuid.Generators;
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.internal.amqp.Delivery;
-import dev.warren.internal.amqp.Headers;
-import dev.warren.internal.amqp.MessageSize;
-import dev.warren.internal.codec.Encodings;
-import dev.warren.internal.consume.FailedMessages;
-import dev.warren.internal.jdbc.StorableText;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -58,98 +47,12 @@ public record DeadLetter(
     }
 
     /**
-     * What a delivery from a dead queue says about itself. Whoever published it may have written anything, or nothing, into its headers: what is
-     * not there or makes no sense is replaced, and nothing is refused.
-     */
-    public static DeadLetter of(Delivery delivery, Instant now) {
-        BasicProperties properties = delivery.properties();
-        var headers = Headers.of(properties);
-        Instant last = time(headers.get(FailedMessages.LAST_FAILED_AT), now);
-        return new DeadLetter(
-                Generators.timeBasedEpochGenerator().generate(),
-                text(properties.getMessageId(), "none"),
-                text(properties.getType()),
-                MessageSize.shortened(text(
-                        headers.get(FailedMessages.REASON),
-                        "unknown: the message arrived in the dead-letter queue without a failure reason")),
-                MessageSize.shortened(text(headers.get(FailedMessages.HANDLER), "unknown")),
-                Math.max(1, FailedMessages.attempts(headers)),
-                time(headers.get(FailedMessages.FIRST_FAILED_AT), last),
-                last,
-                Status.PARKED,
-                1,
-                properties,
-                delivery.body(),
-                delivery.body().length);
-    }
-
-    /** Returns a copy whose texts the database's encoding can hold. The properties keep the original texts. */
-    public DeadLetter storableIn(Connection transaction) throws SQLException {
-        return new DeadLetter(
-                id,
-                StorableText.of(transaction, messageId),
-                type == null ? null : StorableText.of(transaction, type),
-                StorableText.of(transaction, reason),
-                StorableText.of(transaction, handler),
-                attempts,
-                firstFailedAt,
-                lastFailedAt,
-                status,
-                version,
-                properties,
-                body,
-                bodySize);
-    }
-
-    /**
      * Returns the stack trace of the handler's last failure, at most 8,000 characters. It is empty if no handler threw
      * an exception, and in the results of {@link DeadLetters#list}; use {@link DeadLetters#find}.
      */
     public Optional<String> stackTrace() {
-        return Optional.ofNullable(Headers.text(properties, FailedMessages.STACK_TRACE));
-    }
-
-    /**
-     * Returns a copy for display whose body is converted to JSON from another encoding, such as CBOR. The properties,
-     * including the content type, are unchanged. Returns this object if the body is already JSON, is truncated or
-     * cannot be decoded.
-     */
-    public DeadLetter readable() {
-        if (body.length != bodySize || MessageSize.wholeBody(properties).isPresent()) {
-            return this;
-        }
-        return Encodings.asJson(properties, body)
-                .map(json -> new DeadLetter(
-                        id,
-                        messageId,
-                        type,
-                        reason,
-                        handler,
-                        attempts,
-                        firstFailedAt,
-                        lastFailedAt,
-                        status,
-                        version,
-                        properties,
-                        json,
-                        json.length))
-                .orElse(this);
-    }
-
-    private static String text(@Nullable Object value, String otherwise) {
-        return Objects.requireNonNullElse(text(value), otherwise);
-    }
-
-    /** PostgreSQL's text holds every character but NUL. */
-    private static @Nullable String text(@Nullable Object value) {
-        return value == null ? null : value.toString().replace('\0', '\uFFFD');
-    }
-
-    private static Instant time(@Nullable Object value, Instant otherwise) {
-        try {
-            return value == null ? otherwise : Instant.parse(value.toString());
-        } catch (DateTimeParseException notATime) {
-            return otherwise;
-        }
+        return Optional.ofNullable(properties.getHeaders())
+                .map(headers -> headers.get("warren-stack-trace"))
+                .map(Object::toString);
     }
 }

@@ -20,8 +20,4 @@ public record Filter(Optional<DeadLetter.Status> status, Optional<String> type, 
     public static Filter parkedWithReason(String reason) {
         return new Filter(PARKED.status, Optional.empty(), Optional.of(reason));
     }
-
-    public Filter parked() {
-        return new Filter(Optional.of(DeadLetter.Status.PARKED), type, reason);
-    }
 }

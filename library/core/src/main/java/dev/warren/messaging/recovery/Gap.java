@@ -63,16 +63,7 @@ public record Gap(
 
         /** Returns whether a loss is only suspected. Warren then delivers nothing without an operator's approval. */
         public boolean isSuspicion() {
-            return weight() <= 0;
-        }
-
-        public int weight() {
-            return switch (this) {
-                case DATABASE_RESTARTED -> -2;
-                case REQUESTED -> -1;
-                case MARKER_LOST -> 0;
-                case QUEUE_REPLACED, NEW_BROKER, RESTORED, SHARED_QUEUE -> ordinal();
-            };
+            return this == REQUESTED || this == DATABASE_RESTARTED || this == MARKER_LOST;
         }
 
         /** Returns the cause as a clause for people. */

@@ -1,6 +1,5 @@
 package dev.warren.messaging.recovery;
 
-import dev.warren.internal.recovery.Subscriber;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -22,9 +21,5 @@ public record RecoveryPeriod(
     /** Creates a period for all handlers. */
     public RecoveryPeriod(Instant from, Instant to) {
         this(from, to, null);
-    }
-
-    public boolean isFor(Subscriber subscriber) {
-        return handler == null || handler.equals(subscriber.recipient().label());
     }
 }

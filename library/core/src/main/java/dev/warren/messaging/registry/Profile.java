@@ -1,6 +1,5 @@
 package dev.warren.messaging.registry;
 
-import dev.warren.messaging.Participant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -41,18 +40,6 @@ public record Profile(
         documents = Map.copyOf(documents);
     }
 
-    /** Creates the profile of an instance that checks no tokens. */
-    public Profile(
-            boolean ready,
-            boolean foreign,
-            List<String> publishes,
-            List<String> consumes,
-            List<String> answers,
-            Map<String, String> documents,
-            boolean paused) {
-        this(ready, foreign, publishes, consumes, answers, documents, paused, false);
-    }
-
     /** Creates the profile of an instance that is not paused, and checks no tokens. */
     public Profile(
             boolean ready,
@@ -61,22 +48,7 @@ public record Profile(
             List<String> consumes,
             List<String> answers,
             Map<String, String> documents) {
-        this(ready, foreign, publishes, consumes, answers, documents, false);
-    }
-
-    /** Returns the profile of a service, without links to API descriptions. */
-    public static Profile of(Participant service, List<String> publishes, boolean ready) {
-        return new Profile(
-                ready, false, publishes, List.copyOf(service.consumes()), List.copyOf(service.answers()), Map.of());
-    }
-
-    Profile with(Map<String, String> links) {
-        return new Profile(ready, foreign, publishes, consumes, answers, links, paused, checksTokens);
-    }
-
-    /** Returns a copy with this value of {@link #paused()}. */
-    public Profile withPaused(boolean isPaused) {
-        return new Profile(ready, foreign, publishes, consumes, answers, documents, isPaused, checksTokens);
+        this(ready, foreign, publishes, consumes, answers, documents, false, false);
     }
 
     /** Returns a copy with this value of {@link #checksTokens()}. */

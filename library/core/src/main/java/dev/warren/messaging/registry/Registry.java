@@ -1,43 +1,9 @@
 package dev.warren.messaging.registry;
 
-import com.fasterxml.uuid.Generators;
-import com.rabbitmq.client.Channel;
-import dev.warren.internal.amqp.BrokerConnections;
-import dev.warren.internal.amqp.Definitions;
-import dev.warren.internal.amqp.Delivery;
-import dev.warren.internal.amqp.ExclusiveQueue;
-import dev.warren.internal.amqp.QueueReader;
-import dev.warren.internal.amqp.QueueReader.Upkeep;
-import dev.warren.internal.events.EventMessages;
-import dev.warren.internal.events.UnreadableMessageException;
-import dev.warren.internal.jdbc.MessagingConfiguration.RegistryConfiguration;
-import dev.warren.internal.requests.HeartbeatSender;
-import dev.warren.internal.requests.InstanceGauges;
-import dev.warren.internal.requests.KnownInstances;
-import dev.warren.internal.requests.RegistryContract;
-import dev.warren.internal.requests.RegistryEvent;
-import dev.warren.internal.requests.RegistryEvent.Heartbeat;
-import dev.warren.internal.requests.RegistryEvent.Left;
-import dev.warren.internal.support.Waits;
-import dev.warren.messaging.Participant;
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.MeterRegistry;
-import java.io.IOException;
-import java.time.Clock;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.LongAdder;
-import java.util.function.LongSupplier;
-import java.util.function.Supplier;
-import java.util.function.ToDoubleFunction;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The service registry: publishes this instance's heartbeats and lists the instances whose heartbeats it receives.
@@ -49,83 +15,7 @@ import org.slf4j.LoggerFactory;
  *
  * @since 0.1.0
  */
-public final class Registry implements AutoCloseable {
-
-    private static final Logger log = LoggerFactory.getLogger(Registry.class);
-
-    /** More than is said within an expiry. */
-    private static final int LONGEST_QUEUE = 10_000;
-
-    /** An answer to a newcomer comes within so much for each instance, and at the latest when it was due anyway. */
-    public static final Duration ANSWER_EACH = Duration.ofMillis(5);
-
-    /** For a goodbye to come back; without a broker nobody hears it. */
-    private static final Duration HEARD = Duration.ofSeconds(1);
-
-    /** Less is no correction of a clock, and would have the start of an instance flicker. */
-    private static final Duration CORRECTED = Duration.ofSeconds(1);
-
-    private final UUID id = Generators.timeBasedEpochGenerator().generate();
-    private final String service;
-    private final RegistryConfiguration configuration;
-    private final Clock clock;
-    private final long started = System.nanoTime();
-    private final KnownInstances view;
-    private final HeartbeatSender beats;
-    private final EventMessages<RegistryEvent> messages;
-    private final ExclusiveQueue queue;
-    private final QueueReader ear;
-    private final LongAdder heard = new LongAdder();
-    private final LongAdder refused = new LongAdder();
-    private final InstanceGauges gauges;
-    private Instant startedAt = Instant.EPOCH;
-    private volatile Supplier<Profile> profile = () -> Profile.UNKNOWN;
-    private volatile boolean checksTokens;
-    private volatile LongSupplier deadLetters = () -> -1;
-    private final CompletableFuture<Void> gone = new CompletableFuture<>();
-
-    /**
-     * Called by Warren; applications use {@link dev.warren.Warren#registry()}.
-     *
-     * @hidden
-     */
-    public Registry(
-            String service,
-            BrokerConnections links,
-            RegistryConfiguration configuration,
-            MeterRegistry meters,
-            Clock clock) {
-        this.service = service;
-        this.configuration = configuration;
-        this.clock = clock;
-        this.view = new KnownInstances(id, configuration.expiry());
-        this.messages = new EventMessages<>(
-                new Participant(service, "registry", RegistryContract.types()), RegistryContract.contract());
-        this.beats = new HeartbeatSender(links.publishing(), messages, clock, () -> each(links));
-        this.queue = new ExclusiveQueue(
-                "The service registry",
-                Definitions.REGISTRY,
-                name -> "",
-                Map.of("x-message-ttl", configuration.expiry().toMillis(), "x-max-length", LONGEST_QUEUE));
-        this.ear = new QueueReader(links.consuming(), "registry." + service, 0, new Ear(), this::hear);
-        this.gauges = new InstanceGauges(meters);
-        count(meters, "said", beats, HeartbeatSender::said);
-        count(meters, "heard", heard, LongAdder::sum);
-        count(meters, "refused", refused, LongAdder::sum);
-    }
-
-    private static <T> void count(MeterRegistry meters, String what, T counting, ToDoubleFunction<T> value) {
-        FunctionCounter.builder("warren.registry.beats", counting, value)
-                .tag("what", what)
-                .description("Service registry messages that were published (what=said), consumed (what=heard) "
-                        + "or rejected as unreadable (what=refused)")
-                .register(meters);
-    }
-
-    /** Starts consuming heartbeats in the background. Called by Warren. */
-    public void start() {
-        ear.start();
-    }
+public interface Registry {
 
     /**
      * Registers this instance by starting its heartbeats. Never blocks; the first heartbeat is sent immediately in the
@@ -135,7 +25,7 @@ public final class Registry implements AutoCloseable {
      * @param version the version of the service
      * @param routes URI templates of the paths that are specific to this service, such as {@code /users/{id}}
      */
-    public void announce(String address, int port, String version, List<String> routes) {
+    default void announce(String address, int port, String version, List<String> routes) {
         announce(address, port, version, routes, Map.of());
     }
 
@@ -143,207 +33,43 @@ public final class Registry implements AutoCloseable {
      * Like {@link #announce(String, int, String, List)}, with {@linkplain Profile#documents() links to API
      * descriptions}.
      */
-    public void announce(String address, int port, String version, List<String> routes, Map<String, String> documents) {
-        beats.start(() -> new Heartbeat(
-                id,
-                service,
-                address,
-                port,
-                version,
-                startedAt(),
-                configuration.interval(),
-                routes,
-                profile.get().with(documents).withChecksTokens(checksTokens),
-                deadLetters.getAsLong()));
-    }
+    void announce(String address, int port, String version, List<String> routes, Map<String, String> documents);
 
     /**
      * Declares whether this instance verifies the token of each request that needs one. The default is false, so that a
      * secured shop forwards {@code /services/NAME/…} to it only for an operator. Call it before {@code announce}.
      */
-    public void checksTokens(boolean checks) {
-        checksTokens = checks;
-    }
-
-    /**
-     * Sets the source of this instance's profile, and sends the next heartbeat immediately. The supplier is called for
-     * each heartbeat, on the heartbeat thread.
-     */
-    public void describe(Supplier<Profile> described) {
-        profile = described;
-        beats.hurry(Duration.ZERO);
-    }
-
-    /**
-     * Sets the source of the number of dead letters in this instance's heartbeats. Called by Warren.
-     *
-     * @hidden
-     */
-    public void reportDeadLetters(LongSupplier parked) {
-        deadLetters = parked;
-    }
-
-    /**
-     * Returns the number of parked dead letters of each service whose heartbeats report it.
-     *
-     * @hidden
-     */
-    public Map<String, Long> deadLetters() {
-        return view.deadLetters(clock.instant());
-    }
-
-    /**
-     * Publishes a heartbeat or a deregistration on behalf of an instance that does not use AMQP. Never blocks.
-     *
-     * @return completes with true when the event is published and applied to this registry, or with false if it could
-     *     not be published within 2 seconds
-     */
-    public CompletableFuture<Boolean> relay(RegistryEvent event) {
-        return beats.relay(event).thenApply(isPublished -> {
-            if (isPublished) {
-                take(event);
-            }
-            return isPublished;
-        });
-    }
-
-    /** By the clock of now: the first heartbeats may come before this machine's was found to be wrong. */
-    private Instant startedAt() {
-        Instant computed =
-                clock.instant().minusNanos(System.nanoTime() - started).truncatedTo(ChronoUnit.MILLIS);
-        if (Duration.between(startedAt, computed).abs().compareTo(CORRECTED) > 0) {
-            startedAt = computed;
-        }
-        return startedAt;
-    }
+    void checksTokens(boolean checks);
 
     /** Returns the id of this instance, which changes with each start. */
-    public UUID id() {
-        return id;
-    }
+    UUID id();
 
     /**
      * Returns the registered instances, sorted by service and then by start time. This instance is included after
      * {@link #announce}. Never blocks. While the broker is unavailable, it returns the last known list.
      */
-    public List<Instance> instances() {
-        return view.instances(clock.instant());
-    }
+    List<Instance> instances();
 
     /**
      * Returns the last instance of each service that has vanished without deregistering since this instance started.
-     * To dismiss one in all registries, {@linkplain #relay relay} its deregistration.
-     *
-     * @hidden
+     * It stays listed until its service runs again or it is {@linkplain #dismiss dismissed}. Never blocks.
      */
-    public List<Instance> missing() {
-        return view.missing(clock.instant());
-    }
+    List<Instance> missing();
 
     /**
-     * Returns why the broker refuses the registry to this instance, or empty if it does not.
+     * Publishes the deregistration that a {@linkplain #missing missing} instance has omitted, so that all registries
+     * forget it. Never blocks.
      *
-     * @hidden
+     * @return completes with false if it could not be published within 2 seconds
      */
-    public Optional<String> problem() {
-        return queue.problem().or(beats::problem);
-    }
+    CompletableFuture<Boolean> dismiss(Instance missing);
 
-    /** While the broker takes no messages the silence of the others says nothing about them. */
-    private void each(BrokerConnections links) {
-        if (links.publishing().isBlocked()) {
-            view.deaf(clock.instant());
-        }
-        gauges.show(instances());
-    }
-
-    /** Hears what all instances say of themselves on a queue that lives as long as the connection. */
-    private final class Ear implements Upkeep {
-
-        @Override
-        public String queue(String name, Channel channel) throws IOException {
-            return queue.declare(name, channel);
-        }
-
-        /** One's own heartbeat opens the ears, and tells everybody to answer. */
-        @Override
-        public void hears(Channel channel, String queue) {
-            beats.hurry(Duration.ZERO);
-        }
-
-        @Override
-        public void isDeaf(String why) {
-            view.deaf(clock.instant());
-        }
-    }
-
-    private void hear(Delivery delivery) {
-        RegistryEvent event;
-        try {
-            event = (RegistryEvent)
-                    messages.read(delivery.properties(), delivery.body()).event();
-        } catch (UnreadableMessageException e) {
-            // Counted: whoever sends many of them must not fill the log as well.
-            if (refused.sum() == 0) {
-                log.warn(
-                        "Dropped an unreadable service registry message; further ones are only counted in the metric"
-                                + " warren.registry.beats: {}. If the count keeps rising, check what publishes to the"
-                                + " registry exchange",
-                        e.getMessage());
-            }
-            refused.increment();
-            return;
-        }
-        heard.increment();
-        take(event);
-    }
-
-    private void take(RegistryEvent event) {
-        Instant now = clock.instant();
-        switch (event) {
-            case Heartbeat heartbeat -> {
-                if (heartbeat.instanceId().equals(id)) {
-                    beats.accepted();
-                }
-                if (view.hear(heartbeat, now) && !heartbeat.instanceId().equals(id)) {
-                    answer(now);
-                }
-            }
-            case Left left -> {
-                view.hear(left, now);
-                if (left.instanceId().equals(id)) {
-                    gone.complete(null);
-                }
-            }
-        }
-    }
-
-    /**
-     * Everybody answers a newcomer by a heartbeat, so that its view is soon full. The more there are, the longer they take: answers to all
-     * are never more than 200 a second, and where that is more than the interval, its view fills at the usual pace.
-     */
-    private void answer(Instant now) {
-        Duration all = ANSWER_EACH.multipliedBy(view.instances(now).size());
-        beats.hurry(all);
-    }
+    /** Returns the number of parked dead letters of each service whose heartbeats report it. Never blocks. */
+    Map<String, Long> deadLetters();
 
     /**
      * Deregisters this instance, so that other instances stop routing requests to it. Requests in progress can still
      * finish. Blocks until the broker has delivered the deregistration back to this instance, for at most 1 second.
      */
-    public void leave() throws InterruptedException {
-        beats.leave();
-        Waits.happens(gone, HEARD);
-    }
-
-    /**
-     * Deregisters this instance if it is still registered, and stops publishing and consuming heartbeats. Blocks for at
-     * most 1 second.
-     */
-    @Override
-    public void close() throws InterruptedException {
-        ear.stop();
-        queue.close();
-        beats.stop();
-    }
+    void leave() throws InterruptedException;
 }

@@ -29,8 +29,6 @@ import java.io.UncheckedIOException;
  */
 public final class Formats {
 
-    static final String IS_NULL = "is null";
-
     private static final StreamReadConstraints LIMITS =
             StreamReadConstraints.builder().maxNestingDepth(32).build();
 
@@ -98,7 +96,7 @@ public final class Formats {
         try {
             T value = ZoneIds.read(mapper(format), body, type);
             if (value == null) {
-                throw new UnreadableBodyException(IS_NULL);
+                throw new UnreadableBodyException("is null");
             }
             return value;
         } catch (IOException e) {
@@ -133,13 +131,6 @@ public final class Formats {
             return read(Format.JSON, protobuf(schema).toJson(schema, body), type);
         } catch (IllegalArgumentException e) {
             throw new UnreadableBodyException("cannot be read: " + e.getMessage());
-        }
-    }
-
-    /** @throws RequestException if bodies of this schema cannot be in this format here */
-    public static void require(Format format, String schema) {
-        if (format == Format.PROTOBUF) {
-            protobuf(schema);
         }
     }
 

@@ -41,11 +41,6 @@ public final class RequestException extends RuntimeException {
             this.status = status;
             this.title = title;
         }
-
-        /** Above 500 it is the way to the service that has failed. */
-        public boolean isAnswered() {
-            return status <= 500;
-        }
     }
 
     private final Reason reason;

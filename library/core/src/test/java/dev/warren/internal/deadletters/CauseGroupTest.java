@@ -2,6 +2,9 @@ package dev.warren.internal.deadletters;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.internal.decider.BatchTooLargeException;
+import dev.warren.internal.events.Subjects;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -21,5 +24,14 @@ class CauseGroupTest {
             """)
     void ids_are_left_out_and_codes_stay(String reason, String label) {
         assertThat(CauseGroup.label(reason)).isEqualTo(label);
+    }
+
+    @Test
+    void an_exception_that_has_moved_stays_in_the_group_that_earlier_releases_stored() {
+        String stored = "cannot be handled: dev.warren.messaging.batch.BatchTooLargeException: too large";
+        String current = "cannot be handled: " + BatchTooLargeException.class.getName() + ": too large";
+
+        assertThat(CauseGroup.hash("shop", "job.v1", current))
+                .isEqualTo(Subjects.id("shop job.v1 " + stored).getMostSignificantBits());
     }
 }

@@ -5,11 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.internal.jdbc.MessagingConfiguration.MigrationsConfiguration;
+import dev.warren.internal.support.Waits;
 import dev.warren.local.TestDatabase;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -50,9 +52,9 @@ class BackgroundIndexIT {
     }
 
     private BackgroundIndex start(HikariDataSource application) {
-        var settings = new MigrationsConfiguration(database.owner(), database.password(), false, false);
+        var settings = new MigrationsConfiguration(database.owner(), database.password(), false, false, true, null);
         var index = new BackgroundIndex("crates_by_label", "on crates (label)", application, settings);
-        index.start();
+        Waits.thread("index", () -> BackgroundIndex.buildAll(List.of(index))).start();
         return index;
     }
 

@@ -2,9 +2,11 @@ package dev.warren.internal.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.internal.jdbc.FailurePolicy.Kind;
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,46 +17,46 @@ class FailuresTest {
 
     @ParameterizedTest
     @CsvSource({
-        "08001, OUTAGE", // cannot connect
-        "08006, OUTAGE", // connection lost
-        "28P01, OUTAGE", // wrong password
-        "3D000, OUTAGE", // no such database
-        "53100, OUTAGE", // disk full
-        "53300, OUTAGE", // too many connections
-        "57P01, OUTAGE", // shutting down
-        "57P03, OUTAGE", // starting up
-        "57014, OUTAGE", // statement time-out
-        "58030, OUTAGE", // I/O error
-        "25006, OUTAGE", // read-only after a failover
-        "25P03, OUTAGE", // idle in transaction for too long
-        "55P03, OUTAGE", // lock time-out
-        "55000, OUTAGE", // does not accept connections
-        "42P01, OUTAGE", // table is not there yet
-        "42501, OUTAGE", // right is not granted yet
-        "42P05, OUTAGE", // named statement behind a pooler
-        "40001, COLLISION", // serialization failure
-        "40P01, COLLISION", // deadlock
-        "23505, TAKEN", // unique violation
-        "23P01, TAKEN", // exclusion violation
-        "40002, REJECTED", // deferred constraint
-        "25P02, REJECTED", // transaction aborted by an earlier error
-        "23514, REJECTED", // check violation
-        "23502, REJECTED", // not null violation
-        "22001, REJECTED", // too long
-        "22021, REJECTED", // character that cannot be stored
-        "54000, REJECTED", // too large for an index
-        "42601, REJECTED", // syntax error
-        "XX000, REJECTED"
+        "08001, MISSING_RESOURCE", // cannot connect
+        "08006, LOST_CONNECTION", // connection lost
+        "28P01, MISSING_RESOURCE", // wrong password
+        "3D000, MISSING_RESOURCE", // no such database
+        "53100, MISSING_RESOURCE", // disk full
+        "53300, MISSING_RESOURCE", // too many connections
+        "57P01, LOST_CONNECTION", // shutting down
+        "57P03, TIMEOUT", // starting up
+        "57014, TIMEOUT", // statement time-out
+        "58030, MISSING_RESOURCE", // I/O error
+        "25006, READ_ONLY", // read-only after a failover
+        "25P03, LOST_CONNECTION", // idle in transaction for too long
+        "55P03, TIMEOUT", // lock time-out
+        "55000, TIMEOUT", // does not accept connections
+        "42P01, MISSING_RESOURCE", // table is not there yet
+        "42501, MISSING_RESOURCE", // right is not granted yet
+        "42P05, MISSING_RESOURCE", // named statement behind a pooler
+        "40001, CONFLICT", // serialization failure
+        "40P01, CONFLICT", // deadlock
+        "23505, DUPLICATE_KEY", // unique violation
+        "23P01, DUPLICATE_KEY", // exclusion violation
+        "40002, OTHER", // deferred constraint
+        "25P02, OTHER", // transaction aborted by an earlier error
+        "23514, OTHER", // check violation
+        "23502, OTHER", // not null violation
+        "22001, OTHER", // too long
+        "22021, OTHER", // character that cannot be stored
+        "54000, OTHER", // too large for an index
+        "42601, OTHER", // syntax error
+        "XX000, OTHER"
     })
-    void an_error_is_known_by_its_state(String state, Failures meaning) {
-        assertThat(Failures.of(new SQLException("no", state))).isEqualTo(meaning);
+    void an_error_is_known_by_its_state(String state, Kind meaning) {
+        assertThat(FailurePolicy.kindOf(new SQLException("no", state))).isEqualTo(meaning);
     }
 
     @Test
     void an_error_without_a_proper_state_comes_from_the_pool() {
-        assertThat(Failures.of(new SQLTransientConnectionException("timed out after 1000ms")))
-                .isEqualTo(Failures.OUTAGE);
-        assertThat(Failures.of(new SQLException("no", "0"))).isEqualTo(Failures.OUTAGE);
+        assertThat(FailurePolicy.kindOf(new SQLTransientConnectionException("timed out after 1000ms")))
+                .isEqualTo(Kind.MISSING_RESOURCE);
+        assertThat(FailurePolicy.kindOf(new SQLException("no", "0"))).isEqualTo(Kind.UNEXPLAINED);
     }
 
     @ParameterizedTest
@@ -71,18 +73,21 @@ class FailuresTest {
         "25P02, false, false"
     })
     void some_states_need_a_check_of_the_database(String state, boolean ambiguous, boolean lostConnection) {
-        assertThat(Failures.isAmbiguous(new SQLException("no", state))).isEqualTo(ambiguous);
+        var ambiguousKinds = Set.of(Kind.TIMEOUT, Kind.LOST_CONNECTION, Kind.READ_ONLY);
+
+        assertThat(ambiguousKinds.contains(FailurePolicy.kindOf(new SQLException("no", state))))
+                .isEqualTo(ambiguous);
         assertThat(Failures.isLostConnection(new SQLException("no", state))).isEqualTo(lostConnection);
-        assertThat(Failures.isAmbiguous(new SQLTransientConnectionException("the pool timed out", state)))
-                .isFalse();
+        assertThat(FailurePolicy.kindOf(new SQLTransientConnectionException("the pool timed out", state)))
+                .isNotIn(ambiguousKinds);
     }
 
     @Test
     void an_error_is_known_within_that_of_a_library() {
         var wrapped = new IllegalStateException("cannot execute", new SQLException("no", "40P01"));
 
-        assertThat(Failures.of(wrapped)).isEqualTo(Failures.COLLISION);
-        assertThat(Failures.of(new IllegalStateException("no paper"))).isEqualTo(Failures.REJECTED);
+        assertThat(FailurePolicy.kindOf(wrapped)).isEqualTo(Kind.CONFLICT);
+        assertThat(FailurePolicy.kindOf(new IllegalStateException("no paper"))).isEqualTo(Kind.OTHER);
     }
 
     @Test

@@ -189,7 +189,7 @@ class FullTableIT {
         execute("alter role %s set %s = '20s'".formatted(fresh.owner(), limit));
 
         try (var patient = MigrationConnections.ownPool(
-                                ordinary, new MigrationsConfiguration(fresh.owner(), fresh.password(), true, false))
+                                ordinary, new MigrationsConfiguration(fresh.owner(), fresh.password(), true, false, true, null))
                         .orElseThrow();
                 var connection = MigrationSessions.of(patient).getConnection();
                 var statement = connection.createStatement();
@@ -220,7 +220,7 @@ class FullTableIT {
     private Migrations migrations(String folder) {
         return new Migrations(
                 ordinary,
-                new MigrationsConfiguration(fresh.owner(), fresh.password(), true, false),
+                new MigrationsConfiguration(fresh.owner(), fresh.password(), true, false, true, null),
                 List.of(
                         new Series("classpath:db/messaging", "messaging_schema_history"),
                         new Series("classpath:" + folder, "parcels_schema_history")),

@@ -32,7 +32,7 @@ public final class Migrated {
     }
 
     private static DatabaseTemplate template(boolean applicationScripts) {
-        var settings = new MigrationsConfiguration(null, null, false, false, applicationScripts);
+        var settings = new MigrationsConfiguration(null, null, false, false, applicationScripts, null);
         return new DatabaseTemplate(
                 database -> {
                     try (var pool = (HikariDataSource) database.pool()) {

@@ -27,7 +27,7 @@ class StalledRequestIT {
             await().until(() -> Driver.isWaiting(driver));
             long began = System.nanoTime() - Duration.ofSeconds(61).toNanos();
 
-            new StalledRequest(driver, work -> {}, user, true, began).probed(Verdict.HIDDEN);
+            new StalledRequest(driver, work -> {}, user, true, began, Driver.INTERNALS).probed(Verdict.HIDDEN);
 
             await().until(statement::isDone);
             assertThat(statement.exceptionNow()).isInstanceOf(SQLException.class);

@@ -103,8 +103,9 @@ class TableIT {
         MEMBERS.save(pipelined, List.of(new Change<>(null, ADA)));
         try (var count = pipelined.prepareStatement("select count(*) from members")) {
             MEMBERS.save(pipelined, List.of(new Change<>(null, NOBODY)));
-            assertThat(Sql.rows(count.executeQuery(), row -> row.number("count")))
-                    .containsExactly(2L);
+            var row = count.executeQuery();
+            row.next();
+            assertThat(row.getLong("count")).isEqualTo(2);
         }
     }
 

@@ -76,7 +76,6 @@ class JournalReaderIT {
             await().untilAsserted(() -> assertThat(rest.ids()).containsExactly("d", "e", "f"));
             // Each reader has its own connection and thread, so the first may be behind the second.
             await().until(() -> all.ids().contains("f"));
-            assertThat(all.reader.duplicates()).isEqualTo(3);
         }
     }
 

@@ -6,6 +6,7 @@ import dev.warren.internal.requests.RegistryEvent.Heartbeat;
 import dev.warren.internal.requests.RegistryEvent.Left;
 import dev.warren.messaging.registry.Instance;
 import dev.warren.messaging.registry.Instance.State;
+import dev.warren.messaging.registry.Profile;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -74,7 +75,7 @@ class AnyBeatsTest {
                 "1",
                 START.plusSeconds(life).plus(skew),
                 interval,
-                List.of());
+                List.of(), Profile.UNKNOWN, -1);
     }
 
     @Property

@@ -6,6 +6,7 @@ import dev.warren.internal.requests.RegistryEvent.Heartbeat;
 import dev.warren.internal.requests.RegistryEvent.Left;
 import dev.warren.messaging.registry.Instance;
 import dev.warren.messaging.registry.Instance.State;
+import dev.warren.messaging.registry.Profile;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -27,7 +28,7 @@ class KnownInstancesTest {
 
     private static Heartbeat beat(String service, long id, int port, Instant startedAt, Duration interval) {
         return new Heartbeat(
-                new UUID(0, id), service, "127.0.0.1", port, "1", startedAt, interval, List.of("/" + service));
+                new UUID(0, id), service, "127.0.0.1", port, "1", startedAt, interval, List.of("/" + service), Profile.UNKNOWN, -1);
     }
 
     private static Instant after(int seconds) {

@@ -142,7 +142,7 @@ class MalformedRequestsIT {
         assertThatThrownBy(() -> answer.get(Await.LIMIT.toSeconds(), TimeUnit.SECONDS))
                 .hasMessageContaining("UNREADABLE_ANSWER")
                 .hasMessageContaining(why);
-        assertThat(asker.requests().late()).isEqualTo(2);
+        assertThat(asker.late()).isEqualTo(2);
         world.clear();
     }
 }

@@ -9,7 +9,7 @@ import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.jdbc.MessagingConfiguration.RegistryConfiguration;
 import dev.warren.internal.requests.RegistryEvent.Heartbeat;
 import dev.warren.messaging.Participant;
-import dev.warren.messaging.registry.Registry;
+import dev.warren.messaging.registry.Profile;
 import dev.warren.tally.TallyWorld;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.lang.management.ManagementFactory;
@@ -104,7 +104,7 @@ class RegistryCostIT {
                         "1",
                         Instant.now(),
                         INTERVAL,
-                        List.of("/crowd/{id}", "/crowd"));
+                        List.of("/crowd/{id}", "/crowd"), Profile.UNKNOWN, -1);
                 var member = new HeartbeatSender(link, messages, Clock.systemUTC(), () -> {});
                 member.start(() -> heartbeat);
                 members.add(member);
@@ -113,7 +113,7 @@ class RegistryCostIT {
 
         /** What everybody does who hears of somebody new. */
         void answer() {
-            members.forEach(member -> member.hurry(Registry.ANSWER_EACH.multipliedBy(members.size())));
+            members.forEach(member -> member.hurry(HeartbeatRegistry.ANSWER_EACH.multipliedBy(members.size())));
         }
 
         long said() {
@@ -133,11 +133,11 @@ class RegistryCostIT {
     private static final class Listener {
         private final ThreadGroup group = new ThreadGroup("listener");
         private final BrokerConnections links;
-        private final Registry registry;
+        private final HeartbeatRegistry registry;
 
         Listener(TallyWorld world) {
             var made = new CompletableFuture<BrokerConnections>();
-            var started = new CompletableFuture<Registry>();
+            var started = new CompletableFuture<HeartbeatRegistry>();
             Thread.ofPlatform().group(group).start(() -> {
                 var all = new BrokerConnections(
                         world.surroundings.link("listener publishes"), world.surroundings.link("listener consumes"));
@@ -146,7 +146,7 @@ class RegistryCostIT {
                 made.complete(all);
                 var configuration = new RegistryConfiguration(INTERVAL, INTERVAL.multipliedBy(3));
                 var listening =
-                        new Registry("listener", all, configuration, new SimpleMeterRegistry(), Clock.systemUTC());
+                        new HeartbeatRegistry("listener", all, configuration, new SimpleMeterRegistry(), Clock.systemUTC());
                 listening.start();
                 listening.announce("127.0.0.1", 9999, "1", List.of());
                 started.complete(listening);

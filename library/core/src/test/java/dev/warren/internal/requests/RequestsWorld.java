@@ -17,7 +17,6 @@ import dev.warren.messaging.Participant;
 import dev.warren.messaging.requests.Answer;
 import dev.warren.messaging.requests.Formats;
 import dev.warren.messaging.requests.Handler;
-import dev.warren.messaging.requests.Requests;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -61,7 +60,7 @@ public final class RequestsWorld implements AutoCloseable {
     /** Somebody who may await so many answers at a time; ready to ask. */
     public Asker asker(int outstanding) {
         var links = links();
-        var requests = new Requests(
+        var requests = new RequestClient(
                 ASKER.name(), links.publishing(), formats, new RequestSettings(outstanding, 1), Tracing.none());
         var meters = new SimpleMeterRegistry();
         requests.measure(meters);
@@ -70,13 +69,21 @@ public final class RequestsWorld implements AutoCloseable {
         return with(new Asker(requests, links, meters));
     }
 
-    public record Asker(Requests requests, BrokerConnections links, MeterRegistry meters) implements AutoCloseable {
+    public record Asker(RequestClient requests, BrokerConnections links, MeterRegistry meters) implements AutoCloseable {
 
         /** How many requests have ended so. */
         public long ended(String outcome) {
             return meters.find("warren.requests").tag("outcome", outcome).timers().stream()
                     .mapToLong(Timer::count)
                     .sum();
+        }
+
+        public int outstanding() {
+            return (int) meters.get("warren.requests.outstanding").gauge().value();
+        }
+
+        public long late() {
+            return (long) meters.get("warren.requests.late").functionCounter().count();
         }
 
         /** Without a word, as a crash would. */

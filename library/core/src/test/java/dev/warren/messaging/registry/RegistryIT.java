@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.warren.internal.amqp.BrokerConnections;
 import dev.warren.internal.jdbc.DatabaseClock;
 import dev.warren.internal.jdbc.MessagingConfiguration.RegistryConfiguration;
+import dev.warren.internal.requests.HeartbeatRegistry;
 import dev.warren.messaging.registry.Instance.State;
 import dev.warren.tally.Doorway;
 import dev.warren.tally.Infrastructure;
@@ -42,14 +43,14 @@ class RegistryIT {
     private Node witness;
 
     /** One instance with its connections. */
-    private record Node(Registry registry, BrokerConnections links) {
+    private record Node(HeartbeatRegistry registry, BrokerConnections links) {
 
         /** Starts to listen, and announces nothing yet. */
         static Node start(
                 Infrastructure surroundings, String service, RegistryConfiguration configuration, Clock clock) {
             var links = new BrokerConnections(
                     surroundings.link(service + " publishes"), surroundings.link(service + " consumes"));
-            var registry = new Registry(service, links, configuration, new SimpleMeterRegistry(), clock);
+            var registry = new HeartbeatRegistry(service, links, configuration, new SimpleMeterRegistry(), clock);
             links.publishing().start();
             links.consuming().start();
             registry.start();

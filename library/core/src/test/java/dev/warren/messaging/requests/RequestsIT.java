@@ -88,7 +88,7 @@ class RequestsIT {
                         .ask(Sum.REQUEST, new Sum(20, 22), LONG, format)
                         .get())
                 .isEqualTo(new Total(42, "a"));
-        assertThat(asker.requests().outstanding()).isZero();
+        assertThat(asker.outstanding()).isZero();
         await().until(() -> asker.ended("answered") == 1);
     }
 
@@ -150,9 +150,9 @@ class RequestsIT {
             assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(SHORT);
             return taken.get();
         });
-        assertThat(asker.requests().outstanding()).isZero();
+        assertThat(asker.outstanding()).isZero();
         goOn.countDown();
-        await().until(() -> asker.requests().late() > 0);
+        await().until(() -> asker.late() > 0);
     }
 
     @Test
@@ -186,7 +186,7 @@ class RequestsIT {
         var unwanted = ask(asker, 1, LONG);
         assertFails(ask(asker, 2, LONG), Reason.TOO_MANY);
         unwanted.cancel(false);
-        assertThat(asker.requests().outstanding()).isZero();
+        assertThat(asker.outstanding()).isZero();
         var wanted = ask(asker, 3, LONG);
         goOn.countDown();
         assertThat(wanted.get().value()).isEqualTo(3);
@@ -220,7 +220,7 @@ class RequestsIT {
                 assertThat(answers).filteredOn(answer -> !answer.isDone()).hasSizeLessThanOrEqualTo(8));
         assertThat(answers).noneMatch(CompletableFuture::isCompletedExceptionally);
         answers.forEach(answer -> answer.cancel(false));
-        await().until(() -> asker.requests().outstanding() == 0);
+        await().until(() -> asker.outstanding() == 0);
         assertThat(together(asker, 100, () -> {}).stream().map(CompletableFuture::join))
                 .extracting(Total::by)
                 .containsOnly("a");
@@ -251,7 +251,7 @@ class RequestsIT {
             }
             answers.forEach(answer -> assertFails(answer, Reason.TIMED_OUT));
         }
-        assertThat(asker.requests().outstanding()).isZero();
+        assertThat(asker.outstanding()).isZero();
         assertThat(requestThreads()).isEqualTo(threads);
         assertThat(connection.openChannel().map(it -> it.getChannelNumber()).orElseThrow())
                 .as("no channel was opened meanwhile")

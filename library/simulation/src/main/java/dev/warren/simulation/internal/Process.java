@@ -13,6 +13,7 @@ import dev.warren.messaging.Decider;
 import dev.warren.messaging.Effects;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.States;
+import dev.warren.messaging.registry.Profile;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import java.time.Clock;
@@ -302,7 +303,7 @@ public final class Process<K extends Comparable<K>, S, I, F> implements Machine 
         consumer = world.broker.consume(kind.participant());
         var id = world.newId();
         heartbeat = new Heartbeat(
-                id, kind.participant().name(), "127.0.0.1", world.newPort(), "0", now(), BEATS_EVERY, List.of());
+                id, kind.participant().name(), "127.0.0.1", world.newPort(), "0", now(), BEATS_EVERY, List.of(), Profile.UNKNOWN, -1);
         view = new KnownInstances(id, EXPIRY);
         waiting = 0;
         core = new BatchLoop<>(

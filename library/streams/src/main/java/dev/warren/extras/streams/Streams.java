@@ -14,13 +14,13 @@ import dev.warren.internal.amqp.QueueReader;
 import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.events.Tracing;
 import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.requests.RequestClient;
 import dev.warren.internal.requests.RequestSettings;
 import dev.warren.messaging.requests.Format;
 import dev.warren.messaging.requests.Formats;
 import dev.warren.messaging.requests.Handler;
 import dev.warren.messaging.requests.RequestException;
 import dev.warren.messaging.requests.RequestException.Reason;
-import dev.warren.messaging.requests.Requests;
 import io.opentelemetry.context.Context;
 import java.io.IOException;
 import java.time.Duration;
@@ -69,7 +69,7 @@ public final class Streams implements AutoCloseable {
 
     private final ReconnectingConnection link;
     private final Formats formats;
-    private final Requests requests;
+    private final RequestClient requests;
     private final QueueReader listener;
     private final Map<String, Conversation<?, ?>> open = new ConcurrentHashMap<>();
     private final ReentrantLock publishing = new ReentrantLock();
@@ -81,24 +81,18 @@ public final class Streams implements AutoCloseable {
      * @param service the name of this service, used in the names of the connection and the reply queue
      */
     public Streams(String service, ConnectionFactory broker) {
-        this(
-                service,
-                name -> {
-                    var own = broker.clone();
-                    own.setAutomaticRecoveryEnabled(false);
-                    return Connections.open(own, name);
-                },
-                new Formats(new JavaTimeModule()),
-                Tracing.none());
+        this(service, broker, new Formats(new JavaTimeModule()));
     }
 
-    /**
-     * Connects in the background with a custom connection opener (for a cluster), custom Jackson formats or tracing.
-     */
-    public Streams(String service, ReconnectingConnection.Opener broker, Formats formats, Tracing tracing) {
+    /** Like the other constructor, for parts that need a Jackson module of the application. */
+    public Streams(String service, ConnectionFactory broker, Formats formats) {
         this.formats = formats;
-        link = new ReconnectingConnection(service + " streams", broker);
-        requests = new Requests(service, link, formats, new RequestSettings(MOST, 1), tracing);
+        link = new ReconnectingConnection(service + " streams", name -> {
+            var own = broker.clone();
+            own.setAutomaticRecoveryEnabled(false);
+            return Connections.open(own, name);
+        });
+        requests = new RequestClient(service, link, formats, new RequestSettings(MOST, 1), Tracing.none());
         listener = new QueueReader(link, "replies." + service, 0, new OwnQueue(), this::take);
         link.start();
         requests.start();

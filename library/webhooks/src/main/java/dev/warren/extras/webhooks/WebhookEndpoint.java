@@ -75,16 +75,13 @@ public final class WebhookEndpoint implements AutoCloseable {
     }
 
     /**
+     * The result of {@link #attempt}.
+     *
      * @param isServerError whether the receiver answered this request with a 5xx status, which the body may have caused
-     * @hidden
      */
     public record Attempt(Delivery delivery, boolean isServerError) {}
 
-    /**
-     * Like {@link #send}, for a caller that counts outages.
-     *
-     * @hidden
-     */
+    /** Like {@link #send}, for a caller that counts outages. */
     public Attempt attempt(String id, String json) {
         if (rests()) {
             return new Attempt(Delivery.UNAVAILABLE, false);

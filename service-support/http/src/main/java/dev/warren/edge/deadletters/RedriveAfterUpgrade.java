@@ -1,5 +1,6 @@
 package dev.warren.edge.deadletters;
 
+import dev.warren.internal.codec.Encodings;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.DeadLetters;
@@ -94,7 +95,7 @@ final class RedriveAfterUpgrade {
             return false;
         }
         try {
-            messaging.contract().read().apply(type, letter.readable().body());
+            messaging.contract().read().apply(type, Encodings.asJson(letter.properties(), letter.body()).orElse(letter.body()));
             return true;
         } catch (RuntimeException stillInvalid) {
             return false;

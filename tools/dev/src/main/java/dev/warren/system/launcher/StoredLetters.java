@@ -7,7 +7,10 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import dev.warren.internal.amqp.Headers;
+import dev.warren.internal.consume.Trial;
 import dev.warren.internal.deadletters.DeadLetterSettings;
+import dev.warren.internal.deadletters.DisplayedBody;
+import dev.warren.internal.deadletters.JdbcDeadLetters;
 import dev.warren.internal.jdbc.Failures;
 import dev.warren.internal.jdbc.RetentionSettings;
 import dev.warren.internal.recovery.StoredGap;
@@ -19,7 +22,6 @@ import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.deadletters.Filter;
-import dev.warren.messaging.deadletters.Forecast;
 import dev.warren.messaging.deadletters.RefusedException;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
@@ -46,7 +48,7 @@ record StoredLetters(DeadLetters letters, StoredGap gap) implements Letters {
     }
 
     /** The service's handlers run in another process. */
-    private record NoTrial() implements Forecast.Trial {
+    private record NoTrial() implements Trial {
 
         @Override
         public boolean skips(DeadLetter letter) {
@@ -66,12 +68,12 @@ record StoredLetters(DeadLetters letters, StoredGap gap) implements Letters {
             return Optional.empty();
         }
         Settings.Source usual = (name, type) -> null;
-        var settings = new DeadLetters.Settings(
+        var settings = new JdbcDeadLetters.Settings(
                 Settings.read(RetentionSettings.class, usual).inbox(),
                 Settings.read(DeadLetterSettings.class, usual).redriveRate(),
                 Privacy.NONE);
         return Optional.of(new StoredLetters(
-                new DeadLetters(participant, database, swept -> {}, new NoTrial(), settings, Clock.systemUTC()),
+                new JdbcDeadLetters(participant, database, swept -> {}, new NoTrial(), settings, Clock.systemUTC()),
                 new StoredGap(database, participant.name())));
     }
 
@@ -121,8 +123,8 @@ record StoredLetters(DeadLetters letters, StoredGap gap) implements Letters {
                 + " the service.";
     }
 
-    private static ObjectNode shown(DeadLetter stored) {
-        DeadLetter letter = stored.readable();
+    private static ObjectNode shown(DeadLetter letter) {
+        var body = DisplayedBody.of(letter);
         var shown = JSON.createObjectNode()
                 .put("id", letter.id().toString())
                 .put("messageId", letter.messageId())
@@ -131,8 +133,8 @@ record StoredLetters(DeadLetters letters, StoredGap gap) implements Letters {
                 .put("attempts", letter.attempts())
                 .put("lastFailedAt", letter.lastFailedAt().toString())
                 .put("status", letter.status().name())
-                .put("body", new String(letter.body(), StandardCharsets.UTF_8))
-                .put("bodySize", letter.bodySize());
+                .put("body", body.text() != null ? body.text() : new String(letter.body(), StandardCharsets.UTF_8))
+                .put("bodySize", body.size());
         var headers = shown.putObject("headers");
         new TreeMap<>(Headers.of(letter.properties())).forEach((name, value) -> headers.put(name, Headers.text(value)));
         return shown;

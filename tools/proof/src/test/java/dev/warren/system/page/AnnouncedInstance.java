@@ -6,7 +6,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.warren.internal.amqp.BrokerConnections;
 import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.jdbc.MessagingConfiguration.RegistryConfiguration;
-import dev.warren.messaging.registry.Registry;
+import dev.warren.internal.requests.HeartbeatRegistry;
 import dev.warren.system.rig.Rig;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -28,7 +28,7 @@ final class AnnouncedInstance implements AutoCloseable {
     final Set<String> tokens = ConcurrentHashMap.newKeySet();
 
     private final BrokerConnections links;
-    private final Registry registry;
+    private final HeartbeatRegistry registry;
     private final HttpServer server;
 
     /** Returns an instance that reports that its database is unavailable. */
@@ -53,7 +53,7 @@ final class AnnouncedInstance implements AutoCloseable {
         links.publishing().start();
         links.consuming().start();
         var beats = new RegistryConfiguration(Duration.ofMillis(500), Duration.ofMillis(1500));
-        registry = new Registry(service, links, beats, new SimpleMeterRegistry(), Clock.systemUTC());
+        registry = new HeartbeatRegistry(service, links, beats, new SimpleMeterRegistry(), Clock.systemUTC());
         registry.start();
         registry.announce("127.0.0.1", port(), "unwell", List.of());
     }

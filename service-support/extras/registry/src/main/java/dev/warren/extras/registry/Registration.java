@@ -83,7 +83,7 @@ record Registration(
                 startedAt,
                 Duration.ofSeconds(renewSeconds == null ? 5 : renewSeconds),
                 InstanceSource.routesOf(service),
-                profile);
+                profile, -1);
     }
 
     private static List<String> types(String field, @Nullable List<String> types) {

@@ -7,6 +7,7 @@ import dev.warren.edge.proxies.Proxies;
 import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
 import dev.warren.edge.services.EveryEdge;
+import dev.warren.internal.requests.HeartbeatRegistry;
 import dev.warren.internal.requests.RegistryEvent;
 import dev.warren.internal.requests.RegistryEvent.Heartbeat;
 import dev.warren.messaging.Messaging;
@@ -159,7 +160,7 @@ class RegistryController {
     }
 
     private CompletionStage<Void> publish(RegistryEvent event) {
-        return registry().relay(event).thenAccept(isPublished -> {
+        return ((HeartbeatRegistry) registry()).relay(event).thenAccept(isPublished -> {
             if (!isPublished) {
                 throw new UnavailableException(
                         "the heartbeat could not be published to the broker", Duration.ofSeconds(1), null);
