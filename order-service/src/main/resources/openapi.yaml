@@ -3795,8 +3795,8 @@ components:
         - lastFailedAt
         - status
         - version
-        - contentType
         - correlationId
+        - contentType
         - headers
         - body
         - bodyBase64
@@ -3833,16 +3833,16 @@ components:
         version:
           type: integer
           format: int32
-        contentType:
-          type:
-            - string
-            - "null"
-          description: "The content type of the message, or null if it has none."
         correlationId:
           type:
             - string
             - "null"
           description: "The correlation ID of the message, or null if it has none."
+        contentType:
+          type:
+            - string
+            - "null"
+          description: "The content type of the message, or null if it has none."
         headers:
           type: object
           additionalProperties: true

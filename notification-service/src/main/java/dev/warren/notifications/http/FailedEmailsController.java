@@ -74,7 +74,7 @@ final class FailedEmailsController {
     CompletionStage<ResentEmails> resendFailedEmails(
             @QueryValue @Schema(format = "date-time") String from,
             @Nullable @QueryValue @Schema(format = "date-time") String to,
-            @QueryValue(defaultValue = "false") @Schema(type = "boolean") String dryRun)
+            @QueryValue(defaultValue = "false") boolean dryRun)
             throws SQLException {
         Instant start = time("from", from);
         Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
@@ -83,10 +83,7 @@ final class FailedEmailsController {
         if (!start.isBefore(end)) {
             throw invalid("from must be in the past and before to, but was " + start);
         }
-        if (!List.of("true", "false").contains(dryRun)) {
-            throw invalid("dryRun must be true or false but was " + dryRun);
-        }
-        if (Boolean.parseBoolean(dryRun)) {
+        if (dryRun) {
             return CompletableFuture.completedFuture(new ResentEmails(emails.countResendable(start, end), end, null));
         }
         List<Resendable> found = emails.resendable(start, end, BATCH + 1);

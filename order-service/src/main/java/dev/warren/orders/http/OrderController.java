@@ -1,5 +1,6 @@
 package dev.warren.orders.http;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.warren.edge.caching.Conditional;
 import dev.warren.edge.caching.UnlessKnown;
 import dev.warren.edge.idempotency.IdempotencyKeys;
@@ -45,7 +46,6 @@ import io.micronaut.http.annotation.Post;
 import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
 import io.micronaut.security.annotation.Secured;
-import io.micronaut.security.authentication.Authentication;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.enums.ParameterIn;
 import io.swagger.v3.oas.annotations.headers.Header;
@@ -55,9 +55,9 @@ import jakarta.validation.Valid;
 import java.net.URI;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import org.joda.money.Money;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -121,41 +121,27 @@ class OrderController {
     @ExecuteOn(TaskExecutors.BLOCKING)
     HttpResponse<OrderView> placeOrder(HttpRequest<?> http, Caller caller, @Body @Valid OrderRequest request) {
         caller.requireSelf("userId", request.userId().value());
-        String operator = http.getUserPrincipal(Authentication.class)
-                .filter(token -> token.getRoles().contains(Roles.OPERATOR))
-                .map(token -> caller.name())
-                .orElse(null);
+        String operator = caller.isOperator() ? caller.author() : null;
         Duration wait = waitPreference.of(http.getHeaders());
         long began = System.nanoTime();
         Placed placed = placing.place(request, operator, caller.only().isPresent(), () -> IdempotencyKeys.of(http));
         Order latest = outcomes.await(placed.order(), wait.minusNanos(System.nanoTime() - began))
                 .join();
-        var answer = HttpResponse.accepted(URI.create("/orders/" + latest.id())).body(views.withoutHold(latest, http));
+        var answer = HttpResponse.accepted(URI.create("/orders/" + latest.id())).body(views.withoutHold(latest, caller));
         return placed.isReplay() ? answer.header("Idempotent-Replayed", "true") : answer;
     }
 
+    record PriceProblem(@JsonUnwrapped Problem problem, Money price) {}
+
     /** Adds the current price to the usual fields of a problem. */
     @Error
-    HttpResponse<Map<String, Object>> priceChanged(HttpRequest<?> http, Pricing.PriceChanged changed) {
+    HttpResponse<PriceProblem> priceChanged(HttpRequest<?> http, Pricing.PriceChanged changed) {
+        Problem problem = Problem.of(HttpStatus.CONFLICT, "PRICE_CHANGED", String.valueOf(changed.getMessage()))
+                .at(changed.field, null)
+                .about(http.getPath());
         return HttpResponse.status(HttpStatus.CONFLICT)
                 .contentType(Problem.CONTENT_TYPE)
-                .body(Map.of(
-                        "type",
-                        "about:blank",
-                        "title",
-                        "Conflict",
-                        "status",
-                        409,
-                        "code",
-                        "PRICE_CHANGED",
-                        "detail",
-                        String.valueOf(changed.getMessage()),
-                        "field",
-                        changed.field,
-                        "price",
-                        changed.price,
-                        "instance",
-                        http.getPath()));
+                .body(new PriceProblem(problem, changed.price));
     }
 
     /**
@@ -170,16 +156,14 @@ class OrderController {
             useReturnTypeSchema = true)
     @ApiResponse(responseCode = "409", description = "The customer can no longer cancel the order.")
     @ExecuteOn(TaskExecutors.BLOCKING)
-    CompletionStage<HttpResponse<OrderView>> cancelOrder(HttpRequest<?> http, String id, Caller caller)
-            throws SQLException {
+    CompletionStage<HttpResponse<OrderView>> cancelOrder(String id, Caller caller) throws SQLException {
         var order = new OrderId(Ids.parse("id", id));
         // The owner of an order never changes, so this check cannot race the command.
         if (caller.only().isPresent()) {
             own(order, caller);
-            return accepted(http, id, new CancelOwnOrder(order, rules.cancellationWindow()));
+            return accepted(caller, id, new CancelOwnOrder(order, rules.cancellationWindow()));
         }
-        String author = caller.equals(Caller.ANYBODY) ? null : caller.name();
-        return accepted(http, id, new CancelOrder(order, author)).thenApply(response -> {
+        return accepted(caller, id, new CancelOrder(order, caller.author())).thenApply(response -> {
             // The request is also accepted if the customer, an approver or a deadline cancelled the order first.
             if (response.body().cancelledByStaff() && response.body().refusalCode() == null) {
                 log.info("Staff action by {}: a cancellation for order {}", caller.name(), order);
@@ -200,8 +184,7 @@ class OrderController {
             responseCode = "409",
             description = "The order is not confirmed, or its payment has gone back or is disputed (`SHIPPING_HOLD`).")
     @ExecuteOn(TaskExecutors.BLOCKING)
-    CompletionStage<HttpResponse<OrderView>> fulfillOrder(HttpRequest<?> http, String id, Caller caller)
-            throws SQLException {
+    CompletionStage<HttpResponse<OrderView>> fulfillOrder(String id, Caller caller) throws SQLException {
         var order = new OrderId(Ids.parse("id", id));
         Order checked = own(order, caller);
         if (checked.status().isOpen()) {
@@ -209,7 +192,7 @@ class OrderController {
             throw new ProblemException(HttpStatus.CONFLICT, Codes.CONFLICT, OrderSaga.cannotBeFulfilled(checked));
         }
         holds.requireNone(checked);
-        return accepted(http, id, new FulfillOrder(order)).thenApply(response -> {
+        return accepted(caller, id, new FulfillOrder(order)).thenApply(response -> {
             log.info("Staff action by {}: a fulfillment for order {}", caller.name(), order);
             return response;
         });
@@ -221,8 +204,8 @@ class OrderController {
     @Secured({Roles.SUPPORT, Roles.OPERATOR})
     @ApiResponse(responseCode = "202", description = "The request will be published again.", useReturnTypeSchema = true)
     @ApiResponse(responseCode = "409", description = "The order is not waiting for a reply.")
-    CompletionStage<HttpResponse<OrderView>> resendRequest(HttpRequest<?> http, String id) {
-        return accepted(http, id, new ResendRequest(new OrderId(Ids.parse("id", id))));
+    CompletionStage<HttpResponse<OrderView>> resendRequest(String id, Caller caller) {
+        return accepted(caller, id, new ResendRequest(new OrderId(Ids.parse("id", id))));
     }
 
     /** Returns the current state of an order. */
@@ -232,7 +215,7 @@ class OrderController {
     @ExecuteOn(TaskExecutors.BLOCKING)
     HttpResponse<OrderView> order(HttpRequest<?> http, String id, Caller caller) throws SQLException {
         Order order = own(new OrderId(Ids.parse("id", id)), caller);
-        OrderView view = views.of(order, http);
+        OrderView view = views.of(order, caller);
         return Conditional.answer(http, view.version(order), view);
     }
 
@@ -253,12 +236,12 @@ class OrderController {
         return orders.find(id, caller.only()).orElseThrow(() -> unknown(id.toString()));
     }
 
-    private CompletionStage<HttpResponse<OrderView>> accepted(HttpRequest<?> http, String id, OrderInput command) {
+    private CompletionStage<HttpResponse<OrderView>> accepted(Caller caller, String id, OrderInput command) {
         return commands.submit(command).thenApply(order -> {
             if (order == null) {
                 throw unknown(id);
             }
-            return HttpResponse.accepted().body(views.withoutHold(order, http));
+            return HttpResponse.accepted().body(views.withoutHold(order, caller));
         });
     }
 
@@ -272,11 +255,9 @@ class OrderController {
 
         @Override
         public Optional<ProblemException> explain(Throwable thrown) {
-            return Optional.ofNullable(
-                    switch (thrown) {
-                        case InvalidFieldException it -> ProblemException.invalid(it.field(), null, it.reason());
-                        default -> null;
-                    });
+            return thrown instanceof InvalidFieldException it
+                    ? Optional.of(ProblemException.invalid(it.field(), null, it.reason()))
+                    : Optional.empty();
         }
     }
 }

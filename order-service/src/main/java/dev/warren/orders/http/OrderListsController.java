@@ -25,7 +25,6 @@ import dev.warren.orders.support.Searches;
 import dev.warren.orders.support.Wait;
 import dev.warren.orders.support.WaitingOrders;
 import io.micronaut.core.annotation.Introspected;
-import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Consumes;
@@ -36,7 +35,6 @@ import io.micronaut.http.annotation.QueryValue;
 import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
 import io.micronaut.security.annotation.Secured;
-import io.micronaut.security.authentication.Authentication;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.sql.SQLException;
 import java.time.ZoneId;
@@ -46,7 +44,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Many orders at a time: listed, found, or waiting for the same. */
+/** Lists and searches orders, and resends the requests of waiting ones. */
 @Controller("/orders")
 @Secured({Roles.SUPPORT, Roles.OPERATOR})
 @ExecuteOn(TaskExecutors.BLOCKING)
@@ -97,7 +95,6 @@ class OrderListsController {
     @Get
     @Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR, Roles.READER})
     Page<OrderView> orders(
-            HttpRequest<?> http,
             @Nullable @QueryValue String userId,
             @Nullable @QueryValue OrderStatus status,
             @Nullable @QueryValue String q,
@@ -121,11 +118,9 @@ class OrderListsController {
         if (waiting != null) {
             which = which.and(waitingOrders.of(waiting));
         }
-        if (reference != null) {
-            if (!reference.matches(ApprovalEvent.REFERENCE)) {
-                throw ProblemException.invalid(
-                        "reference", reference, OrderRequest.REFERENCE_RULE + Shown.butWas("reference", reference));
-            }
+        if (reference != null && !reference.matches(ApprovalEvent.REFERENCE)) {
+            throw ProblemException.invalid(
+                    "reference", reference, OrderRequest.REFERENCE_RULE + Shown.butWas("reference", reference));
         }
         boolean isToShip = status == OrderStatus.CONFIRMED && Boolean.FALSE.equals(fulfilled);
         if (q == null) {
@@ -136,21 +131,21 @@ class OrderListsController {
                     && caller.only().isEmpty();
             var source = source(which, reference, isByStatus);
             var rows = isToShip ? holds.withoutHeld(source, page) : source.page(page.after(), page.limit() + 1);
-            return view(Page.of(rows, page, it -> it.id().value()), isToShip, http);
+            return view(Page.of(rows, page, it -> it.id().value()), isToShip, caller);
         }
-        if (caller.only().isPresent() || isReader(http)) {
+        if (!caller.isStaff()) {
             throw new ProblemException(
                     HttpStatus.FORBIDDEN,
                     "FORBIDDEN",
                     "the q parameter requires the support or operator role; omit it to list "
-                            + (isReader(http) ? "all" : "your own") + " orders");
+                            + (caller.only().isEmpty() ? "all" : "your own") + " orders");
         }
         if (reference != null) {
             which = which.and(Orders.Condition.of("reference = ?", reference));
         }
         Page<Order> found = finding.find(q, timeZone, which, page, caller);
         return view(
-                isToShip ? new Page<>(holds.withoutHeld(found.items()), found.nextCursor()) : found, isToShip, http);
+                isToShip ? new Page<>(holds.withoutHeld(found.items()), found.nextCursor()) : found, isToShip, caller);
     }
 
     private ShippingHolds.Source source(Orders.Condition which, @Nullable String reference, boolean isByStatus) {
@@ -162,14 +157,8 @@ class OrderListsController {
                 : (below, limit) -> orders.page(which, below, limit);
     }
 
-    private static boolean isReader(HttpRequest<?> http) {
-        return http.getUserPrincipal(Authentication.class)
-                .filter(token -> token.getRoles().contains(Roles.READER))
-                .isPresent();
-    }
-
-    private Page<OrderView> view(Page<Order> page, boolean isToShip, HttpRequest<?> http) {
-        return isToShip ? page.map(it -> views.withoutHold(it, http)) : views.of(page, http);
+    private Page<OrderView> view(Page<Order> page, boolean isToShip, Caller caller) {
+        return isToShip ? page.map(it -> views.withoutHold(it, caller)) : views.of(page, caller);
     }
 
     /** Lists the audit log of searches: who searched, and which orders were returned. */
@@ -201,7 +190,7 @@ class OrderListsController {
         return CompletableFuture.allOf(asked).thenApply(done -> new Resent(asked.length, ids.size() > MOST_RESENT));
     }
 
-    /** One that has got its answer meanwhile refuses, and is as it should be. */
+    /** An order that has received its reply in the meantime refuses the command, which is no failure. */
     private CompletableFuture<Boolean> resend(UUID id) {
         return commands.submit(new ResendRequest(new OrderId(id)))
                 .thenApply(order -> true)

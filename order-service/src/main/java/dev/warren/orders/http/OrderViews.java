@@ -1,12 +1,10 @@
 package dev.warren.orders.http;
 
 import dev.warren.edge.paging.Page;
-import dev.warren.edge.security.Roles;
+import dev.warren.edge.security.Caller;
 import dev.warren.orders.placing.CheckoutRules;
 import dev.warren.orders.saga.Order;
 import dev.warren.orders.shipping.ShippingHolds;
-import io.micronaut.http.HttpRequest;
-import io.micronaut.security.authentication.Authentication;
 import jakarta.inject.Singleton;
 import java.util.List;
 
@@ -15,25 +13,18 @@ import java.util.List;
 record OrderViews(CheckoutRules rules, ShippingHolds holds) {
 
     /** Never blocks. It is for the result of a command, and for an order that is known to have no hold. */
-    OrderView withoutHold(Order order, HttpRequest<?> http) {
-        return OrderView.of(order, rules.cancellationWindow(), null, isStaff(http));
+    OrderView withoutHold(Order order, Caller caller) {
+        return OrderView.of(order, rules.cancellationWindow(), null, caller.isStaff());
     }
 
     /** Blocks on payment-service. */
-    OrderView of(Order order, HttpRequest<?> http) {
-        return of(Page.all(List.of(order)), http).items().getFirst();
+    OrderView of(Order order, Caller caller) {
+        return of(Page.all(List.of(order)), caller).items().getFirst();
     }
 
     /** Blocks on payment-service. */
-    Page<OrderView> of(Page<Order> page, HttpRequest<?> http) {
+    Page<OrderView> of(Page<Order> page, Caller caller) {
         var held = holds.of(page.items());
-        return page.map(it -> OrderView.of(it, rules.cancellationWindow(), held.get(it.id()), isStaff(http)));
-    }
-
-    private static boolean isStaff(HttpRequest<?> http) {
-        return http.getUserPrincipal(Authentication.class)
-                .map(token -> token.getRoles().contains(Roles.SUPPORT)
-                        || token.getRoles().contains(Roles.OPERATOR))
-                .orElse(true);
+        return page.map(it -> OrderView.of(it, rules.cancellationWindow(), held.get(it.id()), caller.isStaff()));
     }
 }

@@ -27,7 +27,7 @@ import io.micronaut.security.annotation.Secured;
 import java.sql.SQLException;
 import java.util.Optional;
 
-/** A user's orders together with the user: the orders from here, the user from user-service, asked for at the same time. */
+/** Reads a user's orders while it requests the user from user-service. */
 @Controller("/users")
 @Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR})
 class UserOrdersController {
@@ -59,7 +59,7 @@ class UserOrdersController {
         var customer = customers.find(user, format);
         var rows = orders.page(
                 new Which(caller.only(), Optional.of(user), Optional.empty()), page.after(), page.limit() + 1);
-        var found = views.of(Page.of(rows, page, it -> it.id().value()), http);
+        var found = views.of(Page.of(rows, page, it -> it.id().value()), caller);
         var answer = switch (customer.join()) {
             case Known known -> UserOrders.of(known.user(), found);
             case Unknown unknown -> throw unknown(user);

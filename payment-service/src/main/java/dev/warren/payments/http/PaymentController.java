@@ -47,7 +47,6 @@ import io.micronaut.http.annotation.QueryValue;
 import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
 import io.micronaut.security.annotation.Secured;
-import io.micronaut.security.authentication.Authentication;
 import io.swagger.v3.oas.annotations.headers.Header;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.validation.Valid;
@@ -58,6 +57,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -69,7 +69,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What became of payments. */
+/** Reads, retries and refunds payments. */
 @Controller("/payments")
 @Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR})
 @ExecuteOn(TaskExecutors.BLOCKING)
@@ -109,8 +109,10 @@ class PaymentController {
     @Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR, Roles.READER})
     @UnlessKnown
     HttpResponse<PaymentSummary> payment(HttpRequest<?> http, String id, Caller caller) throws SQLException {
-        PaymentSummary payment = visible(payment(id, caller), http);
-        if (maySeeSecrets(http, caller) && payment.action() == PaymentStep.Action.AUTHENTICATE) {
+        PaymentSummary payment = visible(payment(id, caller), caller);
+        // The owner may, and so may the shop's backend, which has the operator role. Support and readers may not.
+        boolean maySeeSecret = caller.only().isPresent() || caller.isOperator();
+        if (maySeeSecret && payment.action() == PaymentStep.Action.AUTHENTICATE) {
             try {
                 payment = provider.authentication(Objects.requireNonNull(payment.providerReference()))
                         .map(payment::with)
@@ -123,17 +125,8 @@ class PaymentController {
         return Conditional.answer(http, payment.version(), payment);
     }
 
-    private static PaymentSummary visible(PaymentSummary payment, HttpRequest<?> http) {
-        return Staff.isCalling(http) ? payment : payment.withoutAuthors();
-    }
-
-    /** The owner may, and so may the shop's backend, which has the operator role. Support and readers may not. */
-    private static boolean maySeeSecrets(HttpRequest<?> http, Caller caller) {
-        return caller.only().isPresent()
-                || caller.equals(Caller.ANYBODY)
-                || http.getUserPrincipal(Authentication.class)
-                        .filter(it -> it.getRoles().contains(Roles.OPERATOR))
-                        .isPresent();
+    private static PaymentSummary visible(PaymentSummary payment, Caller caller) {
+        return caller.isStaff() ? payment : payment.withoutAuthors();
     }
 
     /**
@@ -186,7 +179,7 @@ class PaymentController {
                         caller,
                         "a retry of the payment",
                         payment,
-                        new RetryAsked(new OrderId(payment.orderId()), Staff.name(caller)))
+                        new RetryAsked(new OrderId(payment.orderId()), caller.author()))
                 .thenApply(asked -> HttpResponse.accepted(URI.create("/payments/" + id)));
     }
 
@@ -199,16 +192,15 @@ class PaymentController {
     @Secured(Roles.OPERATOR)
     @ApiResponse(responseCode = "202", description = "The repayment is recorded.", useReturnTypeSchema = true)
     @ApiResponse(responseCode = "409", description = "The payment owes the customer no failed or cancelled refund.")
-    CompletionStage<HttpResponse<PaymentSummary>> recordRepayment(HttpRequest<?> http, String id, Caller caller)
-            throws SQLException {
+    CompletionStage<HttpResponse<PaymentSummary>> recordRepayment(String id, Caller caller) throws SQLException {
         var payment = payment(id, caller);
         return accepted(
-                http,
+                caller,
                 submitForStaff(
                         caller,
                         "a repayment",
                         payment,
-                        new RepaymentRecorded(new OrderId(payment.orderId()), Staff.name(caller))));
+                        new RepaymentRecorded(new OrderId(payment.orderId()), caller.author())));
     }
 
     /** @param paymentMethod the provider's token for the payment method */
@@ -226,11 +218,11 @@ class PaymentController {
     @Secured({Roles.CUSTOMER, Roles.OPERATOR})
     @ApiResponse(responseCode = "202", description = "The method will be charged.", useReturnTypeSchema = true)
     @ApiResponse(responseCode = "409", description = "The payment is not waiting for another method.")
-    CompletionStage<HttpResponse<PaymentSummary>> chooseMethod(
-            HttpRequest<?> http, String id, @Body @Valid OtherMethod body, Caller caller) throws SQLException {
+    CompletionStage<HttpResponse<PaymentSummary>> chooseMethod(String id, @Body @Valid OtherMethod body, Caller caller)
+            throws SQLException {
         ProblemException.requireNoCardNumber("paymentMethod", body.paymentMethod());
         return accepted(
-                http,
+                caller,
                 commands.submit(new MethodChosen(new OrderId(payment(id, caller).orderId()), body.paymentMethod())));
     }
 
@@ -282,7 +274,7 @@ class PaymentController {
                 UUID.randomUUID(),
                 key,
                 body.expectedRemaining(),
-                Staff.name(caller));
+                caller.author());
         return submitForStaff(caller, refund, payment, command)
                 .exceptionallyCompose(PaymentController::withCode)
                 .thenApply(after -> {
@@ -301,8 +293,8 @@ class PaymentController {
     }
 
     private static CompletionStage<HttpResponse<PaymentSummary>> accepted(
-            HttpRequest<?> http, CompletionStage<Payment> result) {
-        return result.thenApply(payment -> HttpResponse.accepted().body(visible(PaymentSummary.of(payment), http)));
+            Caller caller, CompletionStage<Payment> result) {
+        return result.thenApply(payment -> HttpResponse.accepted().body(visible(PaymentSummary.of(payment), caller)));
     }
 
     /**
@@ -315,23 +307,20 @@ class PaymentController {
     @Get
     @Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR, Roles.READER})
     Page<PaymentSummary> payments(
-            HttpRequest<?> http,
             @Nullable @QueryValue String orderId,
             @QueryValue(defaultValue = "false") boolean needsSomebody,
             PageRequest page,
             Caller caller)
             throws SQLException {
-        if (needsSomebody && orderId == null) {
-            return Page.of(
-                            payments.needingSomebody(caller.only(), page.after(), page.limit() + 1),
-                            page,
-                            PaymentSummary::id)
-                    .map(it -> visible(it, http));
+        List<PaymentSummary> rows;
+        if (orderId != null) {
+            rows = payments.ofOrder(Ids.parse("orderId", orderId), caller.only()).stream()
+                    .toList();
+        } else if (needsSomebody) {
+            rows = payments.needingSomebody(caller.only(), page.after(), page.limit() + 1);
+        } else {
+            rows = payments.page(caller.only(), page.after(), page.limit() + 1);
         }
-        var rows = orderId == null
-                ? payments.page(caller.only(), page.after(), page.limit() + 1)
-                : payments.ofOrder(Ids.parse("orderId", orderId), caller.only()).stream()
-                        .toList();
-        return Page.of(rows, page, PaymentSummary::id).map(it -> visible(it, http));
+        return Page.of(rows, page, PaymentSummary::id).map(it -> visible(it, caller));
     }
 }

@@ -4,10 +4,10 @@ import dev.warren.edge.paging.Days;
 import dev.warren.edge.paging.Page;
 import dev.warren.edge.paging.PageRequest;
 import dev.warren.edge.problem.ProblemException;
+import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
 import dev.warren.payments.storage.RefundList;
 import dev.warren.payments.storage.RefundSummary;
-import io.micronaut.http.HttpRequest;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.QueryValue;
@@ -41,18 +41,18 @@ class RefundsController {
      */
     @Get
     Page<RefundSummary> refunds(
-            HttpRequest<?> http,
             @Nullable @QueryValue @Schema(format = "date") String from,
             @Nullable @QueryValue @Schema(format = "date") String to,
             @Nullable @QueryValue String zone,
             @QueryValue(defaultValue = "false") boolean undated,
-            PageRequest page)
+            PageRequest page,
+            Caller caller)
             throws SQLException {
         Days days = Days.between(from, to, Days.zone(zone));
         if (undated && (from != null || to != null)) {
             throw ProblemException.invalid("undated", true, "cannot be combined with from or to. Omit one of them");
         }
         var found = undated ? refunds.undated(page) : refunds.createdOn(days, page);
-        return Staff.isCalling(http) ? found : found.map(RefundSummary::withoutAuthor);
+        return caller.isStaff() ? found : found.map(RefundSummary::withoutAuthor);
     }
 }

@@ -18,7 +18,7 @@ import jakarta.validation.constraints.Pattern;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** The simulated provider's switches, for operators and tests. They hold for this instance until it ends. */
+/** Injects faults into this instance's simulated provider, until the instance stops. */
 @Controller("/simulated-provider")
 @Secured(Roles.OPERATOR)
 @Requires(missingBeans = StripeEvents.class)

@@ -63,7 +63,7 @@ class RefundListIT {
 
         copyEarlierRefunds();
 
-        assertThat(refunds.undated(PageRequest.first()).items())
+        assertThat(refunds.undated(PageRequest.parse(null, null)).items())
                 .allMatch(it -> it.createdAt() == null && it.updatedAt() == null)
                 .isEqualTo(listed(null, null))
                 .map(RefundListIT::asRefund)
@@ -122,7 +122,7 @@ class RefundListIT {
     }
 
     private List<RefundSummary> listed(@Nullable String from, @Nullable String to) throws SQLException {
-        return refunds.createdOn(Days.between(from, to, UTC), PageRequest.first())
+        return refunds.createdOn(Days.between(from, to, UTC), PageRequest.parse(null, null))
                 .items();
     }
 

@@ -10,7 +10,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Map;
 
-/** Brings {@code defaults.yml}, below everything that a service, its environment or its operator says. */
+/** Loads {@code defaults.yml} with a lower precedence than every other property source. */
 @ContextConfigurer
 public final class EdgeDefaults implements ApplicationContextConfigurer {
 

@@ -51,7 +51,7 @@ import java.util.concurrent.CompletionStage;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
-/** Who may order, and for how much. */
+/** Registers, changes and erases users, and sets their credit limits. */
 @Controller("/users")
 @Secured({Roles.CUSTOMER, Roles.OPERATOR})
 class UserController {
@@ -182,9 +182,7 @@ class UserController {
             openOrders.requireNone(userId);
         }
         return commands.submit(command).thenApply(account -> {
-            if (account == null || account.user() == null) {
-                throw unknown(userId);
-            }
+            present(account == null ? null : account.user(), userId);
             return HttpResponse.accepted();
         });
     }
@@ -208,7 +206,7 @@ class UserController {
         return Conditional.answer(http, user.version(), UserView.of(user));
     }
 
-    /** A user owns itself: to a customer, all others are not there. */
+    /** A customer gets 404 for every other user. */
     private static UserId userId(String id, Caller caller) {
         var userId = new UserId(Ids.parse("id", id));
         if (!caller.mayActFor(userId.value())) {

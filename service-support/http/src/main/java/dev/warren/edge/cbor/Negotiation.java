@@ -26,8 +26,8 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * Has every route of JSON take and answer CBOR, too: the router is shown a request in JSON. Routes that name CBOR themselves, what is passed on
- * to other services, problems and streams stay as they are.
+ * Lets every JSON route also accept and produce CBOR, by presenting the request to the router as JSON. It does not
+ * change routes that declare CBOR, forwarded requests, problems or streams.
  */
 @ServerFilter(ServerFilter.MATCH_ALL_PATTERN)
 public final class Negotiation implements Ordered {

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name in kebab-case, such as {@code orders.credit-deadline}
  * @param argument what a value of it is read as
- * @param usual what holds where nobody sets it; empty for nothing
+ * @param defaultValue empty if the setting has no default
  */
-record KnownSetting(String name, Argument<?> argument, String usual) {
+record KnownSetting(String name, Argument<?> argument, String defaultValue) {
 
     /** The binder takes every other text for false. */
     private static final Pattern TRUTH = Pattern.compile("(?i)true|yes|y|on|false|no|n|off|0|");
@@ -30,16 +30,13 @@ record KnownSetting(String name, Argument<?> argument, String usual) {
     private static final Pattern SECRET = Pattern.compile(".*(secret|password)");
     private static final Pattern LOGIN = Pattern.compile("//.*@");
 
-    /** What Kubernetes tells everybody about a service that is named like the beginning of a setting. */
-    private static final Pattern OF_KUBERNETES = Pattern.compile("(tcp|udp|sctp)://\\S+");
-
     boolean isList() {
         return Iterable.class.isAssignableFrom(argument.getType());
     }
 
     /**
-     * Whether it was set to what cannot be read, for which the binder takes the default without a word. To be asked before the binder has
-     * read it: Micronaut remembers that there was no value, and not why.
+     * Whether the value cannot be converted, in which case the binder silently takes the default. Call this before the
+     * binder reads the value, because Micronaut caches the absence of a value but not its cause.
      */
     boolean isUnreadable(Environment environment) {
         var conversion = ConversionContext.of(argument);
@@ -47,19 +44,19 @@ record KnownSetting(String name, Argument<?> argument, String usual) {
         String text = text(environment);
         return argument.getType() == boolean.class
                 ? !TRUTH.matcher(text).matches()
-                : conversion.getLastError().isPresent() && !saysNothing(text);
+                : conversion.getLastError().isPresent() && !isUnset(text);
     }
 
     /** Whether it was set and the default holds all the same. */
     boolean isPassedOver(Environment environment) {
         return environment.containsProperty(name)
-                && saysNothing(text(environment))
+                && isUnset(text(environment))
                 && environment.getProperty(name, argument).isEmpty();
     }
 
     /** As for most programs, an empty variable is none: {@code ${DEADLINE:-}} in a Compose file. */
-    private static boolean saysNothing(String text) {
-        return text.isBlank() || OF_KUBERNETES.matcher(text).matches();
+    private static boolean isUnset(String text) {
+        return text.isBlank() || Written.SERVICE_LINK.matcher(text).matches();
     }
 
     private String text(Environment environment) {
@@ -76,7 +73,7 @@ record KnownSetting(String name, Argument<?> argument, String usual) {
                         shown(name, text(environment)));
     }
 
-    /** A value as everybody may read it: no secret, and no password in a URL. */
+    /** Returns the value for a log: without a secret, or a password in a URL. */
     static String shown(String name, String value) {
         return SECRET.matcher(name).matches()
                 ? "an invalid value (hidden because it is a secret)"

@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URL;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -18,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -43,10 +43,6 @@ public final class Misspellings {
             "rabbitmq.password",
             "rabbitmq.virtual-host");
 
-    /** For a service {@code notification-smtp}, Kubernetes sets {@code NOTIFICATION_SMTP_PORT=tcp://10.0.0.7:25}. */
-    private static final Pattern SERVICE_LINK = Pattern.compile("(tcp|udp|sctp)://\\S+");
-
-    private static final Pattern LIST_INDEX = Pattern.compile("(_|\\[)\\d+]?$");
     private static final String METADATA = "META-INF/spring-configuration-metadata.json";
 
     private final SortedMap<String, String> settingsByVariable = new TreeMap<>();
@@ -75,32 +71,35 @@ public final class Misspellings {
 
     /** Returns the setting that a name misspells, such as {@code payments.provider}. */
     Optional<String> intended(String written, String value) {
-        String name = LIST_INDEX.matcher(variable(written)).replaceFirst("");
+        String name = Written.LIST_INDEX.matcher(variable(written)).replaceFirst("");
         if (settingsByVariable.containsKey(name)
-                || (name.endsWith("_PORT") && SERVICE_LINK.matcher(value).matches())) {
+                || (name.endsWith("_PORT") && Written.SERVICE_LINK.matcher(value).matches())) {
             return Optional.empty();
         }
         return settingsByVariable.entrySet().stream()
-                .filter(it -> differByOneLetter(it.getKey(), name))
+                .filter(it -> Math.abs(it.getKey().length() - name.length()) <= 1 && distance(it.getKey(), name) == 1)
                 .map(Map.Entry::getValue)
                 .findFirst();
     }
 
-    /** Whether one letter was added, omitted, replaced, or swapped with the next. */
-    private static boolean differByOneLetter(String one, String other) {
-        int shorter = Math.min(one.length(), other.length());
-        int start = 0;
-        while (start < shorter && one.charAt(start) == other.charAt(start)) {
-            start++;
+    /** Counts the letters that were added, omitted, replaced, or swapped with the next (Damerau-Levenshtein). */
+    static int distance(String one, String other) {
+        int[][] edits = new int[one.length() + 1][other.length() + 1];
+        Arrays.setAll(edits[0], j -> j);
+        for (int i = 1; i <= one.length(); i++) {
+            edits[i][0] = i;
+            for (int j = 1; j <= other.length(); j++) {
+                int replaced = edits[i - 1][j - 1] + (one.charAt(i - 1) == other.charAt(j - 1) ? 0 : 1);
+                edits[i][j] = Math.min(replaced, 1 + Math.min(edits[i - 1][j], edits[i][j - 1]));
+                if (i > 1
+                        && j > 1
+                        && one.charAt(i - 1) == other.charAt(j - 2)
+                        && one.charAt(i - 2) == other.charAt(j - 1)) {
+                    edits[i][j] = Math.min(edits[i][j], edits[i - 2][j - 2] + 1);
+                }
+            }
         }
-        int end = 0;
-        while (start + end < shorter && one.charAt(one.length() - 1 - end) == other.charAt(other.length() - 1 - end)) {
-            end++;
-        }
-        String left = one.substring(start, one.length() - end);
-        String right = other.substring(start, other.length() - end);
-        return Math.max(left.length(), right.length()) == 1
-                || (left.length() == 2 && right.contentEquals(new StringBuilder(left).reverse()));
+        return edits[one.length()][other.length()];
     }
 
     private static List<String> settingsOnClassPath() {

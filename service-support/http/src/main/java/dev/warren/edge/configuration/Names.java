@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** Which names of settings there are, and which of those that were set is none of them. */
+/** Finds the names in a property source that are no settings. */
 final class Names {
 
     /** The log reads it by this name, as a system property too. */
@@ -23,7 +23,7 @@ final class Names {
     private static final String SHARED = "warren.";
 
     /**
-     * Of an environment: where something else is, as Kubernetes and Docker say it of a service called {@code orders}, and as people do:
+     * The variables that Kubernetes, Docker and users set for the address of a service such as {@code orders}:
      * {@code ORDERS_PORT_8080_TCP}, {@code ORDERS_URL}, {@code ORDERS_DB_PASSWORD}.
      */
     private static final Pattern OF_OTHERS = Pattern.compile("\\w+_SERVICE_(HOST|PORT(_\\w+)?)"
@@ -75,26 +75,8 @@ final class Names {
     private String nearest(String written, boolean isVariable) {
         return known.stream()
                 .map(KnownSetting::name)
-                .min(Comparator.comparingInt(name -> distance(variable(name), variable(written))))
+                .min(Comparator.comparingInt(name -> Misspellings.distance(variable(name), variable(written))))
                 .map(name -> isVariable ? variable(name) : name)
                 .orElseThrow();
-    }
-
-    /** How many letters to add, to take away or to change (Levenshtein). */
-    private static int distance(String one, String other) {
-        int[] above = new int[other.length() + 1];
-        for (int column = 0; column < above.length; column++) {
-            above[column] = column;
-        }
-        for (int row = 1; row <= one.length(); row++) {
-            int[] current = new int[above.length];
-            current[0] = row;
-            for (int column = 1; column < above.length; column++) {
-                int changed = above[column - 1] + (one.charAt(row - 1) == other.charAt(column - 1) ? 0 : 1);
-                current[column] = Math.min(changed, 1 + Math.min(above[column], current[column - 1]));
-            }
-            above = current;
-        }
-        return above[other.length()];
     }
 }

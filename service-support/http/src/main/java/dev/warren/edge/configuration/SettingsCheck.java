@@ -2,9 +2,11 @@ package dev.warren.edge.configuration;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import dev.warren.internal.jdbc.Failures;
 import dev.warren.internal.support.Settings;
 import dev.warren.internal.support.Settings.Bounds;
 import dev.warren.messaging.Messaging;
+import io.micronaut.configuration.jdbc.hikari.DatasourceConfiguration;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.context.annotation.Context;
 import io.micronaut.context.annotation.Property;
@@ -14,8 +16,10 @@ import io.micronaut.core.annotation.Order;
 import io.micronaut.core.bind.annotation.Bindable;
 import io.micronaut.core.order.Ordered;
 import io.micronaut.core.type.Argument;
+import io.micronaut.http.server.HttpServerConfiguration;
 import io.micronaut.inject.BeanDefinition;
 import io.micronaut.inject.BeanDefinitionReference;
+import io.micronaut.rabbitmq.connect.RabbitConnectionFactoryConfig;
 import io.micronaut.runtime.Micronaut;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -30,8 +34,7 @@ import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks at all settings before any other bean is made. What is wrong with them ends the start with {@link WrongSettingsException}, and with
- * it the process of a service, by the exit code 1.
+ * Checks all settings before any other bean is created, and reports every fault in one {@link WrongSettingsException}.
  */
 @Context
 @Order(Ordered.HIGHEST_PRECEDENCE)
@@ -39,10 +42,17 @@ final class SettingsCheck {
 
     private static final Logger LOG = (Logger) LoggerFactory.getLogger(SettingsCheck.class);
 
-    /** Records of others have rules of their own. */
+    /** The configuration classes of other libraries are not checked for unknown names. */
     private static final String OURS = "dev.warren.";
 
-    /** How Micronaut says it of its own settings. */
+    /** Created here, so that their faults are reported with the others. */
+    private static final List<Class<?>> OF_THE_FRAMEWORK =
+            List.of(HttpServerConfiguration.class, RabbitConnectionFactoryConfig.class, DatasourceConfiguration.class);
+
+    /** Micronaut takes any other text than true for false, even {@code "true "}. */
+    private static final List<String> SWITCHES = List.of("micronaut.security.enabled", "micronaut.server.ssl.enabled");
+
+    /** Micronaut's message about one of its own settings. */
     private static final Pattern UNREADABLE = Pattern.compile(
             "Error resolving property value \\[([^]]+)]\\. Unable to convert value \\[(.*?)] to target type \\[([^]]+)]");
 
@@ -63,14 +73,16 @@ final class SettingsCheck {
                 settings.stream().filter(it -> it.isUnreadable(environment)).toList();
         List<BeanDefinition<?>> rules = ours(it -> it.getAnnotationMetadata().hasAnnotation(SettingsRule.class));
         for (Bounds checked : Settings.heardOf(() -> {
-            // Anybody may have them injected, like those of the service.
-            Messaging.SETTINGS.forEach(it -> hear(() -> context.registerSingleton(Settings.read(it, source))));
+            // Beans can inject them, like the service's own settings.
+            Messaging.SETTINGS.forEach(it -> collectFault(() -> context.registerSingleton(Settings.read(it, source))));
             Stream.concat(records.stream(), rules.stream())
                     .filter(it -> it.isEnabled(context))
-                    .forEach(it -> hear(() -> context.getBean(it)));
+                    .forEach(it -> collectFault(() -> context.getBean(it)));
+            OF_THE_FRAMEWORK.forEach(it -> collectFault(() -> context.getBeansOfType(it)));
         })) {
             bounds.put(checked.key(), checked);
         }
+        SWITCHES.forEach(this::requireBoolean);
         unreadable.forEach(it -> refuse(it.refusal(environment, bounds.get(it.name()))));
         bounds.values().stream()
                 .map(Bounds::refusal)
@@ -87,7 +99,7 @@ final class SettingsCheck {
                         "{} is ignored because it is empty or holds a Kubernetes"
                                 + " service link; the default ({}) applies",
                         written(it.name()),
-                        it.usual().isEmpty() ? "none" : it.usual()));
+                        it.defaultValue().isEmpty() ? "none" : it.defaultValue()));
     }
 
     private List<BeanDefinition<?>> ours(Predicate<BeanDefinitionReference<?>> which) {
@@ -107,19 +119,26 @@ final class SettingsCheck {
                 .flatMap(it -> it
                         .getAnnotationMetadata()
                         .stringValue(Property.class, "name")
-                        .map(name -> new KnownSetting(name, it, usual(it)))
+                        .map(name -> new KnownSetting(name, it, defaultValue(it)))
                         .stream());
     }
 
-    private static String usual(Argument<?> setting) {
+    private static String defaultValue(Argument<?> setting) {
         return setting.getAnnotationMetadata()
                 .stringValue(Bindable.class, "defaultValue")
                 .orElse("");
     }
 
-    private void hear(Runnable making) {
+    private void requireBoolean(String name) {
+        String value = environment.getProperty(name, String.class).orElse("");
+        if (!value.matches("(?i)true|false|")) {
+            refuse("%s must be true or false but was \"%s\"".formatted(name, value));
+        }
+    }
+
+    private void collectFault(Runnable creation) {
         try {
-            making.run();
+            creation.run();
         } catch (RuntimeException refused) {
             refuse(refusal(refused).orElseThrow(() -> refused));
         }
@@ -127,7 +146,7 @@ final class SettingsCheck {
 
     /** What is wrong with a setting, found in the exceptions around it; empty if something else went wrong. */
     private static Optional<String> refusal(Throwable thrown) {
-        return Stream.iterate(thrown, it -> it != null, Throwable::getCause)
+        return Failures.causes(thrown).stream()
                 .flatMap(it -> sentence(it).stream())
                 .reduce((outer, inner) -> inner);
     }
@@ -147,7 +166,7 @@ final class SettingsCheck {
         return isRefusal ? Optional.of(message) : Optional.empty();
     }
 
-    /** @param sentence about a setting, whose name it begins with; said by the name that its author gave it */
+    /** @param sentence starts with the name of a setting, and is prefixed with the spelling that the user wrote */
     private void refuse(String sentence) {
         String name = sentence.substring(0, Math.max(0, sentence.indexOf(' ')));
         String written = written(name);
@@ -160,7 +179,7 @@ final class SettingsCheck {
 
     private WrongSettingsException refused() {
         var refused = new WrongSettingsException(List.copyOf(faults));
-        // Micronaut would say it once more, with the beans and the calls around it.
+        // Micronaut would log it again, with a stack trace.
         ((Logger) LoggerFactory.getLogger(Micronaut.class)).setLevel(Level.OFF);
         if (LOG.getLoggerContext()
                 .getLogger(Logger.ROOT_LOGGER_NAME)

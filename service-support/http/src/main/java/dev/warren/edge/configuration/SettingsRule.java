@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * On a bean whose constructor refuses what settings say together, or settings of others. It is made before all others, and what it throws is
- * said with everything else that is wrong.
+ * Marks a bean whose constructor checks a combination of settings. It is created before all other beans, and its
+ * exception is reported with the other faults.
  */
 @Singleton
 @Retention(RetentionPolicy.RUNTIME)

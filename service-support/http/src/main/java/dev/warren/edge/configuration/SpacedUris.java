@@ -7,7 +7,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Optional;
 
-/** People put a space behind a comma; without this, only the first URL of such a list would count. */
+/** Allows a space after the comma in a list of URLs. Otherwise only the first would count. */
 @Singleton
 final class SpacedUris implements TypeConverter<CharSequence, URI> {
 

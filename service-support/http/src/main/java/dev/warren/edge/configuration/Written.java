@@ -13,7 +13,10 @@ import java.util.stream.StreamSupport;
 /** How people write the names of settings: {@code ORDERS_CREDIT_DEADLINE} in an environment, {@code orders.creditDeadline} in a file. */
 final class Written {
 
-    private static final Pattern INDEX = Pattern.compile("(_|\\[)\\d+]?$");
+    /** For a service {@code notification-smtp}, Kubernetes sets {@code NOTIFICATION_SMTP_PORT=tcp://10.0.0.7:25}. */
+    static final Pattern SERVICE_LINK = Pattern.compile("(tcp|udp|sctp)://\\S+");
+
+    static final Pattern LIST_INDEX = Pattern.compile("(_|\\[)\\d+]?$");
 
     private Written() {}
 
@@ -29,7 +32,7 @@ final class Written {
     /** Whether that is the name of this setting, as Micronaut reads it. */
     static boolean is(String name, boolean isList, String written, PropertySource source) {
         return matches(name, written, source)
-                || isList && matches(name, INDEX.matcher(written).replaceFirst(""), source);
+                || isList && matches(name, LIST_INDEX.matcher(written).replaceFirst(""), source);
     }
 
     private static boolean matches(String name, String written, PropertySource source) {
@@ -39,7 +42,9 @@ final class Written {
                         || name.equals(NameUtils.hyphenate(written, true).replace('_', '-'));
     }
 
-    /** What whoever set it has written; empty if nobody did. Not Micronaut's own entry of it, which can be one that was overridden. */
+    /**
+     * Returns the name as the user wrote it; empty if it is not set. Micronaut's own entry may be an overridden one.
+     */
     static Optional<String> by(Environment environment, String name) {
         return environment.getPropertySources().stream()
                 .sorted(OrderUtil.REVERSE_COMPARATOR)

@@ -3,7 +3,7 @@ package dev.warren.edge.configuration;
 import io.micronaut.context.exceptions.ConfigurationException;
 import java.util.List;
 
-/** A service cannot start with its settings: {@code SETTINGS}, with a line for each fault. Whoever started it mends them and starts it again. */
+/** Ends the start of a service with {@code SETTINGS} and a line for each fault. */
 public final class WrongSettingsException extends ConfigurationException {
 
     WrongSettingsException(List<String> faults) {

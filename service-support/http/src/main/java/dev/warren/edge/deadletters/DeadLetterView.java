@@ -1,5 +1,7 @@
 package dev.warren.edge.deadletters;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.deadletters.DisplayedBody;
 import dev.warren.messaging.deadletters.Audit;
 import dev.warren.messaging.deadletters.DeadLetter;
@@ -14,9 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A dead letter with its message and audit log.
  *
- * @param type The type of the message, or null if it has none.
  * @param contentType The content type of the message, or null if it has none.
- * @param correlationId The correlation ID of the message, or null if it has none.
  * @param headers The message headers, sorted by name.
  * @param body The message body as text, or null if it is not text. CBOR and Protobuf are shown as JSON. A large body is
  *     truncated to 64 KiB.
@@ -25,19 +25,9 @@ import org.jspecify.annotations.Nullable;
  * @param deeds The audit log of actions on this dead letter, oldest first.
  */
 @Introspected
-record DeadLetterView(
-        UUID id,
-        String messageId,
-        @Nullable String type,
-        String reason,
-        String handler,
-        long attempts,
-        Instant firstFailedAt,
-        Instant lastFailedAt,
-        DeadLetter.Status status,
-        int version,
+public record DeadLetterView(
+        @JsonUnwrapped Summary summary,
         @Nullable String contentType,
-        @Nullable String correlationId,
         Map<String, Object> headers,
         @Nullable String body,
         @Nullable String bodyBase64,
@@ -51,7 +41,7 @@ record DeadLetterView(
      * @param correlationId The correlation ID of the message, or null if it has none.
      */
     @Introspected
-    record Summary(
+    public record Summary(
             UUID id,
             String messageId,
             @Nullable String type,
@@ -64,7 +54,7 @@ record DeadLetterView(
             int version,
             @Nullable String correlationId) {
 
-        static Summary of(DeadLetter letter) {
+        public static Summary of(DeadLetter letter) {
             return new Summary(
                     letter.id(),
                     letter.messageId(),
@@ -80,44 +70,28 @@ record DeadLetterView(
         }
     }
 
-    static DeadLetterView of(DeadLetter letter, List<Audit.Entry> deeds) {
+    public static DeadLetterView of(DeadLetter letter, List<Audit.Entry> deeds) {
         var body = DisplayedBody.of(letter);
+        var headers = new TreeMap<String, Object>();
+        Headers.of(letter.properties()).forEach((name, value) -> headers.put(name, asJson(value)));
         return new DeadLetterView(
-                letter.id(),
-                letter.messageId(),
-                letter.type(),
-                letter.reason(),
-                letter.handler(),
-                letter.attempts(),
-                letter.firstFailedAt(),
-                letter.lastFailedAt(),
-                letter.status(),
-                letter.version(),
+                Summary.of(letter),
                 letter.properties().getContentType(),
-                letter.properties().getCorrelationId(),
-                headers(letter),
+                headers,
                 body.text(),
                 body.base64(),
                 body.size(),
                 deeds);
     }
 
-    private static Map<String, Object> headers(DeadLetter letter) {
-        var headers = new TreeMap<String, Object>();
-        if (letter.properties().getHeaders() != null) {
-            letter.properties().getHeaders().forEach((name, value) -> headers.put(name, shown(value)));
-        }
-        return headers;
-    }
-
-    /** AMQP's long strings are a type of their own. */
-    private static @Nullable Object shown(@Nullable Object value) {
+    /** Jackson cannot write the client's own types, such as {@code LongString}. */
+    private static @Nullable Object asJson(@Nullable Object value) {
         return switch (value) {
             case null -> null;
             case Number number -> number;
-            case Boolean truth -> truth;
-            case List<?> list -> list.stream().map(DeadLetterView::shown).toList();
-            default -> value.toString();
+            case Boolean flag -> flag;
+            case List<?> list -> list.stream().map(DeadLetterView::asJson).toList();
+            default -> Headers.text(value);
         };
     }
 }

@@ -190,7 +190,7 @@ class DeadLettersController {
                 Optional.ofNullable(reason).map(DeadLettersController::searchable));
     }
 
-    /** No text in the database holds a NUL, and none can be asked for. */
+    /** PostgreSQL refuses NUL in a parameter. */
     private static String searchable(String text) {
         return text.replace('\0', '\uFFFD');
     }
@@ -202,7 +202,7 @@ class DeadLettersController {
                         () -> new UnavailableException("the service has not started yet", Duration.ofSeconds(2), null));
     }
 
-    /** What cannot be done about a dead letter as it is. */
+    /** Translates a refused action into a problem. */
     @Singleton
     static final class DeadLetterMistakes implements Mistakes {
 
@@ -212,11 +212,11 @@ class DeadLettersController {
         }
 
         private static ProblemException problem(RefusedException refused) {
-            String said = String.valueOf(refused.getMessage());
+            String detail = String.valueOf(refused.getMessage());
             return switch (refused.reason()) {
                 case NO_SUCH_DEAD_LETTER, NO_SUCH_REDRIVE ->
-                    new ProblemException(HttpStatus.NOT_FOUND, "NOT_FOUND", said);
-                case INVALID_EDIT -> new ProblemException(HttpStatus.BAD_REQUEST, "INVALID_EDIT", said);
+                    new ProblemException(HttpStatus.NOT_FOUND, "NOT_FOUND", detail);
+                case INVALID_EDIT -> new ProblemException(HttpStatus.BAD_REQUEST, "INVALID_EDIT", detail);
                 case NOT_PARKED,
                         CHANGED_MEANWHILE,
                         OLDER_THAN_INBOX,
@@ -224,7 +224,7 @@ class DeadLettersController {
                         ALIKE,
                         DUPLICATE_ID,
                         REDRIVE_RUNNING ->
-                    new ProblemException(HttpStatus.CONFLICT, refused.reason().name(), said);
+                    new ProblemException(HttpStatus.CONFLICT, refused.reason().name(), detail);
             };
         }
     }

@@ -1,8 +1,7 @@
 package dev.warren.edge.idempotency;
 
 /**
- * An idempotency key of one caller. Everybody has keys of their own: the same text from somebody else is another key, so nobody is
- * answered what was somebody else's.
+ * An idempotency key. The same text from another caller is another key, so no caller gets the response of another.
  *
  * @param caller the token's subject; one for all while the service is unsecured
  * @param key as it was sent

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The header {@code Idempotency-Key}, and what is answered about it. */
+/** Reads the header {@code Idempotency-Key}. */
 public final class IdempotencyKeys {
 
     private static final String HEADER = "Idempotency-Key";
@@ -34,7 +34,7 @@ public final class IdempotencyKeys {
         return key;
     }
 
-    /** The same as a key of whoever asks. */
+    /** Returns the key together with its caller, or null if the request has none. */
     public static @Nullable CallersKey of(HttpRequest<?> request, Caller caller) {
         String key = of(request);
         return key == null ? null : new CallersKey(caller.name(), key);

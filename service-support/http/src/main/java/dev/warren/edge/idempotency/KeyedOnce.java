@@ -8,7 +8,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Says of an operation, to readers of the OpenAPI document, that it heeds {@link IdempotencyKeys}. */
+/** Documents in OpenAPI that an operation accepts {@link IdempotencyKeys}. */
 @Retention(RetentionPolicy.CLASS)
 @Target(ElementType.METHOD)
 @Parameter(name = "Idempotency-Key", in = ParameterIn.HEADER)

@@ -7,9 +7,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * Requests under one key that meet while the first of them is under way: the others wait and share its answer, which is a commit
- * away, instead of being told to come back. Two of them must not meet in one batch, where a unique index would refuse all of it.
- * Those of other instances meet there, and then the batch is decided again on what is stored.
+ * Lets concurrent requests with the same key share the result of the first. Otherwise two of them could be in one
+ * batch, which a unique index would refuse as a whole. Requests of different instances do collide there, and the batch
+ * is then decided again.
  *
  * <p>Never blocks. Thread-safe.
  *

@@ -30,21 +30,21 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the JSON bodies of requests, strictly; a body that cannot be read becomes the problem that its sender gets. The HTTP client has its
- * answers read here, too: they are others' to write, and read as usual.
+ * Reads JSON request bodies strictly, and turns a failure into a problem. The HTTP client's responses also pass through
+ * here, and are read leniently.
  */
 @Singleton
 @Order(JsonMessageHandler.ORDER - 1)
 @Consumes(MediaType.APPLICATION_JSON)
 final class RequestBodies<T> implements MessageBodyReader<T> {
 
-    private final ObjectMapper usual;
+    private final ObjectMapper lenient;
     private final ObjectMapper strict;
     private final UnreadableBodies unreadable;
     private final Map<Argument<?>, ObjectReader> readers = new ConcurrentHashMap<>();
 
     RequestBodies(ObjectMapper mapper, UnreadableBodies unreadable) {
-        this.usual = mapper;
+        this.lenient = mapper;
         this.strict = StrictJson.from(mapper);
         this.unreadable = unreadable;
     }
@@ -69,7 +69,7 @@ final class RequestBodies<T> implements MessageBodyReader<T> {
     }
 
     private T read(Argument<T> type, Headers headers, byte[] sent) {
-        // Every request has it, and no answer (RFC 9110, 7.2).
+        // Every request has this header, and no response (RFC 9110, 7.2).
         boolean isRequest = headers.contains(HttpHeaders.HOST);
         if (isRequest) {
             refuseEncoded(headers.get(HttpHeaders.CONTENT_ENCODING));
@@ -78,7 +78,7 @@ final class RequestBodies<T> implements MessageBodyReader<T> {
         try {
             return isRequest
                     ? readers.computeIfAbsent(type, it -> reader(strict, it)).readValue(body)
-                    : reader(usual, type).readValue(body);
+                    : reader(lenient, type).readValue(body);
         } catch (IOException | IllegalArgumentException e) {
             throw new CodecException("The request body could not be read", unreadable.explain(body, e));
         }

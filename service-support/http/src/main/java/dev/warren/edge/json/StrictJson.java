@@ -26,8 +26,8 @@ import com.fasterxml.jackson.databind.type.LogicalType;
 import java.io.IOException;
 
 /**
- * What a caller may send: every field known, said once and not null, every value of its own JSON type, nothing after the end. What
- * is passed over in silence today is relied on tomorrow.
+ * Configures Jackson for request bodies: every field is known, unique and not null, every value has its own JSON type,
+ * and nothing follows the end. Clients would come to rely on whatever is tolerated.
  */
 final class StrictJson {
 
@@ -35,7 +35,7 @@ final class StrictJson {
 
     private StrictJson() {}
 
-    /** A strict copy; the mapper itself stays as it is, it also writes answers and reads what others answer us. */
+    /** Returns a strict copy, because the mapper itself also reads the responses of other services. */
     static ObjectMapper from(ObjectMapper mapper) {
         ObjectMapper strict = mapper.copy();
         limit(strict);

@@ -4,15 +4,14 @@ import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.exc.InputCoercionException;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import com.fasterxml.jackson.core.io.JsonEOFException;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.warren.edge.json.Place.Expected;
 import dev.warren.edge.problem.Codes;
+import dev.warren.edge.problem.Expected;
 import dev.warren.edge.problem.Mistakes;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.problem.Shown;
@@ -24,19 +23,32 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Says why a body could not be read, in the caller's terms. Jackson's own words would name classes and quote the body. */
+/** Explains why a body could not be read. Jackson's own messages would name classes and quote the body. */
 @Singleton
 final class UnreadableBodies {
 
     private static final ObjectMapper ANY_JSON = StrictJson.anyJson();
 
-    private final Refusals refusals;
+    private static final Pattern DUPLICATE = Pattern.compile("Duplicate field '(.*)'", Pattern.DOTALL);
+    private static final String FIELD = "[a-z]\\w*(?:\\[\\d{1,9}])?(?:\\.[a-z]\\w*(?:\\[\\d{1,9}])?)*";
+
+    /** The form of the shop's own messages: {@code quantity must be between 1 and 10 but was 0}. */
+    private static final Pattern FIELD_AND_RULE =
+            Pattern.compile("(" + FIELD + ") ((?:must|is|has) .*)", Pattern.DOTALL);
+
+    /** Marks a message as Jackson's. */
+    private static final Pattern CLASS_NAME = Pattern.compile("\\b[a-z]\\w*(?:\\.[a-z]\\w*)*\\.[A-Z]\\w*|`");
+
+    private static final Pattern TOKEN = Pattern.compile(" but was (?:VALUE|START|END)_[A-Z_]+$");
+    private static final int LONGEST_RULE = 500;
+
+    private final List<Mistakes> mistakes;
 
     UnreadableBodies(List<Mistakes> mistakes) {
-        this.refusals = new Refusals(mistakes);
+        this.mistakes = mistakes;
     }
 
-    /** What is no JSON at all is said first: then no field is to blame. */
+    /** A syntax error takes precedence, because no field is at fault then. */
     ProblemException explain(byte[] body, Exception problem) {
         try {
             return explain(Place.of(ANY_JSON.readTree(body), problem), problem);
@@ -53,9 +65,9 @@ final class UnreadableBodies {
             case MismatchedInputException mismatch -> mismatch(place, mismatch);
             case InputCoercionException coercion -> wrong(place, coercion.getTargetType());
             case StreamConstraintsException limit -> beyondLimits(limit);
-            case JsonMappingException refused -> refusals.refused(place, refused.getOriginalMessage());
-            case JsonProcessingException malformed -> Malformed.explain(place, malformed);
-            case RuntimeException thrown -> refusals.thrown(place, thrown);
+            case JsonMappingException refused -> violated(place, refused.getOriginalMessage());
+            case JsonProcessingException malformed -> malformed(place, malformed);
+            case RuntimeException thrown -> refusedByConstructor(place, thrown);
             default -> problem(Codes.MALFORMED_JSON, "The body is not UTF-8 encoded JSON");
         };
     }
@@ -97,22 +109,49 @@ final class UnreadableBodies {
 
     private static ProblemException wrong(Place place, @Nullable Class<?> type) {
         Expected expected = Expected.of(type);
-        String subject = place.field().isEmpty() ? "The body" : place.field();
         if (place.isNothing()) {
             boolean mayBeOptional = place.node().isNull()
                     && !place.field().isEmpty()
                     && !place.field().endsWith("]");
             String next = mayBeOptional ? "; if it is optional, leave it out instead" : "";
-            return problem(Codes.MISSING_FIELD, subject + " must be present but was missing or null" + next)
-                    .at(place.field(), null);
+            return problem(place, Codes.MISSING_FIELD, "must be present but was missing or null" + next);
         }
         boolean rightKind = expected.kind().equals(place.kind());
         String actual = rightKind && place.value() != null
                 ? Shown.butWas(place.field(), place.value())
                 : " but was " + place.kind();
-        ProblemException problem =
-                problem(rightKind ? Codes.INVALID_VALUE : Codes.WRONG_TYPE, subject + " " + expected.words() + actual);
-        return place.field().isEmpty() ? problem : problem.at(place.field(), place.value());
+        return problem(place, rightKind ? Codes.INVALID_VALUE : Codes.WRONG_TYPE, expected.rule() + actual);
+    }
+
+    private ProblemException refusedByConstructor(Place place, RuntimeException thrown) {
+        String message = mistakes.stream()
+                .flatMap(known -> known.explain(thrown).stream())
+                .map(known -> known.problem().detail())
+                .findFirst()
+                .orElse(thrown instanceof IllegalArgumentException ? String.valueOf(thrown.getMessage()) : "");
+        Matcher parts = FIELD_AND_RULE.matcher(message);
+        return parts.matches() ? violated(place.at(parts.group(1)), parts.group(2)) : violated(place, "is not valid");
+    }
+
+    private static ProblemException violated(Place place, String message) {
+        boolean isOurs = message.length() <= LONGEST_RULE && !CLASS_NAME.matcher(message).find();
+        String rule = isOurs ? TOKEN.matcher(message).replaceFirst(" but was " + place.kind()) : "is not valid";
+        if (rule.startsWith("must be present")) {
+            return problem(place, Codes.MISSING_FIELD, rule);
+        }
+        return problem(place, rule.contains("must be a JSON ") ? Codes.WRONG_TYPE : Codes.INVALID_VALUE, rule);
+    }
+
+    private static ProblemException malformed(Place place, JsonProcessingException malformed) {
+        Matcher duplicate = DUPLICATE.matcher(malformed.getOriginalMessage());
+        if (duplicate.matches()) {
+            String field = Shown.cut(place.within(duplicate.group(1)).field());
+            return problem(Codes.DUPLICATE_FIELD, field + " appears twice. Send each field only once")
+                    .at(field, null);
+        }
+        JsonLocation at = malformed.getLocation();
+        String where = at == null ? "" : " at line %s, column %s".formatted(at.getLineNr(), at.getColumnNr());
+        return problem(Codes.MALFORMED_JSON, "The body is not valid JSON in UTF-8" + where);
     }
 
     static ProblemException beyondLimits(StreamConstraintsException limit) {
@@ -125,45 +164,9 @@ final class UnreadableBodies {
         return new ProblemException(HttpStatus.BAD_REQUEST, code, detail);
     }
 
-    /** Bodies that are no JSON, or say a field twice. */
-    private static final class Malformed {
-
-        private static final Pattern DUPLICATE = Pattern.compile("Duplicate field '(.*)'", Pattern.DOTALL);
-
-        private Malformed() {}
-
-        static ProblemException explain(Place place, JsonProcessingException malformed) {
-            Matcher duplicate = DUPLICATE.matcher(malformed.getOriginalMessage());
-            if (duplicate.matches()) {
-                String field = Shown.cut(place.within(duplicate.group(1)).field());
-                return UnreadableBodies.problem(
-                                Codes.DUPLICATE_FIELD, field + " appears twice. Send each field only once")
-                        .at(field, null);
-            }
-            JsonLocation at = malformed.getLocation();
-            String where = at == null ? "" : " at line %s, column %s".formatted(at.getLineNr(), at.getColumnNr());
-            return UnreadableBodies.problem(
-                    Codes.MALFORMED_JSON, "The body is not valid JSON" + where + ": " + hint(malformed));
-        }
-
-        /** Only the kind of mistake: Jackson's text would quote what was sent. */
-        private static String hint(JsonProcessingException malformed) {
-            String message = malformed.getOriginalMessage();
-            if (malformed instanceof JsonEOFException) {
-                return "it ends before the value is complete";
-            }
-            if (message.startsWith("Unrecognized token")) {
-                return "an unquoted word other than true, false or null";
-            }
-            if (message.contains("UTF-8")) {
-                return "it is not UTF-8";
-            }
-            if (message.contains("double-quote to start field name")) {
-                return "a field name in double quotes was expected";
-            }
-            return message.contains("control character") || message.contains("CTRL-CHAR")
-                    ? "a control character must be escaped"
-                    : "an unexpected character";
-        }
+    private static ProblemException problem(Place place, String code, String rule) {
+        return place.field().isEmpty()
+                ? problem(code, "The body " + rule)
+                : problem(code, place.field() + " " + rule).at(place.field(), place.value());
     }
 }

@@ -7,9 +7,9 @@ import jakarta.inject.Singleton;
 import java.util.Set;
 
 /**
- * What libraries name or leave unexplained against Prometheus' conventions gets another name, or goes: {@code system_cpu_count} looks like
- * a part of a histogram, {@code process_cpu_time_ns_total} is not in seconds ({@code process_cpu_usage} tells the same), and what the
- * RabbitMQ client and the executors count has no help text ({@code warren_messages_…} tells what matters of it).
+ * Renames or removes the meters of libraries that break the conventions of Prometheus. {@code system_cpu_count} looks
+ * like part of a histogram, {@code process_cpu_time_ns_total} is not in seconds, and the meters of the RabbitMQ client
+ * and of executors have no help text.
  */
 @Singleton
 final class NamesByConvention implements MeterFilter {

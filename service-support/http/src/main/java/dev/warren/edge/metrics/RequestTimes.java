@@ -13,14 +13,13 @@ import io.micronaut.http.filter.ServerFilterPhase;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Times every request until its answer begins: {@code http.server.requests}, by method, operation ({@code uri}, a template and never
- * what was asked for), status and outcome. Instead of the framework's own filter, which stands behind the others: what security, the
- * rate limit or the gateway answers would not be seen.
+ * Records {@code http.server.requests}. Micronaut's own filter has no tag {@code outcome}, which the alerts use, and
+ * does not see the requests that security, the rate limit or the gateway answers.
  */
 @ServerFilter(ServerFilter.MATCH_ALL_PATTERN)
 final class RequestTimes implements Ordered {
 
-    /** Passed on, or a path that nobody has. */
+    /** The request was forwarded, or matched no route. */
     private static final String NO_OPERATION = "UNMATCHED";
 
     private static final String BEGUN = "warren.metrics.begun";

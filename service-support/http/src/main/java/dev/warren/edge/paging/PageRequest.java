@@ -37,11 +37,6 @@ public record PageRequest(int limit, Optional<UUID> after) {
         }
     }
 
-    /** The first page with the default limit. */
-    public static PageRequest first() {
-        return new PageRequest(DEFAULT_LIMIT, Optional.empty());
-    }
-
     /**
      * Reads the query's values, each null if it was not given.
      *

@@ -1,6 +1,6 @@
 package dev.warren.edge.problem;
 
-/** The codes of problems that any service may answer; a service adds its own. Stable: programs decide by them. */
+/** The error codes that all services share. Clients depend on them, so they must not change. */
 public final class Codes {
 
     public static final String MALFORMED_JSON = "MALFORMED_JSON";

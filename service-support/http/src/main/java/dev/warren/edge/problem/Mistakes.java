@@ -3,8 +3,8 @@ package dev.warren.edge.problem;
 import java.util.Optional;
 
 /**
- * Tells which exceptions from below a service's edge are the caller's mistake. A service brings one as a bean; what it does not
- * know stays an internal error. Called wherever an exception comes up: from a controller, from a decider, while a body is read.
+ * Identifies the exceptions that are the caller's mistake. A service provides one as a bean. An exception that no such
+ * bean explains is an internal error.
  */
 @FunctionalInterface
 public interface Mistakes {

@@ -38,22 +38,22 @@ public record Problem(
         errors = List.copyOf(errors);
     }
 
-    static Problem of(HttpStatus status, String code, String detail) {
+    public static Problem of(HttpStatus status, String code, String detail) {
         return new Problem(
                 "about:blank", status.getReason(), status.getCode(), code, detail, null, null, List.of(), null);
     }
 
-    Problem at(String field, @Nullable Object value) {
+    public Problem at(String field, @Nullable Object value) {
         return new Problem(type, title, status, code, detail, field, Shown.value(field, value), errors, instance);
     }
 
-    /** Blamed on several fields; the first one also stands at the top. */
+    /** The first error also becomes the {@code field} and {@code value} of the problem. */
     Problem with(List<FieldError> errors) {
         FieldError first = errors.getFirst();
         return new Problem(type, title, status, code, detail, first.field(), first.value(), errors, instance);
     }
 
-    Problem about(String instance) {
+    public Problem about(String instance) {
         return new Problem(type, title, status, code, detail, field, value, errors, instance);
     }
 

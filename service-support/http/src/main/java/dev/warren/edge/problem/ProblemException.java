@@ -4,8 +4,8 @@ import io.micronaut.http.HttpStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends a request with a problem: whoever throws it decides status, code and text, and the caller reads them as they stand.
- * So they hold nothing internal and no personal data. Not logged: it is the caller's to act on.
+ * Ends a request with a problem. The caller sees its text, which must contain no internals and no personal data. It is
+ * not logged.
  */
 public final class ProblemException extends RuntimeException {
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The one place where an answer becomes a problem: every error, the framework's own too, comes through here. */
+/** Turns every error response into a problem, including those of the framework. */
 @Singleton
 final class ProblemResponses implements ErrorResponseProcessor<Problem> {
 
@@ -41,20 +41,12 @@ final class ProblemResponses implements ErrorResponseProcessor<Problem> {
     public MutableHttpResponse<Problem> processResponse(ErrorContext context, MutableHttpResponse<?> response) {
         HttpRequest<?> request = context.getRequest();
         Throwable thrown = context.getRootCause().orElse(null);
-        Problem problem = thrown == null
-                ? problems.ofStatus(request, framework(response.status()))
-                : problems.explain(request, thrown);
+        // Without an exception, the framework's 413 is about the request line or the headers.
+        HttpStatus status = response.code() == HttpStatus.REQUEST_ENTITY_TOO_LARGE.getCode()
+                ? HttpStatus.REQUEST_HEADER_FIELDS_TOO_LARGE
+                : response.status();
+        Problem problem = thrown == null ? problems.ofStatus(request, status) : problems.explain(request, thrown);
         return answer(request, response, problem, thrown);
-    }
-
-    /** For an error that a controller answered as a bare status. */
-    void explain(HttpRequest<?> request, MutableHttpResponse<?> response) {
-        answer(request, response, problems.ofStatus(request, response.status()), null);
-    }
-
-    /** The framework's 413 without an exception is about the request's head: of a body it would say so. */
-    private static HttpStatus framework(HttpStatus status) {
-        return status == HttpStatus.REQUEST_ENTITY_TOO_LARGE ? HttpStatus.REQUEST_HEADER_FIELDS_TOO_LARGE : status;
     }
 
     private static MutableHttpResponse<Problem> answer(
@@ -85,13 +77,13 @@ final class ProblemResponses implements ErrorResponseProcessor<Problem> {
         }
     }
 
-    /** The caller's mistakes are the caller's to see; only ours are logged, with the request's id from the MDC. */
+    /** Logs the service's own failures, but not the caller's mistakes. */
     private static void report(HttpRequest<?> request, Problem problem, @Nullable Throwable thrown) {
         // The route and not the path, and never the problem's detail: both can repeat whatever the caller has sent.
         String asked = request.getMethodName() + " "
                 + BasicHttpAttributes.getUriTemplate(request).orElse("(no route)");
         if (thrown instanceof UnavailableException || thrown instanceof ProblemException) {
-            // Refusing is how overload is survived; a line for each would be one more load.
+            // A line for each refusal would add to an overload.
             String reason = thrown instanceof UnavailableException ? thrown.getMessage() : problem.title();
             log.debug("{}: {} was refused: {}", problem.code(), asked, reason);
         } else if (problem.status() == HttpStatus.SERVICE_UNAVAILABLE.getCode()) {
@@ -101,7 +93,7 @@ final class ProblemResponses implements ErrorResponseProcessor<Problem> {
         }
     }
 
-    /** Takes what no other handler takes, so that it is logged once and by our rules. */
+    /** Handles every other exception, so that it is logged only once. */
     @Singleton
     @Produces(Problem.CONTENT_TYPE)
     static final class AnythingElse implements ExceptionHandler<Throwable, HttpResponse<?>> {
@@ -120,22 +112,20 @@ final class ProblemResponses implements ErrorResponseProcessor<Problem> {
         }
     }
 
-    /** Gives a body to errors that were answered as a bare status, by security too; not to what comes from another service. */
+    /** Adds a problem to an error response that has no body, unless it was forwarded from another service. */
     @ServerFilter(ServerFilter.MATCH_ALL_PATTERN)
     static final class BareErrors implements Ordered {
 
-        private static final int FIRST_ERROR = 400;
+        private final Problems problems;
 
-        private final ProblemResponses responses;
-
-        BareErrors(ProblemResponses responses) {
-            this.responses = responses;
+        BareErrors(Problems problems) {
+            this.problems = problems;
         }
 
         @ResponseFilter
         void explain(HttpRequest<?> request, MutableHttpResponse<?> response) {
-            if (response.code() >= FIRST_ERROR && response.getBody().isEmpty()) {
-                responses.explain(request, response);
+            if (response.code() >= HttpStatus.BAD_REQUEST.getCode() && response.getBody().isEmpty()) {
+                answer(request, response, problems.ofStatus(request, response.status()), null);
             }
         }
 

@@ -1,5 +1,6 @@
 package dev.warren.edge.problem;
 
+import dev.warren.internal.jdbc.Failures;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.UnavailableException;
 import io.micronaut.core.convert.exceptions.ConversionErrorException;
@@ -29,9 +30,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
-/** Puts into words, for the caller, why a request came to nothing. What is not the caller's to know is {@code INTERNAL}. */
+/** Translates exceptions and bare statuses into problems. An unexpected failure shows no details. */
 @Singleton
 final class Problems {
+
+    /** The database is stopping or starting, has no free connection, timed out, or is read-only after a failover. */
+    private static final Set<String> OUTAGE_STATES =
+            Set.of("57P01", "57P02", "57P03", "53300", "57014", "55P03", "25P03", "57P05", "25006");
 
     private final List<Mistakes> mistakes;
     private final long maxRequestSize;
@@ -46,19 +51,18 @@ final class Problems {
             case ProblemException known -> known.problem();
             case ConversionErrorException unread
             when unread.getCause() instanceof ProblemException known -> known.problem();
-            case ConversionErrorException unread -> Arguments.unread(unread);
-            case UnsatisfiedBodyRouteException missing -> Arguments.missingBody();
-            case UnsatisfiedRouteException missing -> Arguments.missing(missing.getArgument());
+            case ConversionErrorException unread -> unconvertible(unread);
+            case UnsatisfiedRouteException missing -> missing(missing);
             case ConstraintViolationException violated
             when !violated.getConstraintViolations().isEmpty() -> Violations.explain(violated);
             case ContentLengthExceededException large -> ofStatus(request, HttpStatus.REQUEST_ENTITY_TOO_LARGE);
             case BufferLengthExceededException large -> tooLarge(large.getAdvertisedLength());
-            case NotAcceptableException unheard ->
+            case NotAcceptableException unacceptable ->
                 Problem.of(
                         HttpStatus.NOT_ACCEPTABLE,
                         Codes.NOT_ACCEPTABLE,
-                        "This path produces " + unheard.getProduceableContentTypes() + " but Accept was "
-                                + Shown.cut(unheard.getAcceptedTypes().toString()));
+                        "This path produces " + unacceptable.getProduceableContentTypes() + " but Accept was "
+                                + Shown.cut(unacceptable.getAcceptedTypes().toString()));
             case UnsupportedMediaException unknown ->
                 Problem.of(
                         HttpStatus.UNSUPPORTED_MEDIA_TYPE,
@@ -83,11 +87,11 @@ final class Problems {
                         Codes.CONFLICT,
                         "The request conflicts with the current state: " + contradiction.getMessage());
             case UnavailableException unavailable -> unavailable();
-            default -> mistake(thrown).orElseGet(() -> Outages.causedBy(thrown) ? unavailable() : internal());
+            default -> mistake(thrown).orElseGet(() -> isOutage(thrown) ? unavailable() : internal());
         };
     }
 
-    /** For answers that come without an exception. */
+    /** Explains a response that has no exception. */
     Problem ofStatus(HttpRequest<?> request, HttpStatus status) {
         String asked = request.getMethodName() + " " + Shown.cut(request.getPath());
         return switch (status) {
@@ -148,70 +152,33 @@ final class Problems {
                         + " this response to the operator of the service");
     }
 
-    /** Tells an outage of the database from a failure of ours. */
-    private static final class Outages {
-
-        /** Connection lost; shut down by its operator; no connection left; cannot connect now; a time-out of the server; read-only after a fail-over. */
-        private static final Set<String> STATES =
-                Set.of("57P01", "57P02", "57P03", "53300", "57014", "55P03", "25P03", "57P05", "25006");
-
-        private Outages() {}
-
-        static boolean causedBy(Throwable thrown) {
-            int depth = 0;
-            for (Throwable cause = thrown; cause != null && depth < 20; cause = cause.getCause(), depth++) {
-                if (cause instanceof SQLException sql && isOutage(sql)) {
-                    return true;
-                }
-            }
-            return false;
-        }
-
-        private static boolean isOutage(SQLException sql) {
-            String state = sql.getSQLState() == null ? "" : sql.getSQLState();
-            return sql instanceof SQLTransientException
-                    || sql instanceof SQLRecoverableException
-                    || sql instanceof SQLNonTransientConnectionException
-                    || state.startsWith("08")
-                    || STATES.contains(state);
-        }
+    private static boolean isOutage(Throwable thrown) {
+        return Failures.causes(thrown).stream()
+                .anyMatch(cause -> cause instanceof SQLTransientException
+                        || cause instanceof SQLRecoverableException
+                        || cause instanceof SQLNonTransientConnectionException
+                        || (cause instanceof SQLException sql
+                                && sql.getSQLState() instanceof String state
+                                && (state.startsWith("08") || OUTAGE_STATES.contains(state))));
     }
 
-    /** What is wrong with a controller's arguments: query, path, headers, and a body that is not there. */
-    private static final class Arguments {
-
-        private Arguments() {}
-
-        static Problem missingBody() {
+    private static Problem missing(UnsatisfiedRouteException missing) {
+        Argument<?> argument = missing.getArgument();
+        if (missing instanceof UnsatisfiedBodyRouteException || argument.isAnnotationPresent(Body.class)) {
             return Problem.of(
                     HttpStatus.BAD_REQUEST, Codes.MISSING_BODY, "A JSON body is required but was missing or null");
         }
+        String name = argument.getName();
+        return Problem.of(HttpStatus.BAD_REQUEST, Codes.MISSING_FIELD, name + " must be present but was missing")
+                .at(name, null);
+    }
 
-        static Problem missing(Argument<?> argument) {
-            if (argument.getAnnotationMetadata().hasAnnotation(Body.class)) {
-                return missingBody();
-            }
-            String name = argument.getName();
-            return Problem.of(HttpStatus.BAD_REQUEST, Codes.MISSING_FIELD, name + " must be present but was missing")
-                    .at(name, null);
-        }
-
-        static Problem unread(ConversionErrorException unread) {
-            Argument<?> argument = unread.getArgument();
-            String name = argument.getName();
-            Object value = unread.getConversionError().getOriginalValue().orElse(null);
-            if (argument.getType() == UUID.class) {
-                return Problem.of(
-                                HttpStatus.BAD_REQUEST,
-                                Codes.MALFORMED_ID,
-                                name + " must be a UUID" + Shown.butWas(name, value))
-                        .at(name, value);
-            }
-            return Problem.of(
-                            HttpStatus.BAD_REQUEST,
-                            Codes.INVALID_VALUE,
-                            name + " " + Forms.rule(argument.getType()) + Shown.butWas(name, value))
-                    .at(name, value);
-        }
+    private static Problem unconvertible(ConversionErrorException failure) {
+        String name = failure.getArgument().getName();
+        Class<?> type = failure.getArgument().getType();
+        Object value = failure.getConversionError().getOriginalValue().orElse(null);
+        String detail = name + " " + Expected.of(type).rule() + Shown.butWas(name, value);
+        return Problem.of(HttpStatus.BAD_REQUEST, type == UUID.class ? Codes.MALFORMED_ID : Codes.INVALID_VALUE, detail)
+                .at(name, value);
     }
 }

@@ -19,14 +19,10 @@ public final class Shown {
 
     private Shown() {}
 
-    /** Whether the field holds personal data, or a secret: its value appears in no problem and in no log line. */
-    public static boolean personal(String field) {
-        String last = field.substring(field.lastIndexOf('.') + 1).replaceAll("\\[\\d*]", "");
-        return PERSONAL.contains(last.toLowerCase(Locale.ROOT));
-    }
-
     private static boolean isHidden(String field, @Nullable Object value) {
-        return personal(field) || (PAYMENT.matcher(field).find() && CardNumbers.mayBeIn(String.valueOf(value)));
+        String last = field.substring(field.lastIndexOf('.') + 1).replaceAll("\\[\\d*]", "");
+        return PERSONAL.contains(last.toLowerCase(Locale.ROOT))
+                || (PAYMENT.matcher(field).find() && CardNumbers.mayBeIn(String.valueOf(value)));
     }
 
     /** As it stands in {@code value}: numbers and booleans as they are, everything else as text, null for personal data. */

@@ -2,11 +2,12 @@ package dev.warren.edge.query;
 
 import dev.warren.edge.paging.PageRequest;
 import dev.warren.edge.problem.Codes;
-import dev.warren.edge.problem.Forms;
+import dev.warren.edge.problem.Expected;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.problem.Shown;
 import dev.warren.edge.security.PartsOfPage;
 import io.micronaut.core.order.Ordered;
+import io.micronaut.core.reflect.ReflectionUtils;
 import io.micronaut.core.type.Argument;
 import io.micronaut.http.HttpParameters;
 import io.micronaut.http.HttpRequest;
@@ -21,18 +22,21 @@ import io.micronaut.web.router.RouteAttributes;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * Refuses a query parameter that the operation does not know, one that is given twice, and a value that has not the one form of its
- * type. What is passed over in silence, or taken for something else, does what nobody asked for: an unknown filter would list
- * everything. After security, so that nobody learns parameters who may not use them. Pages for people take any: whoever passes a link on,
- * by mail or chat, may add some to it.
+ * Refuses a query parameter that is unknown, repeated or not in the canonical form of its type. An ignored filter would
+ * list everything. It runs after security, so that only permitted callers learn the parameters. Pages accept any
+ * parameter, because mail and chat programs add their own to links.
  */
 @ServerFilter(ServerFilter.MATCH_ALL_PATTERN)
 final class StrictQueries implements Ordered {
 
     /** The console knows the parameters of its routes, and refuses the others itself. */
     private static final String CONSOLE = "dev.warren.edge.console";
+
+    private static final Pattern WHOLE_NUMBER = Pattern.compile("-?(0|[1-9][0-9]{0,18})");
 
     @RequestFilter
     void check(HttpRequest<?> request) {
@@ -47,7 +51,7 @@ final class StrictQueries implements Ordered {
         }
     }
 
-    /** Those that a controller's method takes, by name. */
+    /** Returns the types of a method's query parameters, by name. */
     private static Map<String, Class<?>> parameters(MethodBasedRouteMatch<?, ?> operation) {
         var parameters = new TreeMap<String, Class<?>>();
         for (Argument<?> argument : operation.getArguments()) {
@@ -82,9 +86,23 @@ final class StrictQueries implements Ordered {
                     name + " must be given once but was given " + values.size() + " times");
         }
         String value = values.getFirst();
-        if (!Forms.fits(type, value)) {
-            throw ProblemException.invalid(name, value, Forms.rule(type) + Shown.butWas(name, value));
+        if (!isCanonical(type, value)) {
+            throw ProblemException.invalid(name, value, Expected.of(type).rule() + Shown.butWas(name, value));
         }
+    }
+
+    /** Micronaut's conversions accept many forms, and turn any unknown text into false. */
+    private static boolean isCanonical(Class<?> declared, String text) {
+        Class<?> type = ReflectionUtils.getWrapperType(declared);
+        if (type.isEnum()) {
+            return Stream.of(type.getEnumConstants())
+                    .anyMatch(it -> ((Enum<?>) it).name().equals(text));
+        }
+        if (type == Boolean.class) {
+            return text.equals("true") || text.equals("false");
+        }
+        return (type != Integer.class && type != Long.class)
+                || WHOLE_NUMBER.matcher(text).matches();
     }
 
     private static ProblemException refused(String code, String name, String detail) {

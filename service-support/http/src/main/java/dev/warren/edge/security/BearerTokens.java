@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 
 /**
- * Hands the token of {@code Authorization: Bearer …} to {@link TokenVerifier}. A bad one ends the request even where none is needed:
- * whoever shows one wants to be known.
+ * Passes a bearer token to {@link TokenVerifier}. An invalid token ends the request even on a route that needs none,
+ * because its sender expects to be identified.
  */
 @Singleton
 @Requires(beans = SecuritySettings.class)

@@ -2,29 +2,43 @@ package dev.warren.edge.security;
 
 import dev.warren.edge.problem.ProblemException;
 import io.micronaut.http.HttpStatus;
+import io.micronaut.security.authentication.Authentication;
 import java.security.Principal;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Who asks. A controller's method takes one as a parameter; while the service is unsecured it is {@link #ANYBODY}.
+ * The sender of a request, which a controller's method can take as a parameter.
  *
- * @param name the user's id, or the subject of an operator's token, for audits
- * @param only the user whose things alone the caller may see and touch, for the WHERE clause; empty if it may see everybody's
- * @param until when its token is good no more, for answers that go on
+ * @param name the user's id, or the subject of any other token, for audit logs
+ * @param roles of {@link Roles}
+ * @param only the user to whose data the caller is restricted; empty if the caller may see that of all users
+ * @param until when the token expires, for streaming responses
  */
-public record Caller(String name, Optional<UUID> only, Instant until) implements Principal {
+public record Caller(String name, Collection<String> roles, Optional<UUID> only, Instant until) implements Principal {
 
-    /** Of an unsecured service: nobody says who it is, and everybody may do everything. */
-    public static final Caller ANYBODY = new Caller("anonymous", Optional.empty(), Instant.MAX);
+    /** Every caller of an unsecured service. */
+    public static final Caller ANYBODY =
+            new Caller("anonymous", List.of(Roles.OPERATOR), Optional.empty(), Instant.MAX);
 
-    static Caller operator(String subject, Instant until) {
-        return new Caller(subject, Optional.empty(), until);
-    }
+    private static final Set<String> UNRESTRICTED = Set.of(Roles.OPERATOR, Roles.SUPPORT, Roles.LISTENER, Roles.READER);
 
-    static Caller customer(UUID user, Instant until) {
-        return new Caller(user.toString(), Optional.of(user), until);
+    /** {@link TokenVerifier} admits no token without a role, and no customer whose name is not an id. */
+    static Caller of(Authentication token) {
+        Collection<String> roles = token.getRoles();
+        Optional<UUID> only = Optional.empty();
+        if (Collections.disjoint(roles, UNRESTRICTED)) {
+            // A registrant gets the id of no user, so it owns nothing and is rate-limited.
+            only = Optional.of(roles.contains(Roles.CUSTOMER) ? UUID.fromString(token.getName()) : new UUID(0, 0));
+        }
+        Instant until = (Instant) token.getAttributes().getOrDefault(TokenVerifier.UNTIL, Instant.MIN);
+        return new Caller(token.getName(), roles, only, until);
     }
 
     @Override
@@ -32,16 +46,27 @@ public record Caller(String name, Optional<UUID> only, Instant until) implements
         return name;
     }
 
-    /** Whether the caller may act for this user. */
+    public boolean isOperator() {
+        return roles.contains(Roles.OPERATOR);
+    }
+
+    public boolean isStaff() {
+        return isOperator() || roles.contains(Roles.SUPPORT);
+    }
+
+    /** Returns the name to store with an action; null in an unsecured service, whose callers have no names. */
+    public @Nullable String author() {
+        return equals(ANYBODY) ? null : name;
+    }
+
     public boolean mayActFor(UUID user) {
         return only.isEmpty() || only.get().equals(user);
     }
 
     /**
-     * Returns if the caller may act for a user whom a request names. Unlike what is not the caller's, a user who is not is no secret:
-     * the answer is the same whether it exists or not.
+     * Refuses a request that names another user. The response does not reveal whether that user exists.
      *
-     * @param field that names the user
+     * @param field the field that names the user
      * @throws ProblemException 403 {@code NOT_YOURSELF}
      */
     public void requireSelf(String field, UUID user) {

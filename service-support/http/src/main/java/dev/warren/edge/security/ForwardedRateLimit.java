@@ -20,23 +20,23 @@ public final class ForwardedRateLimit {
 
     private final BearerTokenReader reader;
     private final BearerTokens tokens;
-    private final RateLimiter allowances;
+    private final RateLimiter limiter;
 
-    ForwardedRateLimit(BearerTokenReader reader, BearerTokens tokens, RateLimiter allowances) {
+    ForwardedRateLimit(BearerTokenReader reader, BearerTokens tokens, RateLimiter limiter) {
         this.reader = reader;
         this.tokens = tokens;
-        this.allowances = allowances;
+        this.limiter = limiter;
     }
 
     /** Counts the request. Does not block; fails with a 429 {@link ProblemException} if the limit is exceeded. */
     public CompletionStage<?> count(HttpRequest<?> request) {
         return Mono.justOrEmpty(reader.findToken(request))
                 .flatMap(token -> Mono.from(tokens.validateToken(token, request)))
-                .map(token -> Optional.of(Callers.of(token)))
+                .map(token -> Optional.of(Caller.of(token)))
                 .onErrorComplete(it -> it instanceof ProblemException || it.getCause() instanceof ProblemException)
                 .defaultIfEmpty(Optional.empty())
                 .doOnNext(caller -> {
-                    if (allowances.count(request, caller) != null) {
+                    if (limiter.count(request, caller) != null) {
                         throw new ProblemException(
                                 HttpStatus.TOO_MANY_REQUESTS,
                                 "TOO_MANY_REQUESTS",

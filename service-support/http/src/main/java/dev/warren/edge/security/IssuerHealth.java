@@ -12,8 +12,8 @@ import java.util.Map;
 import org.reactivestreams.Publisher;
 
 /**
- * Readiness of the keys that tokens are checked by. An issuer that is away matters only to an instance that has never heard it: it can let
- * nobody in, and must not take the place of one that can.
+ * Reports an instance as not ready until it has fetched the issuer's keys. It could admit no caller, and must not
+ * replace an instance that can.
  */
 @Singleton
 @Readiness
@@ -28,12 +28,12 @@ final class IssuerHealth implements HealthIndicator {
 
     @Override
     public Publisher<HealthResult> getResult() {
-        IssuerKeys.Condition condition = keys.condition();
+        IssuerKeys.State state = keys.state();
         Map<String, Object> details = new LinkedHashMap<>();
-        details.put("issuer", condition.trouble() == null ? "up" : "down: " + condition.trouble());
-        details.put("keys", condition.told() == null ? "unknown" : "as of " + condition.told());
+        details.put("issuer", state.failure() == null ? "up" : "down: " + state.failure());
+        details.put("keys", state.fetchedAt() == null ? "unknown" : "as of " + state.fetchedAt());
         return Publishers.just(
-                HealthResult.builder("tokens", condition.told() == null ? HealthStatus.DOWN : HealthStatus.UP)
+                HealthResult.builder("tokens", state.fetchedAt() == null ? HealthStatus.DOWN : HealthStatus.UP)
                         .details(details)
                         .build());
     }

@@ -18,7 +18,7 @@ import jakarta.inject.Singleton;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 
-/** Management endpoints: the sensitive ones are the operators', the others are open, and tell their details to operators only. */
+/** Restricts the sensitive management endpoints, and the details of the others, to operators. */
 @Singleton
 @Replaces(SensitiveEndpointRule.class)
 @Requires(beans = SecuritySettings.class)
@@ -38,7 +38,7 @@ final class OperationsRule extends SensitiveEndpointRule {
     protected Publisher<SecurityRuleResult> checkNotSensitive(
             HttpRequest<?> request, @Nullable Authentication caller, ExecutableMethod<?, ?> endpoint) {
         if (!isOperator(caller)) {
-            // The health endpoint knows somebody from nobody, and no roles.
+            // The health endpoint checks only for authentication, not for roles.
             request.removeAttribute(SecurityFilter.AUTHENTICATION, Authentication.class);
         }
         return Publishers.just(SecurityRuleResult.ALLOWED);
@@ -48,7 +48,7 @@ final class OperationsRule extends SensitiveEndpointRule {
         return caller != null && caller.getRoles().contains(Roles.OPERATOR);
     }
 
-    /** A secured service tells the details of its health only to somebody; {@link OperationsRule} says who is. */
+    /** Shows health details only to authenticated callers, which {@link OperationsRule} limits to operators. */
     @Singleton
     @Requires(beans = SecuritySettings.class)
     static final class HealthDetails implements BeanCreatedEventListener<HealthEndpoint> {

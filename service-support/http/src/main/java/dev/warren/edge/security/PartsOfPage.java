@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Of a controller that answers the parts of a page. A browser asks for dozens of them at once, so they are limited as everything is, but
- * apart: whoever opens the page has not spent what may be asked of the services.
+ * Marks a controller that serves the parts of a page. A browser requests dozens at once, so they have a rate limit of
+ * their own, and do not use up that of the API.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

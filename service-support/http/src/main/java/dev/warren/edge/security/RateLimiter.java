@@ -38,9 +38,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What everybody but operators may still ask of this instance: customers by their names, whoever shows no good token by the address. Parts of a page are
- * counted apart, and health never is: whoever watches over the service may share an address with anybody. Never blocks; remembers 20,000 of
- * them, the busiest.
+ * Limits the requests to this instance: those of customers by name, and those without a valid token by address. The
+ * parts of a page are counted separately. Health checks are not counted, because a monitor may share its address with
+ * any caller. Remembers the 20,000 busiest callers, and never blocks.
  */
 @Singleton
 @Requires(beans = SecuritySettings.class)
@@ -57,10 +57,10 @@ final class RateLimiter {
     private final Callers callers;
     private final Proxies proxies;
     private final Supplier<RateLimitSettings> limits;
-    private final LoadingCache<Allowance, Bucket> buckets;
+    private final LoadingCache<Key, Bucket> buckets;
 
-    /** Under a new limit everybody is counted anew. */
-    private record Allowance(String who, boolean isForPage, RateLimitSettings limit) {
+    /** Contains the limit, so that a changed limit starts new buckets. */
+    private record Key(String who, boolean isForPage, RateLimitSettings limit) {
         int factor() {
             return isForPage ? PAGE_FACTOR : 1;
         }
@@ -86,7 +86,7 @@ final class RateLimiter {
             RateLimitSettings settings,
             LiveSettings live,
             @Named("rate-limit-time") @Nullable LongSupplier nanoTime) {
-        // By the machine's counter: else a clock that is set back allows nothing for as long.
+        // Not the wall clock, which would block all requests for as long as it is set back.
         var time = new NanoTime(nanoTime == null ? System::nanoTime : nanoTime);
         this.callers = callers;
         this.proxies = proxies;
@@ -95,7 +95,7 @@ final class RateLimiter {
                 .maximumSize(MOST_KEPT)
                 .ticker(time::currentTimeNanos)
                 // By then it is full again, as a new one is.
-                .expireAfter(Expiry.<Allowance, Bucket>accessing((it, bucket) ->
+                .expireAfter(Expiry.<Key, Bucket>accessing((it, bucket) ->
                         Duration.ofSeconds(1 + it.limit().burst() / it.limit().perSecond())))
                 .build(it -> Bucket.builder()
                         .addLimit(limit -> limit.capacity(
@@ -105,7 +105,7 @@ final class RateLimiter {
                         .build());
     }
 
-    /** @return null if the request is within what its sender may ask, otherwise the answer: 429, and when to come back */
+    /** @return null if the request is within the limit, otherwise the 429 response */
     @Nullable
     MutableHttpResponse<?> count(HttpRequest<?> request) {
         return count(request, callers.of(request));
@@ -126,7 +126,7 @@ final class RateLimiter {
         String who =
                 caller.map(Caller::name).orElseGet(() -> proxies.asked(request).address());
         ConsumptionProbe taken =
-                buckets.get(new Allowance(who, isPartOfPage, limits.get())).tryConsumeAndReturnRemaining(1);
+                buckets.get(new Key(who, isPartOfPage, limits.get())).tryConsumeAndReturnRemaining(1);
         return taken.isConsumed() ? null : comeBackIn(taken.getNanosToWaitForRefill());
     }
 
@@ -168,24 +168,21 @@ final class RateLimiter {
         }
     }
 
-    /**
-     * Answers 429 to whoever asks too much; operators are not counted. Only of secured services, each instance for itself. What security refuses
-     * never comes here: see {@link RefusalLimit}.
-     */
+    /** Counts the requests that security has admitted. */
     @ServerFilter(ServerFilter.MATCH_ALL_PATTERN)
     @Requires(beans = SecuritySettings.class)
     static final class RateLimit implements Ordered {
 
-        private final RateLimiter allowances;
+        private final RateLimiter limiter;
 
-        RateLimit(RateLimiter allowances) {
-            this.allowances = allowances;
+        RateLimit(RateLimiter limiter) {
+            this.limiter = limiter;
         }
 
         @RequestFilter
         @Nullable
         HttpResponse<?> limit(HttpRequest<?> request) {
-            return allowances.count(request);
+            return limiter.count(request);
         }
 
         @Override
@@ -194,7 +191,7 @@ final class RateLimiter {
         }
     }
 
-    /** Counts what security refuses towards what its sender may ask, too, and answers 429 instead of 401 or 403 once that is spent. */
+    /** Counts the requests that security has refused, and replaces their 401 or 403 with 429 above the limit. */
     @ServerFilter(ServerFilter.MATCH_ALL_PATTERN)
     @Requires(beans = SecuritySettings.class)
     static final class RefusalLimit implements Ordered {
@@ -202,10 +199,10 @@ final class RateLimiter {
         private static final Set<Integer> REFUSALS =
                 Set.of(HttpStatus.UNAUTHORIZED.getCode(), HttpStatus.FORBIDDEN.getCode());
 
-        private final RateLimiter allowances;
+        private final RateLimiter limiter;
 
-        RefusalLimit(RateLimiter allowances) {
-            this.allowances = allowances;
+        RefusalLimit(RateLimiter limiter) {
+            this.limiter = limiter;
         }
 
         @ResponseFilter
@@ -213,7 +210,7 @@ final class RateLimiter {
             if (!REFUSALS.contains(response.code())) {
                 return response;
             }
-            MutableHttpResponse<?> refused = allowances.count(request);
+            MutableHttpResponse<?> refused = limiter.count(request);
             if (refused == null) {
                 return response;
             }
@@ -223,7 +220,7 @@ final class RateLimiter {
                     : refused;
         }
 
-        /** Around the security filter, within what puts a bare status into words. */
+        /** Outside the security filter, and inside the filter that adds a body to a bare status. */
         @Override
         public int getOrder() {
             return ServerFilterPhase.SECURITY.before() + 1;

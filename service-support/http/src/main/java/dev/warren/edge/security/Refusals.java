@@ -16,9 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Tells whoever is refused how to be let in, and counts it: {@code warren.edge.refused}, by the problem's code ({@code TOKEN_MISSING},
- * {@code TOKEN_EXPIRED}, {@code TOKEN_INVALID}, {@code ISSUER_AWAY}, {@code FORBIDDEN}, {@code NOT_YOURSELF},
- * {@code TOO_MANY_REQUESTS}).
+ * Adds the {@code WWW-Authenticate} challenge to a refusal, and counts it in {@code warren.edge.refused} by its code.
  */
 @ServerFilter(ServerFilter.MATCH_ALL_PATTERN)
 final class Refusals implements Mistakes, Ordered {
@@ -60,7 +58,7 @@ final class Refusals implements Mistakes, Ordered {
                 .register(meters)
                 .increment();
         if (problem.code().equals(TokenVerifier.ISSUER_AWAY)) {
-            // RFC 9110, 11.6.1: with another token the answer would be another. So nothing is wrong with this instance.
+            // RFC 9110, 11.6.1: another token would change the response, so this instance has no fault.
             response.getHeaders().set(HttpHeaders.WWW_AUTHENTICATE, "Bearer");
         } else if (response.code() == HttpStatus.UNAUTHORIZED.getCode()) {
             // RFC 6750, 3: no error where no token was sent.

@@ -38,7 +38,7 @@ public record SecuritySettings(
         @Bindable(defaultValue = DEFAULT_NAME) String issuer,
         @Bindable(defaultValue = DEFAULT_NAME) String audience) {
 
-    /** Of issuer and audience, where nobody says otherwise. */
+    /** The default issuer and audience. */
     public static final String DEFAULT_NAME = "warren";
 
     public SecuritySettings {

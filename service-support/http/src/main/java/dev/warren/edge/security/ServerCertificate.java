@@ -7,7 +7,7 @@ import io.micronaut.context.exceptions.ConfigurationException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Keeps a service from starting that is to serve HTTPS and has no certificate; the server itself would not say why it fails. */
+/** Refuses to start with HTTPS but without a certificate. The server itself would fail without naming the cause. */
 @SettingsRule
 @Requires(property = "micronaut.server.ssl.enabled", value = "true")
 @Requires(property = "micronaut.server.ssl.key-name", value = "server")

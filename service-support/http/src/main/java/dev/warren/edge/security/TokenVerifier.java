@@ -32,22 +32,22 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks tokens: signed by one of the keys we know with one of the algorithms we allow, by our issuer for our audience, valid now (30 s
- * of leeway), of somebody with a role. Thread-safe. Blocks only with a JWKS URL, while unknown keys are fetched.
+ * Verifies a token's signature, algorithm, issuer, audience, validity period and role. Blocks only with a JWKS URL,
+ * while unknown keys are fetched. Thread-safe.
  */
 final class TokenVerifier {
 
-    /** The attribute of when a token is good no more, leeway included; an {@link Instant}. */
+    /** The attribute that holds the {@link Instant} at which the token expires, including the leeway. */
     static final String UNTIL = "warren.until";
 
-    /** The code of the problem that a token may be good, but cannot be checked now. */
+    /** The error code for a token that may be valid, but cannot be verified now. */
     static final String ISSUER_AWAY = "ISSUER_AWAY";
 
     private static final Duration LEEWAY = Duration.ofSeconds(30);
     private static final Set<JWSAlgorithm> BY_PUBLIC_KEY =
             Set.of(JWSAlgorithm.RS256, JWSAlgorithm.PS256, JWSAlgorithm.ES256);
 
-    /** What access tokens say they are: by RFC 9068, in its short and its long form, and before it. */
+    /** The two forms of RFC 9068, and the types that issuers used before it. */
     private static final DefaultJOSEObjectTypeVerifier<SecurityContext> TYPES = new DefaultJOSEObjectTypeVerifier<>(
             new JOSEObjectType("at+jwt"), new JOSEObjectType("application/at+jwt"), JOSEObjectType.JWT, null);
 
@@ -78,7 +78,9 @@ final class TokenVerifier {
                 settings,
                 issuer == null
                         ? processor.getJWSKeySelector()
-                        : new JWSVerificationKeySelector<>(BY_PUBLIC_KEY, (wanted, context) -> issuer.cached(wanted)));
+                        : new JWSVerificationKeySelector<>(
+                                BY_PUBLIC_KEY,
+                                (wanted, context) -> wanted.select(issuer.state().keys())));
         var claims =
                 new DefaultJWTClaimsVerifier<>(
                         new JWTClaimsSet.Builder().issuer(settings.issuer()).build(), Set.of("sub", "exp", "iat")) {
@@ -115,7 +117,7 @@ final class TokenVerifier {
             if (e instanceof BadJWTException) {
                 misdirected.report(token);
             }
-            // Which check it failed would help only those who forge.
+            // Naming the failed check would only help a forger.
             throw refused("TOKEN_INVALID", "The token is not valid. Obtain a token from this system's issuer");
         }
     }
@@ -123,12 +125,12 @@ final class TokenVerifier {
     private JWTClaimsSet process(String token) throws ParseException, BadJOSEException, JOSEException {
         try {
             return processor.process(token, null);
-        } catch (BadJWSException unproved) {
+        } catch (BadJWSException badSignature) {
             if (issuer == null) {
-                throw unproved;
+                throw badSignature;
             }
             // An issuer may replace a key under the same id, or give it none.
-            issuer.askAgain();
+            issuer.refresh(issuer.state());
             return processor.process(token, null);
         }
     }
@@ -153,7 +155,7 @@ final class TokenVerifier {
         return new ProblemException(HttpStatus.UNAUTHORIZED, code, detail);
     }
 
-    /** Looks at the claims before the signature, too: for a token that is old, or another issuer's, ours need not be asked for a key. */
+    /** Also checks the claims before the signature, so that an expired or foreign token causes no fetch of keys. */
     private static final class ClaimsFirst extends DefaultJWTProcessor<SecurityContext> {
 
         @Override

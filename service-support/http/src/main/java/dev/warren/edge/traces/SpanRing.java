@@ -4,9 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The latest records, each of which begins with the traces that it belongs to, in a fixed number of bytes: the newest overwrites the oldest.
- * One array and no objects, because thousands of spans a second that live for some seconds each are what garbage collectors like least.
- * Thread-safe.
+ * A ring buffer of the latest records, each of which starts with its trace ids. It is one array, because thousands of
+ * objects a second that each live for seconds would burden the garbage collector. Thread-safe.
  */
 final class SpanRing {
 

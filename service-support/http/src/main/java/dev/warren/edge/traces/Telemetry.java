@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * OpenTelemetry, configured as everywhere by {@code OTEL_…} (environment or system properties). Where nothing is said, every trace is sampled
- * and the latest spans stay in memory: nothing leaves the process until {@code OTEL_EXPORTER_OTLP_ENDPOINT} names a collector. One that is
- * away holds nobody up: what does not fit into the queue is dropped.
+ * Configures OpenTelemetry from the {@code OTEL_…} variables. By default every trace is sampled and kept in memory, and
+ * nothing is exported until {@code OTEL_EXPORTER_OTLP_ENDPOINT} is set. If the collector is unavailable, the spans that
+ * do not fit into the queue are dropped.
  */
 @Factory
 final class Telemetry {
@@ -26,7 +26,7 @@ final class Telemetry {
     private static final String SAMPLER = "otel.traces.sampler";
     private static final String NONE = "none";
 
-    /** What is not with the collector by then is lost; the service must go. */
+    /** Spans that are not exported by then are lost. */
     private static final long AT_STOP_SECONDS = 2;
 
     /** Ended after those that use it. */
@@ -83,15 +83,15 @@ final class Telemetry {
 
     /** @param isKept whether spans are kept in memory */
     static Map<String, String> unlessSaid(ConfigProperties config, boolean isKept) {
-        var said = new HashMap<String, String>();
+        var overrides = new HashMap<String, String>();
         boolean hasCollector = config.getString("otel.exporter.otlp.endpoint") != null
                 || config.getString("otel.exporter.otlp.traces.endpoint") != null;
         String exporter = config.getString(EXPORTER, hasCollector ? "otlp" : NONE);
-        said.put(EXPORTER, exporter);
+        overrides.put(EXPORTER, exporter);
         if (!isKept && exporter.equals(NONE) && config.getString(SAMPLER) == null) {
-            // Nobody would see a span of ours; what a caller has sampled stays so for the next service.
-            said.put(SAMPLER, "parentbased_always_off");
+            // No span would be stored, but a caller's sampling decision still reaches the next service.
+            overrides.put(SAMPLER, "parentbased_always_off");
         }
-        return said;
+        return overrides;
     }
 }

@@ -21,19 +21,20 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Gives every request its id and its trace: those of {@code X-Request-Id} and {@code traceparent} when the caller brings them, new
- * ones otherwise. Both are in the MDC ({@code request_id}, {@code trace_id}) and the request's span is current on every thread that works
- * for it; the id goes back with the answer.
+ * Gives every request an id and a trace, from {@code X-Request-Id} and {@code traceparent} or else new ones. Both are
+ * in the MDC, and the span is current, on every thread that works for the request. The response carries the id.
  */
 @ServerFilter(ServerFilter.MATCH_ALL_PATTERN)
 public final class RequestContext implements Ordered {
 
-    /** The name of the request, here and in every service that works for it. */
+    /** Identifies the request in every service that works for it. */
     public static final String REQUEST_ID_HEADER = "X-Request-Id";
 
     private static final String REQUEST_ID = "request_id";
     private static final String TRACE_ID = "trace_id";
     private static final String SPAN = "warren.span";
+    private static final Pattern SAFE_ID = Pattern.compile("[A-Za-z0-9._-]{1,64}");
+    private static final NoArgGenerator NEW_IDS = Generators.timeBasedEpochGenerator();
 
     private final RequestSpans spans;
 
@@ -41,29 +42,28 @@ public final class RequestContext implements Ordered {
         this.spans = spans;
     }
 
-    /** What this request is called. */
     public static String idOf(HttpRequest<?> request) {
         return request.getAttribute(REQUEST_ID, String.class).orElseThrow();
     }
 
-    /** From the request's arrival until its answer begins. */
+    /** Returns the span that lasts until the response starts. */
     public static Span spanOf(HttpRequest<?> request) {
         return request.getAttribute(SPAN, Span.class).orElseThrow();
     }
 
-    /** The template of the path that was asked for, such as {@code /orders/{id}}; empty if it is none of this service's. */
+    /** Returns the route's template, such as {@code /orders/{id}}; empty if this service has no such route. */
     public static Optional<String> operationOf(HttpRequest<?> request) {
-        return RouteAttributes.getRouteMatch(request)
-                .filter(UriRouteMatch.class::isInstance)
-                .map(match -> ((UriRouteMatch<?, ?>) match)
-                        .getRouteInfo()
-                        .getUriMatchTemplate()
-                        .toPathString());
+        return RouteAttributes.getRouteMatch(request).orElse(null) instanceof UriRouteMatch<?, ?> match
+                ? Optional.of(match.getRouteInfo().getUriMatchTemplate().toPathString())
+                : Optional.empty();
     }
 
     @RequestFilter
     void begin(HttpRequest<?> request, MutablePropagatedContext propagated) {
-        String id = RequestIds.of(request.getHeaders().get(REQUEST_ID_HEADER));
+        String given = request.getHeaders().get(REQUEST_ID_HEADER);
+        String id = given != null && SAFE_ID.matcher(given).matches()
+                ? given
+                : NEW_IDS.generate().toString();
         Span span = spans.begin(request);
         request.setAttribute(REQUEST_ID, id);
         request.setAttribute(SPAN, span);
@@ -82,21 +82,6 @@ public final class RequestContext implements Ordered {
     @Override
     public int getOrder() {
         return HIGHEST_PRECEDENCE;
-    }
-
-    /** The names of requests: what the caller calls its request, if that is harmless, or a new one. */
-    private static final class RequestIds {
-
-        private static final Pattern HARMLESS = Pattern.compile("[A-Za-z0-9._-]{1,64}");
-        private static final NoArgGenerator NEW_IDS = Generators.timeBasedEpochGenerator();
-
-        private RequestIds() {}
-
-        static String of(String asked) {
-            return asked != null && HARMLESS.matcher(asked).matches()
-                    ? asked
-                    : NEW_IDS.generate().toString();
-        }
     }
 
     /** Makes a request's trace OpenTelemetry's current one on every thread that works for the request. */

@@ -17,9 +17,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The spans of requests, in the caller's trace if it names one. They say which operation was asked for and never the path itself, as anything
- * may stand there. What is asked of the edge (health, metrics, who is alive, a trace) is asked all the time and is no part of a process: it
- * is not recorded.
+ * Creates the spans of requests. They hold the route and never the path, which may contain personal data. Requests to
+ * operational endpoints, such as health checks, are frequent and belong to no business process, so they get no span.
  */
 @Singleton
 final class RequestSpans {
@@ -30,8 +29,8 @@ final class RequestSpans {
     private static final AttributeKey<String> PATH = AttributeKey.stringKey("url.path");
     private static final AttributeKey<Long> STATUS = AttributeKey.longKey("http.response.status_code");
 
-    private static final String PASSED_ON = "/services/";
-    private static final int FIRST_OF_OURS = 500;
+    private static final String FORWARDED = "/services/";
+    private static final int FIRST_SERVER_ERROR = 500;
 
     private final Tracing tracing;
 
@@ -42,7 +41,7 @@ final class RequestSpans {
     /** Begins the span of a request; to be ended by {@link #end}. */
     Span begin(HttpRequest<?> request) {
         SpanContext caller = Traces.read(name -> header(request, name));
-        if (isOfTheEdge(request)) {
+        if (isOperational(request)) {
             return Traces.span(Traces.next(caller));
         }
         boolean isCustom = request.getMethod() == HttpMethod.CUSTOM;
@@ -59,17 +58,17 @@ final class RequestSpans {
 
     static void end(Span span, HttpResponse<?> response) {
         span.setAttribute(STATUS, response.code());
-        if (response.code() >= FIRST_OF_OURS) {
+        if (response.code() >= FIRST_SERVER_ERROR) {
             Tracing.fail(span, Integer.toString(response.code()));
         } else {
             span.end();
         }
     }
 
-    private static boolean isOfTheEdge(HttpRequest<?> request) {
+    private static boolean isOperational(HttpRequest<?> request) {
         return RouteAttributes.getRouteMatch(request).orElse(null) instanceof MethodBasedRouteMatch<?, ?> operation
                 ? EveryEdge.has(operation.getDeclaringType())
-                : request.getPath().startsWith(PASSED_ON);
+                : request.getPath().startsWith(FORWARDED);
     }
 
     /** A list may come in several lines. */

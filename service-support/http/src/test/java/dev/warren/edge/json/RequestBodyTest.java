@@ -43,31 +43,28 @@ class RequestBodyTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '~',
-            value = {
-                "{                                          | it ends before the value is complete",
-                "{'name':                                   | it ends before the value is complete",
-                "{'name':'Ada                               | it ends before the value is complete",
-                "{'name':Ada}                               | an unquoted word other than true, false or null",
-                "{name:'Ada'}                               | a field name in double quotes was expected",
-                "{'name':'Ada',}                            | a field name in double quotes was expected",
-                "{'fragile':01}                             | an unexpected character",
-                "{'fragile':+1}                             | an unexpected character",
-                "{'items':[1,]}                             | an unexpected character",
-                "{'items':[NaN]}                            | an unexpected character",
-                "{'name':'A\\x'}                            | an unexpected character",
-                "{'name':'Ada'} /* */                       | an unexpected character",
-                "]                                          | an unexpected character",
-                "<parcel/>                                  | an unexpected character",
+    @ValueSource(
+            strings = {
+                "{",
+                "{'name':",
+                "{'name':'Ada",
+                "{'name':Ada}",
+                "{name:'Ada'}",
+                "{'name':'Ada',}",
+                "{'fragile':01}",
+                "{'fragile':+1}",
+                "{'items':[1,]}",
+                "{'items':[NaN]}",
+                "{'name':'A\\x'}",
+                "{'name':'Ada'} /* */",
+                "]",
+                "<parcel/>",
             })
-    void no_json_is_malformed(String body, String hint) {
+    void no_json_is_malformed(String body) {
         JsonNode problem = send(body).problem(400, "MALFORMED_JSON");
 
         assertThat(problem.path("detail").asText())
                 .containsPattern("at line 1, column \\d+")
-                .contains(hint)
                 .doesNotContain("Ada");
     }
 

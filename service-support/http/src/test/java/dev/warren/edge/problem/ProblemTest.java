@@ -29,13 +29,13 @@ class ProblemTest {
             /trouble/status                                | 429 | TOO_MANY_REQUESTS |          | GET /trouble/status was refused: Too Many Requests
             /trouble/mistake                               | 400 | INVALID_VALUE     | quantity | quantity must be 1 or more but was 0
             /parcels/heavier                               | 400 | MISSING_FIELD     | than     | than must be present but was missing
-            /parcels/heavier?than=heavy                    | 400 | INVALID_VALUE     | than     | than must be a number but was "heavy"
+            /parcels/heavier?than=heavy                    | 400 | INVALID_VALUE     | than     | than must be a whole number within 32 bits but was "heavy"
             /parcels/heavier?than=6                        | 400 | INVALID_VALUE     | than     | than must be less than or equal to 5 but was 6
-            /parcels/heavier?than=+1                       | 400 | INVALID_VALUE     | than     | than must be a number but was " 1"
-            /parcels/heavier?than=%2B1                     | 400 | INVALID_VALUE     | than     | than must be a number but was "+1"
-            /parcels/heavier?than=01                       | 400 | INVALID_VALUE     | than     | than must be a number but was "01"
-            /parcels/heavier?than=1.0                      | 400 | INVALID_VALUE     | than     | than must be a number but was "1.0"
-            /parcels/heavier?than=%D9%A1                   | 400 | INVALID_VALUE     | than     | than must be a number but was "١"
+            /parcels/heavier?than=+1                       | 400 | INVALID_VALUE     | than     | than must be a whole number within 32 bits but was " 1"
+            /parcels/heavier?than=%2B1                     | 400 | INVALID_VALUE     | than     | than must be a whole number within 32 bits but was "+1"
+            /parcels/heavier?than=01                       | 400 | INVALID_VALUE     | than     | than must be a whole number within 32 bits but was "01"
+            /parcels/heavier?than=1.0                      | 400 | INVALID_VALUE     | than     | than must be a whole number within 32 bits but was "1.0"
+            /parcels/heavier?than=%D9%A1                   | 400 | INVALID_VALUE     | than     | than must be a whole number within 32 bits but was "١"
             /parcels/heavier?than=1&than=2                 | 400 | DUPLICATE_FIELD   | than     | than must be given once but was given 2 times
             /parcels/heavier?than=1&fragile=201.5          | 400 | INVALID_VALUE     | fragile  | fragile must be true or false but was "201.5"
             /parcels/heavier?than=1&fragile                | 400 | INVALID_VALUE     | fragile  | fragile must be true or false but was ""

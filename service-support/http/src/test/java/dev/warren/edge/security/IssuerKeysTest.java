@@ -90,10 +90,10 @@ class IssuerKeysTest {
         theKeysAreKnown();
         issuer.publish(next.toPublicJWK());
 
-        keys.keepUp();
+        keys.refreshIfDue();
         assertThat(verdict(current)).isEqualTo(GOOD);
         now = now.plus(Duration.ofMinutes(5));
-        keys.keepUp();
+        keys.refreshIfDue();
         await().untilAsserted(() -> assertThat(verdict(current)).isEqualTo("401 TOKEN_INVALID"));
     }
 
@@ -103,7 +103,7 @@ class IssuerKeysTest {
         issuer.publish(next.toPublicJWK());
 
         now = now.minus(Duration.ofHours(1));
-        keys.keepUp();
+        keys.refreshIfDue();
         await().untilAsserted(() -> assertThat(verdict(current)).isEqualTo("401 TOKEN_INVALID"));
     }
 
@@ -120,9 +120,9 @@ class IssuerKeysTest {
         theKeysAreKnown();
         issuer.answer(status, body);
         now = now.plus(Duration.ofDays(1));
-        keys.askAgain();
+        keys.refresh(keys.state());
 
-        assertThat(keys.condition().trouble()).isNotBlank();
+        assertThat(keys.state().failure()).isNotBlank();
         assertThat(verdict(current)).isEqualTo(GOOD);
         assertThat(verdict(next)).isEqualTo("503 ISSUER_AWAY");
     }
@@ -132,9 +132,9 @@ class IssuerKeysTest {
         theKeysAreKnown();
         issuer.publish(
                 new ECKey.Builder(next.toPublicJWK()).keyUse(KeyUse.ENCRYPTION).build());
-        keys.askAgain();
+        keys.refresh(keys.state());
 
-        assertThat(keys.condition().trouble()).contains("none of the 1 published keys is an RSA or EC signing key");
+        assertThat(keys.state().failure()).contains("none of the 1 published keys is an RSA or EC signing key");
         assertThat(verdict(current)).isEqualTo(GOOD);
     }
 
@@ -151,7 +151,8 @@ class IssuerKeysTest {
         issuer.publish(next.toPublicJWK());
         issuer.comeBack();
         await().untilAsserted(() -> assertThat(verdict(next)).isEqualTo(GOOD));
-        assertThat(keys.condition()).isEqualTo(new IssuerKeys.Condition(now, null));
+        assertThat(keys.state().fetchedAt()).isEqualTo(now);
+        assertThat(keys.state().failure()).isNull();
     }
 
     @Test

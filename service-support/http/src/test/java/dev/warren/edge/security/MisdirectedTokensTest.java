@@ -81,8 +81,8 @@ class MisdirectedTokensTest {
         try (var issuer = new TestIssuer(key.toPublicJWK());
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var keys = new IssuerKeys(issuer.url(), Clock.systemUTC(), threads);
-            keys.keepUp();
-            await().until(() -> keys.condition().told() != null);
+            keys.refreshIfDue();
+            await().until(() -> keys.state().fetchedAt() != null);
             var settings = new SecuritySettings(null, null, issuer.url(), TestIssuer.NAME + "/", "warren");
             var mistyped = new TokenVerifier(settings, CLAIMS, keys, InstantSource.system());
 

@@ -5,7 +5,7 @@ import dev.warren.local.Await;
 import dev.warren.local.LocalException;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.Filter;
-import dev.warren.system.launcher.ConsoleLetters;
+import dev.warren.system.launcher.DeadLetterClient;
 import dev.warren.system.launcher.DeadLetterSource;
 import dev.warren.system.launcher.Letters;
 import dev.warren.system.launcher.Service;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** What the services could not handle, from the command line: the operations of {@code /dead-letters} on the running system. */
+/** Inspects and repairs the dead letters of the running system, or of the service behind a console. */
 @Command(
         name = "dead-letters",
         description = "List, show, redrive or discard dead letters: messages that a service failed to handle.",
@@ -43,8 +43,8 @@ public final class DeadLettersCommand extends WritingCommand {
                 spec.commandLine(), "Missing subcommand: list, show, forecast, redrive or discard");
     }
 
-    /** The running services, each with its dead letters. */
-    static final class Holders {
+    /** Selects the services. */
+    static final class Services {
 
         @Option(
                 names = "--service",
@@ -56,16 +56,17 @@ public final class DeadLettersCommand extends WritingCommand {
                 names = "--url",
                 paramLabel = "URL",
                 description = "The console of any service, for example http://localhost:8080/warren. The variable "
-                        + ConsoleLetters.AUTHORIZATION + " supplies the Authorization header.")
+                        + DeadLetterClient.AUTHORIZATION + " supplies the Authorization header.")
         private URI url;
 
-        /** Of those that stand on the engine, by service. */
+        /** Returns the dead letters of the services that use the library, by service. */
         Map<String, Letters> letters() {
             if (url != null) {
                 if (only != null) {
                     throw new LocalException("BAD_OPTION", "--url selects one service, so leave out --service " + only);
                 }
-                var console = new ConsoleLetters(url, Optional.ofNullable(System.getenv(ConsoleLetters.AUTHORIZATION)));
+                var console = DeadLetterClient.ofConsole(
+                        url, Optional.ofNullable(System.getenv(DeadLetterClient.AUTHORIZATION)));
                 return Map.of(console.service(), console);
             }
             DeadLetterSource running = DeadLetterSource.current();
@@ -74,7 +75,7 @@ public final class DeadLettersCommand extends WritingCommand {
             return all;
         }
 
-        /** How many messages others have left in their dead-letter queues, by queue. */
+        /** Returns the number of messages in the dead-letter queue of each other service. */
         Map<String, Long> queues() {
             if (url != null) {
                 return Map.of();
@@ -103,7 +104,7 @@ public final class DeadLettersCommand extends WritingCommand {
             return chosen;
         }
 
-        /** The service that has a dead letter: ids are unique, so there is one at most. */
+        /** Finds the service that has this dead letter. Ids are unique across services. */
         Letters of(UUID id) {
             for (Letters letters : letters().values()) {
                 if (letters.find(id).isPresent()) {
@@ -117,7 +118,7 @@ public final class DeadLettersCommand extends WritingCommand {
         }
     }
 
-    /** Which dead letters. */
+    /** Selects the dead letters. */
     static final class Matching {
 
         @Option(
@@ -139,7 +140,7 @@ public final class DeadLettersCommand extends WritingCommand {
 
     @Command(name = "list", description = "List dead letters, newest first.")
     int list(
-            @Mixin Holders holders,
+            @Mixin Services services,
             @Mixin Matching which,
             @Option(
                             names = "--status",
@@ -156,7 +157,7 @@ public final class DeadLettersCommand extends WritingCommand {
         if (limit < 1 || limit > 200) {
             throw new LocalException("BAD_OPTION", "--limit must be 1..200 but was " + limit);
         }
-        for (var service : holders.letters().entrySet()) {
+        for (var service : services.letters().entrySet()) {
             JsonNode page = service.getValue().list(which.filter(Optional.of(status)), limit);
             boolean more = page.hasNonNull("nextCursor");
             out().printf("%s: %s%s%n", service.getKey(), page.get("items").size(), more ? " and more" : "");
@@ -172,7 +173,7 @@ public final class DeadLettersCommand extends WritingCommand {
                                 letter.get("reason").asText());
             }
         }
-        holders.queues()
+        services.queues()
                 .forEach((queue, messages) ->
                         out().printf("%s: %s (message count reported by the broker)%n", queue, messages));
         return 0;
@@ -180,16 +181,16 @@ public final class DeadLettersCommand extends WritingCommand {
 
     @Command(name = "show", description = "Show the body, headers, failure history and audit log of a dead letter.")
     int show(
-            @Mixin Holders holders,
+            @Mixin Services services,
             @Parameters(paramLabel = "ID", description = "The dead letter id, as shown by dead-letters list.")
                     UUID id) {
-        out().println(holders.of(id).find(id).orElseThrow().toPrettyString());
+        out().println(services.of(id).find(id).orElseThrow().toPrettyString());
         return 0;
     }
 
     @Command(name = "discard", description = "Mark a dead letter as discarded, so that its message is not handled.")
     int discard(
-            @Mixin Holders holders,
+            @Mixin Services services,
             @Parameters(paramLabel = "ID", description = "The dead letter id, as shown by dead-letters list.") UUID id,
             @Option(
                             names = "--reason",
@@ -201,23 +202,23 @@ public final class DeadLettersCommand extends WritingCommand {
             throw new LocalException(
                     "BAD_OPTION", "--reason must not be blank. State why the dead letter is discarded.");
         }
-        JsonNode letter = holders.of(id).discard(id, reason);
+        JsonNode letter = services.of(id).discard(id, reason);
         out().println(id + " " + letter.get("status").asText());
         return 0;
     }
 
     @Command(name = "forecast", description = "Predict the result of redrive --all without changing anything.")
     int forecast(
-            @Mixin Holders holders,
+            @Mixin Services services,
             @Mixin Matching which,
             @Option(names = "--force", description = "Predict the result of redrive --all --force.") boolean force) {
-        holders.letters()
+        services.letters()
                 .forEach((service, letters) ->
                         out().println(service + ": " + letters.forecast(which.filter(Optional.empty()), force)));
         return 0;
     }
 
-    /** Either names or all. */
+    /** Either ids or {@code --all}. */
     static final class Target {
 
         @Parameters(
@@ -241,7 +242,7 @@ public final class DeadLettersCommand extends WritingCommand {
             exitCodeListHeading = "Exit codes:%n",
             exitCodeList = {"0:all dead letters were handled", "1:a dead letter failed again or could not be sent"})
     int redrive(
-            @Mixin Holders holders,
+            @Mixin Services services,
             @Mixin Matching which,
             @ArgGroup(multiplicity = "1") Target target,
             @Option(
@@ -251,21 +252,21 @@ public final class DeadLettersCommand extends WritingCommand {
                     boolean force) {
         boolean handled = true;
         if (target.all) {
-            for (var service : holders.letters().entrySet()) {
+            for (var service : services.letters().entrySet()) {
                 handled &= unlessRefused(
                         service.getKey(),
                         () -> all(service.getKey(), service.getValue(), which.filter(Optional.empty()), force));
             }
         } else {
             for (UUID id : target.ids) {
-                var letters = holders.of(id);
+                var letters = services.of(id);
                 handled &= unlessRefused(id.toString(), () -> one(letters, id, force));
             }
         }
         return handled ? 0 : 1;
     }
 
-    /** A refusal is told, and the next has its turn. */
+    /** Prints a refusal, so that the remaining redrives still run. */
     private boolean unlessRefused(String what, BooleanSupplier redrive) {
         try {
             return redrive.getAsBoolean();

@@ -85,7 +85,11 @@ public abstract class Containers {
     }
 
     Edge edge(Service service) {
-        return new Edge(URI.create("http://%s:%s".formatted(host(service.label()), port(service))));
+        return new Edge(URI.create(url(service)));
+    }
+
+    String url(Service service) {
+        return "http://%s:%s".formatted(host(service.label()), port(service));
     }
 
     RabbitAdmin admin() {

@@ -73,7 +73,7 @@ public final class Running implements DeadLetterSource {
     public Optional<Letters> letters(Service service) {
         var described = service.described();
         if (described.isOfEngine()) {
-            return Optional.of(new Letters.AtEdge(edge(service)));
+            return Optional.of(DeadLetterClient.ofShop(url(service), token()));
         }
         return described.hasDatabase()
                 ? StoredLetters.in(new DatabasePart(home, System.getenv()).of(service), described.participant())

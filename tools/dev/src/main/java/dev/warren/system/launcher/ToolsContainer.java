@@ -149,7 +149,7 @@ public final class ToolsContainer extends Containers implements DeadLetterSource
     @Override
     public Optional<Letters> letters(Service service) {
         if (!service.isGuest()) {
-            return Optional.of(new Letters.AtEdge(edge(service).with(operatorToken())));
+            return Optional.of(DeadLetterClient.ofShop(url(service), Optional.of(operatorToken())));
         }
         return service.described().hasDatabase()
                 ? StoredLetters.in(

@@ -17,11 +17,13 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The dead letters of any service that has the console. */
-public final class ConsoleLetters implements Letters {
+/** Calls the dead letter routes of a console, or those of a service of the shop. Blocks until the service responds. */
+public final class DeadLetterClient implements Letters {
 
     /** Holds the value of the Authorization header. An option would show it in the list of processes. */
     public static final String AUTHORIZATION = "WARREN_CONSOLE_AUTHORIZATION";
@@ -40,18 +42,33 @@ public final class ConsoleLetters implements Letters {
             .cookieHandler(new CookieManager())
             .build();
 
-    private final String api;
-    private final boolean isActuator;
-    private final String service;
-    private final Optional<String> authorization;
-    private final Optional<String> cookie;
+    /** All have the same routes, except for discarding and forecasting. */
+    private enum Server {
+        CONSOLE,
+        ACTUATOR,
+        SHOP
+    }
 
-    /**
-     * Asks the service for its name, and blocks until it answers.
-     *
-     * @param url the address of the console's page or of the Actuator endpoint
-     */
-    public ConsoleLetters(URI url, Optional<String> authorization) {
+    private final Server server;
+    private final String api;
+    private final Map<String, String> credentials;
+
+    private DeadLetterClient(Server server, String api, Map<String, String> credentials) {
+        this.server = server;
+        this.api = api;
+        this.credentials = credentials;
+    }
+
+    /** @param token an operator's; empty if the shop is not secured */
+    static DeadLetterClient ofShop(String url, Optional<String> token) {
+        return new DeadLetterClient(
+                Server.SHOP,
+                url + "/",
+                token.map(it -> Map.of("Authorization", "Bearer " + it)).orElse(Map.of()));
+    }
+
+    /** @param url the address of the console's page or of the Actuator endpoint */
+    public static DeadLetterClient ofConsole(URI url, Optional<String> authorization) {
         if (url.getHost() == null
                 || url.getPort() > HIGHEST_PORT
                 || url.getUserInfo() != null
@@ -64,29 +81,28 @@ public final class ConsoleLetters implements Letters {
         if (!authorization.orElse("").matches("[ -~]*")) {
             throw new LocalException("BAD_OPTION", AUTHORIZATION + " must be one line, such as: Bearer TOKEN");
         }
-        this.authorization = authorization.filter(it -> !it.isBlank());
-        cookie = new ConsoleToken(Home.here()).cookieFor(url);
+        var credentials = new HashMap<String, String>();
+        authorization.filter(it -> !it.isBlank()).ifPresent(it -> credentials.put("Authorization", it));
+        new ConsoleToken(Home.here()).cookieFor(url).ifPresent(it -> credentials.put("Cookie", it));
         String base = "%s://%s%s/"
                 .formatted(
                         url.getScheme(), url.getRawAuthority(), url.getRawPath().replaceFirst("/+$", ""));
-        Response session = send(requestTo(base + "api/session"));
+        var console = new DeadLetterClient(Server.CONSOLE, base + "api/", credentials);
         // The endpoint has the API's routes directly below its own path, so it reports this one as unknown.
-        isActuator = session.isNotFound();
-        api = isActuator ? base : base + "api/";
-        if (isActuator) {
-            session = send(request("session"));
-        }
+        return console.send(console.request("session")).isNotFound()
+                ? new DeadLetterClient(Server.ACTUATOR, base, credentials)
+                : console;
+    }
+
+    /** Asks a console for the name of its service. */
+    public String service() {
+        Response session = send(request("session"));
         // Other services use the code NOT_FOUND too.
         if (session.status() == 404
                 || (session.status() == 200 && !session.body().has("service"))) {
-            throw noConsole(base, session);
+            throw noConsole(session);
         }
-        service = accepted(session).path("service").asText();
-    }
-
-    /** Returns the service's name. */
-    public String service() {
-        return service;
+        return accepted(session).path("service").asText();
     }
 
     @Override
@@ -102,21 +118,24 @@ public final class ConsoleLetters implements Letters {
 
     @Override
     public JsonNode discard(UUID id, String reason) {
-        String path = "dead-letters/%s/discard".formatted(id);
-        // Actuator takes parameters only in the query, where a long reason may not fit.
-        return isActuator
-                ? post(path + "?" + parameter("reason", Optional.of(reason)).substring(1), "{}")
-                : post(path, JSON.createObjectNode().put("reason", reason).toString());
+        String path = "dead-letters/" + id;
+        String query = "?" + parameter("reason", Optional.of(reason)).substring(1);
+        // A long reason may not fit into the query, but only the console's own API takes it in the body.
+        return switch (server) {
+            case CONSOLE -> post(path + "/discard", Map.of("reason", reason));
+            case ACTUATOR -> post(path + "/discard" + query, Map.of());
+            case SHOP -> accepted(send(request(path + query).DELETE()));
+        };
     }
 
     @Override
     public void redrive(UUID id, boolean force) {
-        post("dead-letters/%s/redrive?force=%s".formatted(id, force), "{}");
+        post("dead-letters/%s/redrive?force=%s".formatted(id, force), Map.of());
     }
 
     @Override
     public JsonNode redrive(Filter which, boolean force) {
-        return post("dead-letters/redrive?force=" + force + query(which), "{}");
+        return post("dead-letters/redrive?force=" + force + query(which), Map.of());
     }
 
     @Override
@@ -126,9 +145,10 @@ public final class ConsoleLetters implements Letters {
 
     @Override
     public String forecast(Filter which, boolean force) {
-        return post("dead-letters/forecast?force=" + force + query(which), "{}")
-                .path("summary")
-                .asText();
+        String path = "dead-letters/forecast?force=" + force + query(which);
+        JsonNode forecast =
+                server == Server.SHOP ? accepted(send(request(path).timeout(CHANGE_TIMEOUT))) : post(path, Map.of());
+        return forecast.path("summary").asText();
     }
 
     private static String query(Filter which) {
@@ -141,28 +161,26 @@ public final class ConsoleLetters implements Letters {
         return accepted(send(request(path)));
     }
 
-    private JsonNode post(String path, String json) {
+    private JsonNode post(String path, Map<String, String> body) {
         var request = request(path)
                 .timeout(CHANGE_TIMEOUT)
                 .header("X-Warren-Console", "1")
                 .header("Content-Type", "application/json")
-                .POST(BodyPublishers.ofString(json));
-        get("session")
-                .path("csrfHeaders")
-                .properties()
-                .forEach(it -> request.header(it.getKey(), it.getValue().asText()));
+                .POST(BodyPublishers.ofString(JSON.valueToTree(body).toString()));
+        if (server != Server.SHOP) {
+            get("session")
+                    .path("csrfHeaders")
+                    .properties()
+                    .forEach(it -> request.header(it.getKey(), it.getValue().asText()));
+        }
         return accepted(send(request));
     }
 
     private HttpRequest.Builder request(String path) {
-        return requestTo(api + path);
-    }
-
-    private HttpRequest.Builder requestTo(String url) {
-        var request =
-                HttpRequest.newBuilder(URI.create(url)).timeout(READ_TIMEOUT).header("Accept", "application/json");
-        authorization.ifPresent(it -> request.header("Authorization", it));
-        cookie.ifPresent(it -> request.header("Cookie", it));
+        var request = HttpRequest.newBuilder(URI.create(api + path))
+                .timeout(READ_TIMEOUT)
+                .header("Accept", "application/json");
+        credentials.forEach(request::header);
         return request;
     }
 
@@ -179,10 +197,9 @@ public final class ConsoleLetters implements Letters {
             var response = http.send(request, BodyHandlers.ofString());
             return new Response(response.statusCode(), json(response.body()));
         } catch (IOException e) {
+            String remedy = server == Server.SHOP ? "./warren status" : "--url";
             throw new LocalException(
-                    "NO_ANSWER",
-                    "%s is unreachable (%s). Check --url".formatted(request.uri(), Failures.inWords(e)),
-                    e);
+                    "NO_ANSWER", "%s is unreachable (%s). Check %s".formatted(api, Failures.inWords(e), remedy), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new LocalException("INTERRUPTED", "the call to %s was interrupted".formatted(request.uri()), e);
@@ -199,7 +216,7 @@ public final class ConsoleLetters implements Letters {
 
     private JsonNode accepted(Response response) {
         JsonNode body = response.body();
-        if (response.status() == 200 && body.isObject()) {
+        if (response.status() / 100 == 2 && body.isObject()) {
             return body;
         }
         if (body.has("code") && body.has("detail")) {
@@ -212,13 +229,13 @@ public final class ConsoleLetters implements Letters {
                     "%s answered with status %s. Set %s to a valid Authorization header, such as: Bearer TOKEN"
                             .formatted(api, response.status(), AUTHORIZATION));
         }
-        throw noConsole(api, response);
+        throw noConsole(response);
     }
 
-    private static LocalException noConsole(String url, Response response) {
+    private LocalException noConsole(Response response) {
         return new LocalException(
                 "NO_CONSOLE",
                 "%s answered with status %s and is not a console. Check --url and warren.console.enabled"
-                        .formatted(url, response.status()));
+                        .formatted(api, response.status()));
     }
 }
