@@ -1,6 +1,6 @@
 package dev.warren.orders.http;
 
-import dev.warren.edge.discovery.Instances;
+import dev.warren.edge.discovery.LiveInstances;
 import io.micronaut.context.annotation.Value;
 import io.micronaut.http.HttpHeaders;
 import jakarta.inject.Singleton;
@@ -21,10 +21,10 @@ final class WaitPreference {
     private static final String REMAINING_MILLIS = "X-Envoy-Expected-Rq-Timeout-Ms";
     private static final Pattern WAIT = Pattern.compile("(?i)(?:^|,)\\s*wait\\s*=\\s*(\"?)(\\d+)\\1\\s*(?:$|[,;])");
 
-    private final Instances instances;
+    private final LiveInstances instances;
     private final Duration tryTimeout;
 
-    WaitPreference(Instances instances, @Value("${warren.gateway.try-timeout:3s}") Duration tryTimeout) {
+    WaitPreference(LiveInstances instances, @Value("${warren.gateway.try-timeout:3s}") Duration tryTimeout) {
         this.instances = instances;
         this.tryTimeout = tryTimeout;
     }

@@ -6,18 +6,18 @@ import dev.warren.edge.problem.ProblemException;
 import io.micronaut.http.HttpHeaders;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpStatus;
-import java.util.Optional;
+import java.util.Set;
 
 /**
- * The versions that somebody has seen who asks for a change: the header {@code If-Match}. A command carries it to where it is decided,
- * so that nothing can change in between.
+ * The header {@code If-Match}. A command carries it to the decider, so that the resource cannot change between the
+ * check and the update.
  */
-public record IfMatch(Optional<EntityTags> tags) {
+public record IfMatch(Set<String> tags) {
 
-    /** Changes whatever is there. */
-    public static final IfMatch ANYTHING = new IfMatch(Optional.empty());
+    /** The header is absent. */
+    public static final IfMatch ANYTHING = new IfMatch(Set.of());
 
-    /** @throws ProblemException 400 {@code INVALID_VALUE} if the header is no list of entity tags */
+    /** @throws ProblemException 400 {@code INVALID_VALUE} if the header is not a list of entity tags */
     public static IfMatch of(HttpRequest<?> request) {
         return new IfMatch(EntityTags.of(request, HttpHeaders.IF_MATCH));
     }
@@ -25,15 +25,12 @@ public record IfMatch(Optional<EntityTags> tags) {
     /**
      * Returns if the change may be made.
      *
-     * @param version of what is there, as {@link Conditional#answer} was given it
-     * @throws ProblemException 412 {@code PRECONDITION_FAILED} if another version is there; nothing was changed
+     * @param version the current version, as passed to {@link Conditional#answer}
+     * @throws ProblemException 412 {@code PRECONDITION_FAILED} if the header names only other versions
      */
     public void require(String version) {
         String tag = EntityTags.tag(version);
-        // Strictly a weak tag matches nothing here. But ours tell states, not bytes, and weak they become where a proxy
-        // compresses: whoever
-        // reads through one would be told for ever to read again.
-        if (tags.isPresent() && !tags.get().hasLike(tag) && !tags.get().hasLike(Accept.cborTag(tag))) {
+        if (!tags.isEmpty() && !EntityTags.match(tags, tag) && !tags.contains(Accept.cborTag(tag))) {
             throw new ProblemException(
                     HttpStatus.PRECONDITION_FAILED,
                     Codes.PRECONDITION_FAILED,

@@ -8,7 +8,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Says of an operation, to readers of the OpenAPI document, that it heeds {@link IfMatch}. */
+/** Documents in OpenAPI that an operation checks {@link IfMatch}. */
 @Retention(RetentionPolicy.CLASS)
 @Target(ElementType.METHOD)
 @Parameter(name = "If-Match", in = ParameterIn.HEADER)

@@ -9,7 +9,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Says of an operation, to readers of the OpenAPI document, that it answers by {@link Conditional}. */
+/** Documents in OpenAPI that an operation responds through {@link Conditional}. */
 @Retention(RetentionPolicy.CLASS)
 @Target(ElementType.METHOD)
 @Parameter(name = "If-None-Match", in = ParameterIn.HEADER)

@@ -1,4 +1,4 @@
-/** Conditional requests (RFC 9110, 13): what has not changed is not sent again, and what has changed meanwhile is not overwritten; for controllers. */
+/** Conditional requests with ETags (RFC 9110, section 13), for controllers. */
 @NullMarked
 package dev.warren.edge.caching;
 

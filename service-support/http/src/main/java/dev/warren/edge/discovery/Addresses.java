@@ -10,7 +10,7 @@ import java.net.URI;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Where instances are reached: by HTTPS if this one is, whatever they say of themselves. */
+/** The URLs of instances. They use HTTPS if this instance serves HTTPS. */
 @Singleton
 public final class Addresses {
 
@@ -29,12 +29,13 @@ public final class Addresses {
 
     /** For example {@code http://127.0.0.1:8080}. */
     public URI of(Instance instance) {
-        return URI.create(scheme + "://" + authority(instance.address(), instance.port()));
+        String host = instance.address().contains(":") ? "[" + instance.address() + "]" : instance.address();
+        return URI.create(scheme + "://" + host + ":" + instance.port());
     }
 
     /** Returns the console that an added service has announced, such as {@code http://127.0.0.1:8084/warren}. */
     public Optional<URI> consoleOf(Instance instance) {
-        // Whoever registers over HTTP can name any address.
+        // A caller that registers over HTTP can name any address.
         return Optional.ofNullable(instance.profile().documents().get("console"))
                 .filter(path -> !instance.profile().foreign()
                         && CONSOLE_PATH.matcher(path).matches())
@@ -50,10 +51,5 @@ public final class Addresses {
     public MutableHttpRequest<?> consoleRequest(URI console, String call) {
         var request = HttpRequest.GET(console + "/api/" + call);
         return consoleToken.isEmpty() ? request : request.header(HttpHeaders.COOKIE, "warren-console=" + consoleToken);
-    }
-
-    /** An IPv6 address stands in brackets. */
-    private static String authority(String address, int port) {
-        return (address.indexOf(':') < 0 ? address : "[" + address + "]") + ":" + port;
     }
 }

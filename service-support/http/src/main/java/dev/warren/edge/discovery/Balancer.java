@@ -1,8 +1,8 @@
 package dev.warren.edge.discovery;
 
 import dev.warren.messaging.registry.Instance;
+import jakarta.inject.Singleton;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -16,23 +16,19 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
- * Chooses the instance to ask next: a healthy one; if there is none, one that is suspect or not ready; if there is none, one that failed lately, as the last
- * one is never given up. Among equals the strategy decides. Never blocks; time comes from the caller. Thread-safe.
+ * Chooses an instance of a service. It prefers a healthy instance, then one that is suspect or not ready, and then one
+ * that is ejected. Among equals, the strategy decides. Never blocks. Thread-safe.
  */
-final class Balancer {
+@Singleton
+public final class Balancer {
 
-    /** How the next one of several equals is chosen. */
     enum Strategy {
-        /** Each in its turn. */
         ROUND_ROBIN,
-        /** Any, each as likely as the others: many callers that take turns can fall into step, these cannot. */
         RANDOM,
-        /** The one with the fewest calls from here whose answer has not begun. */
         LEAST_BUSY,
-        /** The same for the same caller, at every edge. When one comes or goes, only its share of the callers moves. */
         SAME_CALLER
     }
 
@@ -41,35 +37,30 @@ final class Balancer {
     private final Map<String, AtomicInteger> turns = new ConcurrentHashMap<>();
     private final Map<UUID, Integer> calls = new ConcurrentHashMap<>();
 
-    Balancer(Strategy strategy, Ejections ejections) {
-        this.strategy = strategy;
+    Balancer(BalancingSettings settings, Ejections ejections) {
+        this.strategy = settings.strategy();
         this.ejections = ejections;
     }
 
-    /**
-     * @param instances of one service
-     * @param caller who asks; null if that is not known
-     * @return empty if there are none
-     */
-    Optional<Instance> next(List<Instance> instances, Supplier<@Nullable String> caller, Instant now) {
-        if (instances.isEmpty()) {
-            return Optional.empty();
-        }
-        List<Instance> well = instances.stream()
-                .filter(instance -> !ejections.isEjected(instance.id(), now))
-                .toList();
-        List<Instance> up = well.stream().filter(Instance::isHealthy).toList();
-        return Optional.of(oneOf(up.isEmpty() ? well.isEmpty() ? instances : well : up, caller));
+    /** Returns one of the instances, unless there is none. */
+    public Optional<Instance> next(List<Instance> instances, Supplier<String> caller) {
+        List<Instance> working =
+                instances.stream().filter(it -> !ejections.isEjected(it.id())).toList();
+        List<Instance> healthy = working.stream().filter(Instance::isHealthy).toList();
+        return Stream.of(healthy, working, instances)
+                .filter(equals -> !equals.isEmpty())
+                .findFirst()
+                .map(equals -> choose(equals, caller));
     }
 
-    /** Counts a call until it has ended. */
-    void calling(UUID instance, CompletionStage<?> call) {
+    /** Counts the instance as busy until the call completes. */
+    public void calling(UUID instance, CompletionStage<?> call) {
         calls.merge(instance, 1, Integer::sum);
         call.whenComplete(
-                (answer, thrown) -> calls.computeIfPresent(instance, (id, count) -> count == 1 ? null : count - 1));
+                (response, thrown) -> calls.computeIfPresent(instance, (id, count) -> count == 1 ? null : count - 1));
     }
 
-    private Instance oneOf(List<Instance> equals, Supplier<@Nullable String> caller) {
+    private Instance choose(List<Instance> equals, Supplier<String> caller) {
         return switch (strategy) {
             case ROUND_ROBIN -> inTurn(equals);
             case RANDOM -> equals.get(ThreadLocalRandom.current().nextInt(equals.size()));
@@ -80,15 +71,13 @@ final class Balancer {
                         .firstEntry()
                         .getValue());
             case SAME_CALLER -> {
-                String who = caller.get();
-                yield who == null
-                        ? inTurn(equals)
-                        : Collections.max(equals, Comparator.comparing(it -> weight(who, it)));
+                String name = caller.get();
+                yield Collections.max(equals, Comparator.comparing(it -> weight(name, it)));
             }
         };
     }
 
-    /** Rendezvous hashing, by the place, which a restart keeps. */
+    /** Rendezvous hashing, by address and port because they survive a restart. */
     private static UUID weight(String caller, Instance of) {
         return UUID.nameUUIDFromBytes((of.address() + " " + of.port() + " " + caller).getBytes(StandardCharsets.UTF_8));
     }

@@ -1,74 +1,89 @@
 package dev.warren.edge.discovery;
 
-import java.time.Duration;
+import dev.warren.internal.support.MonotonicClock;
+import dev.warren.messaging.registry.Instance;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import jakarta.inject.Singleton;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Instances that failed lately and are better left alone for a while: twice as long after every further failure in a row, up to a
- * bound; the first success ends it. Pure but for its map; time comes from the caller. Thread-safe.
+ * The instances that the {@link Balancer} avoids after a failure. The time doubles with each consecutive failure, and
+ * the first success ends it. Thread-safe.
  */
-final class Ejections {
+@Singleton
+public final class Ejections {
 
-    /** Enough for any number of instances at a time; what is older is of instances that are long gone. */
-    private static final int MANY = 1_000;
+    private static final Logger log = LoggerFactory.getLogger(Ejections.class);
+
+    /** So many entries can only come from instances that are long gone. */
+    private static final int CLEANUP_SIZE = 1_000;
 
     private record Ejection(int failures, Instant until) {}
 
-    private final Duration first;
-    private final Duration longest;
-    private final Map<UUID, Ejection> ejected = new ConcurrentHashMap<>();
+    private final BalancingSettings settings;
+    private final MeterRegistry meters;
+    private final Clock clock;
+    private final Map<UUID, Ejection> ejections = new ConcurrentHashMap<>();
 
-    /**
-     * @param first how long after a first failure
-     * @param longest how long after many in a row
-     */
-    Ejections(Duration first, Duration longest) {
-        this.first = first;
-        this.longest = longest;
+    Ejections(BalancingSettings settings, MeterRegistry meters, Clock clock) {
+        this.settings = settings;
+        this.meters = meters;
+        this.clock = new MonotonicClock(clock);
+        Gauge.builder("warren.gateway.ejected", this, Ejections::count)
+                .description("Instances that are currently ejected from load balancing after a failure")
+                .register(meters);
     }
 
-    /** @return whether that ejects it: not, if it was ejected already, as calls under way when it failed tell nothing new */
-    boolean failed(UUID instance, Instant now) {
-        if (isEjected(instance, now)) {
-            return false;
+    /** Ejects the instance, unless it is ejected already: the calls that were in flight tell nothing new. */
+    public void failed(Instance instance, String reason) {
+        if (isEjected(instance.id())) {
+            return;
         }
-        forgetTheGone(now);
-        ejected.compute(instance, (id, last) -> {
-            int failures = last == null ? 1 : last.failures() + 1;
-            return new Ejection(failures, now.plus(duration(failures)));
-        });
-        return true;
-    }
-
-    /** @return whether it had failed before */
-    boolean succeeded(UUID instance) {
-        // Nearly always there is nothing to remove, and a look takes no lock.
-        return ejected.containsKey(instance) && ejected.remove(instance) != null;
-    }
-
-    boolean isEjected(UUID instance, Instant now) {
-        Ejection ejection = ejected.get(instance);
-        return ejection != null && now.isBefore(ejection.until());
-    }
-
-    /** How many are left alone now; one that is gone may be among them until its time is over. */
-    long count(Instant now) {
-        return ejected.values().stream()
-                .filter(ejection -> now.isBefore(ejection.until()))
-                .count();
-    }
-
-    private Duration duration(int failures) {
-        Duration doubled = first.multipliedBy(1L << Math.min(failures - 1, 20));
-        return doubled.compareTo(longest) < 0 ? doubled : longest;
-    }
-
-    private void forgetTheGone(Instant now) {
-        if (ejected.size() >= MANY) {
-            ejected.values().removeIf(ejection -> ejection.until().isBefore(now));
+        if (ejections.size() >= CLEANUP_SIZE) {
+            ejections.keySet().removeIf(id -> !isEjected(id));
         }
+        ejections.compute(instance.id(), (id, last) -> ejection(last == null ? 1 : last.failures() + 1));
+        log.warn(
+                "Instance {} {} at {}:{} {}; other instances are preferred temporarily",
+                instance.service(),
+                instance.id(),
+                instance.address(),
+                instance.port(),
+                reason);
+        Counter.builder("warren.gateway.ejections")
+                .description("Times that an instance was ejected from load balancing after a failure")
+                .tag("service", instance.service())
+                .register(meters)
+                .increment();
+    }
+
+    public void succeeded(Instance instance) {
+        // There is rarely anything to remove, and a lookup takes no lock.
+        if (ejections.containsKey(instance.id()) && ejections.remove(instance.id()) != null) {
+            log.info("Instance {} {} is responding again", instance.service(), instance.id());
+        }
+    }
+
+    boolean isEjected(UUID instance) {
+        Ejection ejection = ejections.get(instance);
+        return ejection != null && clock.instant().isBefore(ejection.until());
+    }
+
+    private long count() {
+        return ejections.keySet().stream().filter(this::isEjected).count();
+    }
+
+    private Ejection ejection(int failures) {
+        long doubled = settings.ejection().toMillis() << Math.min(failures - 1, 20);
+        long millis = Math.min(doubled, settings.longestEjection().toMillis());
+        return new Ejection(failures, clock.instant().plusMillis(millis));
     }
 }

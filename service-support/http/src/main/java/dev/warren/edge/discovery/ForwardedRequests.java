@@ -1,7 +1,5 @@
 package dev.warren.edge.discovery;
 
-import io.micronaut.context.annotation.Secondary;
-import jakarta.inject.Named;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
@@ -12,9 +10,7 @@ import java.util.concurrent.TimeUnit;
  * cannot retry a POST whose connection closes, so a shutdown first lets these requests cease. Thread-safe.
  */
 @Singleton
-@Secondary
-@Named("forwarded-requests")
-final class ForwardedRequests implements Runnable {
+public final class ForwardedRequests {
 
     /** An instance that has received none for so long shuts down at once. */
     private static final Duration RECENT = Duration.ofSeconds(5);
@@ -23,11 +19,8 @@ final class ForwardedRequests implements Runnable {
     private volatile long lastAt = System.nanoTime() - RECENT.toNanos();
     private volatile boolean isDraining;
 
-    ForwardedRequests() {}
-
-    /** Records that one has arrived, for the gateway's filter in another package. Never blocks. */
-    @Override
-    public void run() {
+    /** Never blocks. */
+    public void arrived() {
         lastAt = System.nanoTime();
         if (isDraining) {
             arrivals.release();

@@ -7,6 +7,10 @@ import java.util.List;
 @FunctionalInterface
 public interface LiveInstances {
 
-    /** By service, then by start; empty before the broker was reached for the first time. */
+    /** Sorted by service and start time. Empty until the broker has been reached for the first time. */
     List<Instance> all();
+
+    default List<Instance> of(String service) {
+        return all().stream().filter(it -> it.service().equals(service)).toList();
+    }
 }

@@ -13,16 +13,16 @@ import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLEngine;
 
 /**
- * Asks instances for a certificate by the name of their service. They are called at addresses, which come and go and are in no certificate; one
- * for the address is accepted as well.
+ * Checks an instance's certificate against the name of its service, because addresses change and are rarely in a
+ * certificate. A certificate for the address is accepted too.
  */
 @Singleton
 final class ServiceNames implements BeanCreatedEventListener<NettyClientCustomizer.Registry> {
 
-    private final BeanProvider<Instances> instances;
+    private final BeanProvider<LiveInstances> instances;
     private final Addresses addresses;
 
-    ServiceNames(BeanProvider<Instances> instances, Addresses addresses) {
+    ServiceNames(BeanProvider<LiveInstances> instances, Addresses addresses) {
         this.instances = instances;
         this.addresses = addresses;
     }

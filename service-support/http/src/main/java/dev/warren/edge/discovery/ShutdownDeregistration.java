@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Says goodbye to the other edges before the server closes its connections. The framework's own listener begins with the server, and whoever
- * sent a request just then could not tell whether it was handled.
+ * Leaves the registry before the server closes its connections. Micronaut's own listener closes them first, so a
+ * gateway that had just sent a request could not tell whether it was handled.
  */
 @Singleton
 @Replaces(GracefulShutdownListener.class)

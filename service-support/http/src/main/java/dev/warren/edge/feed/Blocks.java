@@ -2,15 +2,16 @@ package dev.warren.edge.feed;
 
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.internal.journal.JournalPosition;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What goes over the wire, in the form of the HTML standard's server-sent events. Pure. */
+/** The wire format of the feed: server-sent events, as in the HTML standard. */
 final class Blocks {
 
-    /** A place in the journal as readers know it: {@code <offset>-<id of the event there>}. */
+    /** A position as clients see it: {@code <offset>-<id of the event there>}. */
     private static final Pattern MARK =
             Pattern.compile("(0|[1-9][0-9]{0,17})-([0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12})");
 
@@ -38,12 +39,11 @@ final class Blocks {
     /** @param type and data without line breaks */
     static byte[] event(JournalPosition mark, String type, byte[] data) {
         byte[] head = "id: %s\nevent: %s\ndata: ".formatted(text(mark), type).getBytes(StandardCharsets.UTF_8);
-        byte[] block = new byte[head.length + data.length + 2];
-        System.arraycopy(head, 0, block, 0, head.length);
-        System.arraycopy(data, 0, block, head.length, data.length);
-        block[block.length - 1] = '\n';
-        block[block.length - 2] = '\n';
-        return block;
+        return ByteBuffer.allocate(head.length + data.length + 2)
+                .put(head)
+                .put(data)
+                .put(new byte[] {'\n', '\n'})
+                .array();
     }
 
     /** Returns the JSON in the result of {@link #event}. */
@@ -57,7 +57,7 @@ final class Blocks {
     }
 
     /**
-     * No event, but a sign of life. Whoever comes back goes on from here, however long ago the last event was that it wanted.
+     * Its id lets a client resume from here, however old the last event that matched its filter is.
      *
      * @param passed null if there was none yet
      */
@@ -70,7 +70,7 @@ final class Blocks {
         return "id: " + text(passed) + "\n" + notice("position", "POSITION", "Resume from this event's id");
     }
 
-    /** What the feed says of itself. It has no id, so that it is no place to come back to. */
+    /** A control event. It has no id, because a client cannot resume from it. */
     static String notice(String event, String code, String detail) {
         return "event: %s\ndata: {\"code\":\"%s\",\"detail\":\"%s\"}\n\n".formatted(event, code, detail);
     }

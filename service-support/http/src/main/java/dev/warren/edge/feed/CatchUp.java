@@ -12,15 +12,15 @@ import java.util.concurrent.ArrayBlockingQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the journal for one reader of the feed that was away for longer than the window reaches, at the reader's pace, until somebody
- * closes it because it has reached the window. Thread-safe.
+ * Reads the journal for one reader whose position is older than the window, at that reader's pace. The reader closes
+ * it on reaching the window. Thread-safe.
  */
 final class CatchUp implements JournalListener, AutoCloseable {
 
     private static final int READ_AHEAD = 100;
     private static final int READY = 64;
 
-    /** From the first entry on: reading the ids before the place, which every turn does again, may take as long. */
+    /** Counted from the first entry, because each turn first reads the ids before its position, which takes time. */
     private static final Duration TURN = Duration.ofSeconds(3);
 
     private static final long NOWHERE = Long.MIN_VALUE;
@@ -36,7 +36,7 @@ final class CatchUp implements JournalListener, AutoCloseable {
     private volatile long reached = NOWHERE;
     private volatile boolean isReset;
 
-    /** @param wake called when there is something to give */
+    /** @param wake called when there is an event to send */
     CatchUp(Messaging messaging, FeedEvents events, Selection selection, JournalPosition from, Runnable wake) {
         this.events = events;
         this.selection = selection;
@@ -72,23 +72,23 @@ final class CatchUp implements JournalListener, AutoCloseable {
         isReset = true;
     }
 
-    /** Whether it began with what is kept instead of where it was told. */
+    /** Whether it began with the oldest retained entry, because the requested position is gone. */
     boolean isReset() {
         return isReset;
     }
 
-    /** The next event to be given; null if there is none now. */
+    /** Returns null if no event is ready. */
     @Nullable
     FeedEvent poll() {
         return ready.poll();
     }
 
-    /** Everything up to this offset was given or is ready. */
+    /** Everything up to this offset was sent or is ready. */
     long reached() {
         return reached;
     }
 
-    /** Where to go on later: behind what was given or passed over so far. */
+    /** Returns the position from which to continue later. */
     @Nullable
     JournalPosition place(@Nullable JournalPosition given) {
         JournalPosition at = read;
@@ -100,7 +100,6 @@ final class CatchUp implements JournalListener, AutoCloseable {
         return read != null && System.nanoTime() - since > TURN.toNanos();
     }
 
-    /** Whether it has failed and gets no further. */
     boolean isBroken() {
         return journal.ended().isCompletedExceptionally();
     }

@@ -19,22 +19,20 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the journal once and moves all readers on. One thread goes from reader to reader and gives each what it has room for: while it
- * goes, more events come, so the busier it is the more of them a reader is given at once.
+ * Reads the journal once for all readers. One thread visits each reader in turn and sends what it has room for, so
+ * batches grow with the load.
  */
 final class FanOut {
 
     private static final Logger log = LoggerFactory.getLogger(FanOut.class);
     private static final Duration TICK = Duration.ofMillis(250);
 
-    /** Read before the first reader is placed, so that whoever was here a moment ago finds its place. */
+    /** The entries that are read first, so that a client that reconnects finds its position in the window. */
     private static final int TAIL = 2_000;
 
     private static final int READ_AHEAD = 500;
@@ -47,37 +45,30 @@ final class FanOut {
     private final FeedSettings settings;
     private final MeterRegistry meters;
     private final Tracing tracing;
-    private final Consumer<FeedReader> left;
-    private final Predicate<Boolean> isOver;
+    private final Feed feed;
     private final Window window;
     private final Semaphore work = new Semaphore(0);
     private final ConcurrentLinkedQueue<FeedReader> arriving = new ConcurrentLinkedQueue<>();
     private final List<FeedReader> present = new ArrayList<>();
-    private boolean somebodyWaits;
+    private boolean isCatchUpWanted;
     private volatile boolean isLive;
     private volatile boolean stopping;
     private volatile int epoch;
     private volatile @Nullable JournalReader reading;
 
-    /**
-     * @param left told of each reader that is gone
-     * @param isOver asked whether to end, when nobody has read for long, or with true when nothing can be read any more
-     */
     FanOut(
             Messaging messaging,
             FeedEvents events,
             FeedSettings settings,
             MeterRegistry meters,
             Tracing tracing,
-            Consumer<FeedReader> left,
-            Predicate<Boolean> isOver) {
+            Feed feed) {
         this.messaging = messaging;
         this.events = events;
         this.settings = settings;
         this.meters = meters;
         this.tracing = tracing;
-        this.left = left;
-        this.isOver = isOver;
+        this.feed = feed;
         this.window = new Window(settings.memory());
     }
 
@@ -122,7 +113,7 @@ final class FanOut {
                 if (work.tryAcquire(TICK.toMillis(), TimeUnit.MILLISECONDS)) {
                     work.drainPermits();
                 }
-                goRound();
+                visitReaders();
                 if (!present.isEmpty()) {
                     busyAt = System.nanoTime();
                 }
@@ -131,12 +122,10 @@ final class FanOut {
             Thread.currentThread().interrupt();
         } catch (RuntimeException | Error e) {
             log.error("The live feed failed; its clients are being disconnected", e);
-            isOver.test(true);
-        }
-        for (FeedReader next = arriving.poll(); next != null; next = arriving.poll()) {
-            present.add(next);
+            feed.releaseFanOut(true);
         }
         present.forEach(this::leave);
+        arriving.forEach(this::leave);
     }
 
     private boolean isFinished(JournalReader journal, long busyAt) {
@@ -146,10 +135,10 @@ final class FanOut {
         boolean isIdle = present.isEmpty() && arriving.isEmpty();
         return isIdle
                 && (stopping || System.nanoTime() - busyAt > settings.linger().toNanos())
-                && isOver.test(false);
+                && feed.releaseFanOut(false);
     }
 
-    private void goRound() {
+    private void visitReaders() {
         for (FeedReader next = arriving.poll(); next != null; next = arriving.poll()) {
             present.add(next);
         }
@@ -166,15 +155,15 @@ final class FanOut {
             }
             return false;
         });
-        if (somebodyWaits) {
-            somebodyWaits = false;
-            present.stream().filter(FeedReader::hasHadItsTurn).findFirst().ifPresent(this::toTheEnd);
+        if (isCatchUpWanted) {
+            isCatchUpWanted = false;
+            present.stream().filter(FeedReader::hasHadItsTurn).findFirst().ifPresent(this::moveToEnd);
         }
     }
 
-    /** Lest four that are slow keep everybody else from catching up. */
-    private void toTheEnd(FeedReader reader) {
-        reader.giveWay();
+    /** Otherwise a few slow readers would keep all others from catching up. */
+    private void moveToEnd(FeedReader reader) {
+        reader.yieldCatchUp();
         present.remove(reader);
         present.add(reader);
         wake();
@@ -182,12 +171,12 @@ final class FanOut {
 
     private void leave(FeedReader reader) {
         reader.end();
-        left.accept(reader);
+        feed.left(reader);
     }
 
     private Optional<CatchUp> catchUp(Selection selection, JournalPosition from) {
         boolean isFree = present.stream().filter(FeedReader::isCatchingUp).count() < CATCH_UPS;
-        somebodyWaits |= !isFree;
+        isCatchUpWanted |= !isFree;
         return isFree ? Optional.of(new CatchUp(messaging, events, selection, from, this::wake)) : Optional.empty();
     }
 

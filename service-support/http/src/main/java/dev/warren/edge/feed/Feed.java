@@ -42,7 +42,7 @@ public final class Feed implements GracefulShutdownCapable {
 
     private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
 
-    /** With the broker away it is answered all the same, and waits for its events. */
+    /** While the broker is unavailable, a client gets its response after this time, and waits for events. */
     private static final Duration PLACED = Duration.ofSeconds(5);
 
     private final Messaging messaging;
@@ -99,13 +99,13 @@ public final class Feed implements GracefulShutdownCapable {
     }
 
     /**
-     * Begins to give events to a reader.
+     * Starts to send events to a client.
      *
-     * @param lastEventId where it was last, as it was told; null for what comes from now on
+     * @param lastEventId the id of the last event that the client received; null for only new events
      * @param recent how many of the latest events in memory a client without {@code lastEventId} receives first. Unless
      *     it is 0, the control event {@code live} follows them.
      * @param positions whether to send the control event {@code position} at the start and as each heartbeat
-     * @return what to send, once it is settled where it begins, or after five seconds. It fails with a
+     * @return what to send, once the start position is known, or after five seconds. It fails with a
      *     {@link ProblemException} (429 {@code TOO_MANY_READERS}, 400 {@code INVALID_VALUE}), or with an
      *     {@link UnavailableException} if this instance has too many readers, or stops
      */
@@ -177,7 +177,7 @@ public final class Feed implements GracefulShutdownCapable {
                             .formatted(caller.name(), settings.readersEach()));
         }
         if (fanOut == null) {
-            fanOut = new FanOut(messaging, events, settings, meters, tracing, this::left, this::isOver);
+            fanOut = new FanOut(messaging, events, settings, meters, tracing, this);
             fanOut.start();
         }
         var reader = new FeedReader(caller, selection, wanted, recent, positions, clock, settings, fanOut::wake);
@@ -187,7 +187,7 @@ public final class Feed implements GracefulShutdownCapable {
         return reader;
     }
 
-    private synchronized void left(FeedReader reader) {
+    synchronized void left(FeedReader reader) {
         readers--;
         readersOf.computeIfPresent(reader.caller(), (caller, count) -> count == 1 ? null : count - 1);
         if (stopping && readers == 0) {
@@ -195,8 +195,8 @@ public final class Feed implements GracefulShutdownCapable {
         }
     }
 
-    /** Asked by a fan-out that had no reader for long, or failed; if the answer is yes, the next reader gets another one. */
-    private synchronized boolean isOver(boolean failed) {
+    /** Returns whether an idle or failed fan-out may end. The next reader then starts a new one. */
+    synchronized boolean releaseFanOut(boolean failed) {
         if (readers > 0 && !failed) {
             return false;
         }
@@ -204,14 +204,12 @@ public final class Feed implements GracefulShutdownCapable {
         return true;
     }
 
-    /** Sends all readers away; completes when they are gone. */
+    /** Disconnects all readers, and completes when they are gone. */
     @Override
     public synchronized CompletionStage<?> shutdownGracefully() {
-        stopping = true;
+        close();
         if (readers == 0) {
             empty.complete(null);
-        } else if (fanOut != null) {
-            fanOut.stop();
         }
         return empty;
     }
@@ -224,16 +222,10 @@ public final class Feed implements GracefulShutdownCapable {
         }
     }
 
-    /** Tells whether the live feed gets its events. Never down: while the journal is away readers wait, and nothing else is affected. */
+    /** Always up, because an unavailable journal only makes the readers wait. */
     @Singleton
     @Requires(beans = Feed.class)
-    static final class FeedHealth implements HealthIndicator {
-
-        private final Feed feed;
-
-        FeedHealth(Feed feed) {
-            this.feed = feed;
-        }
+    record FeedHealth(Feed feed) implements HealthIndicator {
 
         @Override
         public Publisher<HealthResult> getResult() {
@@ -243,7 +235,7 @@ public final class Feed implements GracefulShutdownCapable {
         }
     }
 
-    /** Why a reader is told to go; it may come back with the last id that it has. */
+    /** Why the server disconnects a reader, which may reconnect with its last id. */
     enum CutOff {
         TOO_SLOW("The client read events too slowly. Reconnect with Last-Event-ID,"
                 + " and read faster or subscribe to fewer events"),

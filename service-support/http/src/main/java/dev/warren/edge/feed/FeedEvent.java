@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param subject null if it has none
  * @param order its correlation, null if it belongs to no order
- * @param owner null if it is nobody's
- * @param block as it goes over the wire
+ * @param owner null if it belongs to no customer
+ * @param block the server-sent event
  */
 record FeedEvent(
         JournalPosition mark,

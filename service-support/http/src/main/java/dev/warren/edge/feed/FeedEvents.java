@@ -18,10 +18,10 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Makes events of what is in the journal: CloudEvents in structured JSON, in whatever version they were said. Thread-safe. */
+/** Converts journal entries to CloudEvents in structured JSON, in the version in which they were published. Thread-safe. */
 final class FeedEvents {
 
-    /** Whatever else stood there could look like lines of the feed. */
+    /** Other characters could forge lines of the feed. */
     private static final Pattern TYPE = Pattern.compile("[A-Za-z0-9._-]{1,200}");
 
     private static final ObjectReader JSON = JsonMapper.builder()
@@ -47,7 +47,7 @@ final class FeedEvents {
         }
     }
 
-    /** Empty if it is none that a listener could read. */
+    /** Returns nothing for an entry that is not a valid event. */
     Optional<FeedEvent> of(JournalEntry entry) {
         try {
             CloudEvent event = EventMessages.inJson(entry.event());
@@ -71,10 +71,8 @@ final class FeedEvents {
                     order == null ? null : order.toString(),
                     owners.of(event.getType(), data).orElse(null),
                     Blocks.event(entry.mark(), event.getType(), format.serialize(whole))));
-        } catch (UnreadableMessageException | JsonProcessingException | EventSerializationException e) {
+        } catch (UnreadableMessageException | IOException | EventSerializationException e) {
             return Optional.empty();
-        } catch (IOException e) {
-            throw new IllegalStateException("Unexpected I/O error while reading an event from memory", e);
         }
     }
 }

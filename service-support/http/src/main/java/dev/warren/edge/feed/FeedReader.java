@@ -18,21 +18,21 @@ import reactor.core.publisher.FluxSink;
 import reactor.core.publisher.FluxSink.OverflowStrategy;
 
 /**
- * One connection to the feed. It has no events of its own: it has a place in the {@link Window} and takes from there what its client has
- * room for. {@link #step} moves it on and is called by one thread; the client's side may be any.
+ * One connection to the feed. It has only a position in the shared {@link Window}, from which it takes what its client
+ * has room for. One thread calls {@link #step}; the client's signals may come from any thread.
  */
 final class FeedReader {
 
-    private static final int LOOK = 256;
+    private static final int BATCH_SIZE = 256;
     private static final long RETRY_MILLIS = 2_000;
 
     /** Another instance may have been ahead of this one. */
-    private static final Duration AHEAD = Duration.ofSeconds(2);
+    private static final Duration MAX_LAG = Duration.ofSeconds(2);
 
-    private static final Duration GOODBYE = Duration.ofSeconds(5);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
-    /** A client that was gone before it was answered never asks for anything. */
-    private static final Duration ANSWERED = Duration.ofSeconds(20);
+    /** A client that disconnects before the response never subscribes. */
+    private static final Duration SUBSCRIBE_TIMEOUT = Duration.ofSeconds(20);
 
     private final Caller caller;
     private final Selection selection;
@@ -47,22 +47,22 @@ final class FeedReader {
     private volatile boolean gone;
     private volatile boolean hasEnded;
 
-    private final Piece piece = new Piece();
+    private final Chunk chunk = new Chunk();
     private @Nullable JournalPosition wanted;
     private boolean isPlaced;
     private long passed;
     private long lastRecent = -1;
     private int epoch;
     private @Nullable CatchUp catchUp;
-    private boolean resetIsTold;
-    private long tookAt = since;
-    private long saidAt = since;
+    private boolean isResetSent;
+    private long readAt = since;
+    private long sentAt = since;
     private @Nullable CutOff cutOff;
     private long cutOffAt;
 
     /**
-     * @param wanted where it was last; null for a newcomer
-     * @param recent how many past events a newcomer receives
+     * @param wanted the position to resume from; null for a new client
+     * @param recent how many past events a new client receives
      * @param sendsPositions whether a heartbeat with an id is sent as the control event {@code position}
      * @param clock by which the caller's token expires
      * @param wake called when there may be something to do
@@ -84,16 +84,15 @@ final class FeedReader {
         this.clock = clock;
         this.settings = settings;
         this.wake = wake;
-        // At once, wherever it begins: the server holds the answer's head back until something follows, and proxies
-        // lose patience.
-        piece.add(Blocks.hello(RETRY_MILLIS));
+        // The server sends the response's headers only with the first data, and proxies time out without them.
+        chunk.add(Blocks.hello(RETRY_MILLIS));
     }
 
     String caller() {
         return caller.name();
     }
 
-    /** What the client is sent; to be subscribed to once. */
+    /** The response body. Subscribe only once. */
     Flux<byte[]> flux() {
         return Flux.create(
                 created -> {
@@ -110,7 +109,7 @@ final class FeedReader {
                 OverflowStrategy.BUFFER);
     }
 
-    /** Completes once it is settled which events it will be given. */
+    /** Completes when the reader's start position is known. */
     CompletableFuture<Void> placed() {
         return placed;
     }
@@ -118,8 +117,8 @@ final class FeedReader {
     /**
      * Does whatever can be done now.
      *
-     * @param epoch how often the journal was made anew
-     * @param catchUps starts to read what the window has no more; nothing if too many do
+     * @param epoch how often the journal has been replaced
+     * @param catchUps starts to read events that are older than the window; empty if too many readers do that
      * @return why it was cut off now, if it was
      */
     Optional<CutOff> step(
@@ -132,16 +131,16 @@ final class FeedReader {
             place(window, epoch, now, catchUps);
         }
         FluxSink<byte[]> client = sink;
-        FluxSink<byte[]> taker = client != null && client.requestedFromDownstream() > 0 ? client : null;
-        if (taker != null) {
-            tookAt = now;
+        FluxSink<byte[]> ready = client != null && client.requestedFromDownstream() > 0 ? client : null;
+        if (ready != null) {
+            readAt = now;
         }
         boolean isNew = cutOff == null;
-        reason(window, epoch, now, taker != null).ifPresent(why -> cutOff(why, now));
+        reason(window, epoch, now, ready != null).ifPresent(why -> cutOff(why, now));
         if (cutOff != null) {
-            sayGoodbye(taker, now);
-        } else if (taker != null) {
-            send(taker, window, epoch, now);
+            sendClosing(ready, now);
+        } else if (ready != null) {
+            send(ready, window, epoch, now);
         }
         return isNew ? Optional.ofNullable(cutOff) : Optional.empty();
     }
@@ -149,12 +148,12 @@ final class FeedReader {
     private void place(
             Window window, int epoch, long now, BiFunction<Selection, JournalPosition, Optional<CatchUp>> catchUps) {
         this.epoch = epoch;
-        boolean isAhead = wanted != null && !window.reaches(wanted.offset());
+        boolean isAhead = wanted != null && wanted.offset() > window.last();
         if (wanted == null) {
-            placeNewcomer(window);
+            placeNewClient(window);
         } else if (window.has(wanted)) {
-            goOnFrom(wanted.offset(), window);
-        } else if (!isAhead || now - since > AHEAD.toNanos()) {
+            continueFrom(wanted.offset(), window);
+        } else if (!isAhead || now - since > MAX_LAG.toNanos()) {
             catchUps.apply(selection, wanted).ifPresent(started -> {
                 catchUp = started;
                 placed.complete(null);
@@ -162,24 +161,24 @@ final class FeedReader {
         }
     }
 
-    private void placeNewcomer(Window window) {
+    private void placeNewClient(Window window) {
         long end = window.last();
         List<FeedEvent> past = window.latest(recent, selection);
         if (!past.isEmpty()) {
             lastRecent = past.getLast().offset();
-            goOnFrom(past.getFirst().offset() - 1, window);
+            continueFrom(past.getFirst().offset() - 1, window);
             return;
         }
-        goOnFrom(end, window);
+        continueFrom(end, window);
         if (recent > 0) {
-            piece.add(Blocks.LIVE);
+            chunk.add(Blocks.LIVE);
         }
     }
 
-    private void goOnFrom(long offset, Window window) {
+    private void continueFrom(long offset, Window window) {
         passed = offset;
         isPlaced = true;
-        piece.add(heartbeat(window));
+        chunk.add(heartbeat(window));
         placed.complete(null);
     }
 
@@ -191,10 +190,7 @@ final class FeedReader {
         return sendsPositions && mark != null ? Blocks.position(mark) : Blocks.heartbeat(mark);
     }
 
-    private Optional<CutOff> reason(Window window, int epoch, long now, boolean takes) {
-        if (cutOff != null) {
-            return Optional.empty();
-        }
+    private Optional<CutOff> reason(Window window, int epoch, long now, boolean isReading) {
         if (!clock.instant().isBefore(caller.until())) {
             return Optional.of(CutOff.TOKEN_EXPIRED);
         }
@@ -202,31 +198,31 @@ final class FeedReader {
             return Optional.of(CutOff.TIME_IS_UP);
         }
         boolean fellBehind = isPlaced && epoch == this.epoch && !window.covers(passed);
-        boolean takesNothing =
-                sink != null && !takes && now - tookAt > settings.patience().toNanos();
-        if (fellBehind || takesNothing) {
+        boolean isStalled =
+                sink != null && !isReading && now - readAt > settings.patience().toNanos();
+        if (fellBehind || isStalled) {
             return Optional.of(CutOff.TOO_SLOW);
         }
         return catchUp != null && catchUp.isBroken() ? Optional.of(CutOff.STOPPING) : Optional.empty();
     }
 
-    /** It is told as soon as it takes something, and the connection is closed if it does not. */
+    /** Sends {@code closing} as soon as the client reads, and aborts the connection if it does not. */
     void cutOff(CutOff why, long now) {
         if (cutOff == null) {
             cutOff = why;
             cutOffAt = now;
             placed.complete(null);
-            piece.take();
-            piece.add(Blocks.notice("closing", why.name(), why.detail()));
+            chunk.take();
+            chunk.add(Blocks.notice("closing", why.name(), why.detail()));
         }
     }
 
-    private void sayGoodbye(@Nullable FluxSink<byte[]> taker, long now) {
-        if (taker != null) {
-            taker.next(piece.take());
-            taker.complete();
+    private void sendClosing(@Nullable FluxSink<byte[]> ready, long now) {
+        if (ready != null) {
+            ready.next(chunk.take());
+            ready.complete();
             gone = true;
-        } else if (now - cutOffAt > GOODBYE.toNanos()) {
+        } else if (now - cutOffAt > CLOSE_TIMEOUT.toNanos()) {
             if (sink != null) {
                 sink.error(
                         new IOException("The live feed client stopped reading and did not receive the closing event"));
@@ -235,7 +231,7 @@ final class FeedReader {
         }
     }
 
-    private void send(FluxSink<byte[]> taker, Window window, int epoch, long now) {
+    private void send(FluxSink<byte[]> ready, Window window, int epoch, long now) {
         if (isPlaced && epoch != this.epoch) {
             reset();
             passed = -1;
@@ -247,96 +243,93 @@ final class FeedReader {
         if (isPlaced) {
             takeFrom(window);
         }
-        if (piece.isEmpty() && now - saidAt > settings.heartbeat().toNanos()) {
-            piece.add(heartbeat(window));
+        if (chunk.isEmpty() && now - sentAt > settings.heartbeat().toNanos()) {
+            chunk.add(heartbeat(window));
         }
-        if (!piece.isEmpty()) {
-            taker.next(piece.take());
-            saidAt = now;
+        if (!chunk.isEmpty()) {
+            ready.next(chunk.take());
+            sentAt = now;
         }
     }
 
     private void takeFrom(Window window) {
-        while (!piece.isFull()) {
-            var next = window.after(passed, LOOK);
+        while (!chunk.isFull()) {
+            var next = window.after(passed, BATCH_SIZE);
             if (next.isEmpty()) {
                 return;
             }
             for (FeedEvent event : next) {
-                if (piece.isFull()) {
+                if (chunk.isFull()) {
                     return;
                 }
                 passed = event.offset();
                 if (selection.test(event)) {
-                    piece.add(event.block());
+                    chunk.add(event.block());
                 }
                 if (passed == lastRecent) {
                     lastRecent = -1;
-                    piece.add(Blocks.LIVE);
+                    chunk.add(Blocks.LIVE);
                 }
             }
         }
     }
 
-    /** The last events are taken after it was closed: what it had reached by then is ready or was given, and the window has the rest. */
+    /** Switches to the window when the catch-up's queue is empty and the window has all later events. */
     private void takeFromCatchUp(CatchUp from, Window window, int epoch) {
-        if (from.isReset() && !resetIsTold) {
+        if (from.isReset() && !isResetSent) {
             reset();
-            resetIsTold = true;
+            isResetSent = true;
         }
         long reached = from.reached();
         boolean arrived = window.covers(reached);
-        long given = reached;
+        long sent = reached;
         FeedEvent next = null;
-        while (!piece.isFull() && (next = from.poll()) != null) {
-            piece.add(next.block());
-            given = Math.max(given, next.offset());
+        while (!chunk.isFull() && (next = from.poll()) != null) {
+            chunk.add(next.block());
+            sent = Math.max(sent, next.offset());
             wanted = next.mark();
         }
         if (arrived && next == null) {
             from.close();
             catchUp = null;
             this.epoch = epoch;
-            goOnFrom(given, window);
+            continueFrom(sent, window);
         }
     }
 
     private void reset() {
-        piece.add(Blocks.notice(
+        chunk.add(Blocks.notice(
                 "reset",
                 "NOT_KEPT",
                 "The event in Last-Event-ID is no longer retained. The feed"
                         + " continues from the oldest retained event"));
     }
 
-    /** Whether the client has left, or was sent away, or never came. */
+    /** Whether the client has left, was disconnected, or never subscribed. */
     boolean isGone() {
-        return gone || sink == null && System.nanoTime() - since > ANSWERED.toNanos();
+        return gone || sink == null && System.nanoTime() - since > SUBSCRIBE_TIMEOUT.toNanos();
     }
 
-    /** Whether it still needs a reader of its own. */
     boolean isCatchingUp() {
         return catchUp != null;
     }
 
-    /** Whether it still needs a reader of its own, and has had one for long. */
     boolean hasHadItsTurn() {
         return catchUp != null && catchUp.hasHadItsTurn();
     }
 
-    /** Lets another one have a reader of its own, and goes on later where it is now. */
-    void giveWay() {
+    /** Ends the catch-up so that another reader can start one. This reader continues later from its position. */
+    void yieldCatchUp() {
         if (catchUp != null) {
             wanted = catchUp.place(wanted);
-            resetIsTold = false;
+            isResetSent = false;
             catchUp.close();
             catchUp = null;
         }
     }
 
-    /** Gives everything back. */
     void end() {
-        giveWay();
+        yieldCatchUp();
         placed.complete(null);
         hasEnded = true;
         if (sink != null) {
@@ -344,10 +337,10 @@ final class FeedReader {
         }
     }
 
-    /** What a reader is sent next. Not thread-safe. */
-    private static final class Piece {
+    /** The data that is sent next. Not thread-safe. */
+    private static final class Chunk {
 
-        /** Sent at once. With what the connection buffers, all that a slow reader costs. */
+        /** A slow reader costs only this and the connection's buffer. */
         private static final int FULL = 16 * 1024;
 
         private ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -368,7 +361,7 @@ final class FeedReader {
             return bytes.size() >= FULL;
         }
 
-        /** Begins anew. A buffer that was kept would stay as large as the largest event was, for each of a thousand readers. */
+        /** Replaces the buffer, which would otherwise stay as large as the largest event for every reader. */
         byte[] take() {
             byte[] taken = bytes.toByteArray();
             bytes = new ByteArrayOutputStream();

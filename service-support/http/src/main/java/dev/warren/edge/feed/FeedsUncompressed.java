@@ -8,7 +8,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponse;
 import jakarta.inject.Singleton;
 
-/** The server's compression keeps what it is given until a block is full: an event would wait for those after it. */
+/** Turns off compression for event streams, because a compressor may hold an event back until a block is full. */
 @Singleton
 final class FeedsUncompressed implements BeanCreatedEventListener<HttpCompressionStrategy> {
 

@@ -34,7 +34,7 @@ final class JournalExcerpt {
     /** A period ends after this many later entries in a row, because one publisher's clock may be wrong. */
     private static final int LATER_ENTRIES = 10;
 
-    record Period(Instant from, Instant to) {}
+    private record Period(Instant from, Instant to) {}
 
     private final Messaging messaging;
     private final FeedEvents events;
@@ -49,7 +49,7 @@ final class JournalExcerpt {
     }
 
     /** Returns the periods around the times, in order and without overlaps. */
-    static List<Period> around(Collection<Instant> times) {
+    private static List<Period> around(Collection<Instant> times) {
         var periods = new ArrayList<Period>();
         for (Instant time : times.stream().sorted().toList()) {
             Instant from = time.minus(BEFORE);

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Tells whose an event is. A service that has a feed brings one as a bean; what is nobody's is the operators'. */
+/** Finds the customer who may read an event. A service that has a feed provides one as a bean. */
 @FunctionalInterface
 public interface Owners {
 

@@ -10,10 +10,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which events a reader is given.
+ * The events that a reader receives.
  *
  * @param types all of them if it is empty; {@code order.placed.v1}, {@code order.placed} in every version, or {@code order.*}
- * @param owner whose events alone; of everybody, and nobody, if it is empty
+ * @param owner the customer whose events are selected; empty for all events
  */
 public record Selection(List<String> types, Optional<UUID> subject, Optional<UUID> order, Optional<UUID> owner)
         implements Predicate<FeedEvent> {
@@ -30,7 +30,7 @@ public record Selection(List<String> types, Optional<UUID> subject, Optional<UUI
     }
 
     /**
-     * Reads a list as it stands in a query.
+     * Parses the query parameter {@code types}.
      *
      * @param types separated by commas; null for all
      * @throws ProblemException 400 {@code INVALID_VALUE}

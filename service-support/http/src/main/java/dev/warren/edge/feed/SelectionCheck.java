@@ -1,11 +1,9 @@
 package dev.warren.edge.feed;
 
 import dev.warren.edge.problem.ProblemException;
-import org.jspecify.annotations.NullMarked;
 
 /** Refuses a filter whose reader would wait in vain. A service that has a feed provides one as a bean. */
 @FunctionalInterface
-@NullMarked
 public interface SelectionCheck {
 
     /**

@@ -6,21 +6,21 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The latest events, a bounded number of bytes of them, in the order of the journal, without a gap. Thread-safe. */
+/** The latest events of the journal, up to a number of bytes, in order and without a gap. Thread-safe. */
 final class Window {
 
-    private final int most;
+    private final int maxBytes;
     private final ArrayList<FeedEvent> events = new ArrayList<>();
     private long before = Long.MAX_VALUE;
     private long last = -1;
     private long bytes;
 
-    /** @param most bytes of their blocks; an event larger than that is kept alone */
-    Window(int most) {
-        this.most = most;
+    /** An event that is larger than {@code maxBytes} is kept alone. */
+    Window(int maxBytes) {
+        this.maxBytes = maxBytes;
     }
 
-    /** From now on there is everything behind this offset. */
+    /** Empties the window, which then receives every entry after this offset. */
     synchronized void begin(long offset) {
         events.clear();
         bytes = 0;
@@ -28,7 +28,7 @@ final class Window {
         last = offset;
     }
 
-    /** An entry was read, of which nothing is kept. */
+    /** Records an entry that is not an event. */
     synchronized void pass(long offset) {
         before = Math.min(before, offset - 1);
         last = offset;
@@ -38,38 +38,32 @@ final class Window {
         pass(event.offset());
         events.add(event);
         bytes += event.block().length;
-        if (bytes > most && events.size() > 1) {
-            forget();
+        if (bytes > maxBytes && events.size() > 1) {
+            evict();
         }
     }
 
-    /** An eighth at once, as moving the others up costs the same for many. */
-    private void forget() {
-        int gone = 0;
-        while (gone < events.size() - 1 && bytes > most - most / 8) {
-            bytes -= events.get(gone++).block().length;
+    /** Evicts an eighth at once, because shifting the rest costs the same for one event as for many. */
+    private void evict() {
+        int evicted = 0;
+        while (evicted < events.size() - 1 && bytes > maxBytes - maxBytes / 8) {
+            bytes -= events.get(evicted++).block().length;
         }
-        before = events.get(gone - 1).offset();
-        events.subList(0, gone).clear();
+        before = events.get(evicted - 1).offset();
+        events.subList(0, evicted).clear();
     }
 
-    /** Whether everything behind this offset is here. */
+    /** Whether the window has every event after this offset. */
     synchronized boolean covers(long offset) {
         return offset >= before;
     }
 
-    /** Whether this was read already. */
-    synchronized boolean reaches(long offset) {
-        return offset <= last;
-    }
-
-    /** Of those that are not here the answer is no. */
     synchronized boolean has(JournalPosition mark) {
         int index = firstAfter(mark.offset() - 1);
         return index < events.size() && events.get(index).mark().equals(mark);
     }
 
-    /** The last that was read. */
+    /** The offset of the last entry that was read. */
     synchronized long last() {
         return last;
     }
@@ -77,16 +71,16 @@ final class Window {
     /** Returns the latest event up to this offset, or null if there is none or the window has not read that far. */
     synchronized @Nullable JournalPosition markUpTo(long offset) {
         int index = firstAfter(offset) - 1;
-        return index < 0 || !reaches(offset) ? null : events.get(index).mark();
+        return index < 0 || offset > last ? null : events.get(index).mark();
     }
 
     /** Returns the next events after this offset, or none if one of them was evicted, so that a reader cannot skip it. */
-    synchronized List<FeedEvent> after(long offset, int atMost) {
+    synchronized List<FeedEvent> after(long offset, int limit) {
         if (!covers(offset)) {
             return List.of();
         }
         int from = firstAfter(offset);
-        return List.copyOf(events.subList(from, Math.min(events.size(), from + atMost)));
+        return List.copyOf(events.subList(from, Math.min(events.size(), from + limit)));
     }
 
     /** Returns the latest events that match, at most {@code count}, oldest first. */

@@ -1,4 +1,4 @@
-/** The live feed: what the journal holds and goes on to hold, as server-sent events, to any number of readers; for a service that has a feed. */
+/** The live feed: the events of the journal as server-sent events and as pages, for any number of readers. */
 @NullMarked
 package dev.warren.edge.feed;
 

@@ -1,11 +1,13 @@
 package dev.warren.edge.gateway;
 
-import dev.warren.edge.discovery.Instances;
+import dev.warren.edge.discovery.LiveInstances;
 import dev.warren.edge.gateway.Targets.Target;
+import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.ForwardedOperators;
 import dev.warren.edge.security.ForwardedRateLimit;
 import dev.warren.messaging.registry.Instance;
 import io.micronaut.http.HttpRequest;
+import io.micronaut.http.HttpStatus;
 import io.micronaut.http.server.HttpServerConfiguration;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -15,27 +17,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses a request that needs an operator's token, or exceeds a rate or size limit, before it takes a connection. Never
- * blocks. Thread-safe.
+ * blocks. The rate limit and the operators are null while security is disabled.
  */
 @Singleton
-final class Admission {
-
-    private final Instances instances;
-    private final @Nullable ForwardedRateLimit rateLimit;
-    private final @Nullable ForwardedOperators operators;
-    private final long maxRequestSize;
-
-    /** The rate limit and the operators are null while security is disabled. */
-    Admission(
-            Instances instances,
-            @Nullable ForwardedRateLimit rateLimit,
-            @Nullable ForwardedOperators operators,
-            HttpServerConfiguration server) {
-        this.instances = instances;
-        this.rateLimit = rateLimit;
-        this.operators = operators;
-        this.maxRequestSize = server.getMaxRequestSize();
-    }
+record Admission(
+        LiveInstances instances,
+        @Nullable ForwardedRateLimit rateLimit,
+        @Nullable ForwardedOperators operators,
+        HttpServerConfiguration server) {
 
     /** Returns the target with the instances that the caller may reach, or fails with a {@code ProblemException}. */
     CompletionStage<Target> check(HttpRequest<?> request, Target target) {
@@ -62,12 +51,15 @@ final class Admission {
     }
 
     private Target withinLimits(HttpRequest<?> request, Target target) {
-        if (!target.rule().letsPass()) {
-            throw Answers.tooMany();
+        if (!target.rule().tryAcquire()) {
+            throw new ProblemException(
+                    HttpStatus.TOO_MANY_REQUESTS,
+                    "TOO_MANY_REQUESTS",
+                    "The rate limit of this route is exceeded. Try again in a second");
         }
         // The request of a tunnel has no length here; the tunnel applies its rule's limit.
-        if (request.getContentLength() > maxRequestSize) {
-            throw Answers.tooLarge(maxRequestSize);
+        if (request.getContentLength() > server.getMaxRequestSize()) {
+            throw GatewayProblems.tooLarge(server.getMaxRequestSize());
         }
         return target;
     }

@@ -1,6 +1,6 @@
 package dev.warren.edge.gateway;
 
-import dev.warren.edge.gateway.Passage.Outcome;
+import dev.warren.edge.gateway.Forwarding.Outcome;
 import dev.warren.internal.support.MonotonicClock;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker.State;
@@ -19,9 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A circuit breaker for each service: when half of the last {@value #WINDOW} requests (and no fewer than {@value #LEAST}) were left
- * without an answer by all its instances, callers are told so at once instead of waiting for the same, but for one probe every two
- * seconds. Never blocks. Thread-safe.
+ * A circuit breaker for each service. While it is open, callers get 503 at once instead of waiting for a timeout.
+ * Never blocks. Thread-safe.
  */
 @Singleton
 final class Breakers {
@@ -29,7 +28,7 @@ final class Breakers {
     private static final Logger log = LoggerFactory.getLogger(Breakers.class);
 
     private static final int WINDOW = 20;
-    private static final int LEAST = 10;
+    private static final int MINIMUM_CALLS = 10;
 
     private final CircuitBreakerConfig configuration;
     private final MeterRegistry meters;
@@ -38,7 +37,7 @@ final class Breakers {
     Breakers(Clock clock, MeterRegistry meters) {
         this.meters = meters;
         configuration = CircuitBreakerConfig.custom()
-                .slidingWindow(WINDOW, LEAST, SlidingWindowType.COUNT_BASED)
+                .slidingWindow(WINDOW, MINIMUM_CALLS, SlidingWindowType.COUNT_BASED)
                 .failureRateThreshold(50)
                 .waitDurationInOpenState(Duration.ofSeconds(2))
                 .permittedNumberOfCallsInHalfOpenState(1)
@@ -47,8 +46,8 @@ final class Breakers {
                 .build();
     }
 
-    /** Whether a request may go to that service; if so, {@link #ended} is to be called when it did. */
-    boolean letPass(String service) {
+    /** If this returns true, the request may be forwarded, and {@link #ended} must follow. */
+    boolean tryAcquire(String service) {
         return of(service).tryAcquirePermission();
     }
 
@@ -56,7 +55,7 @@ final class Breakers {
         switch (outcome) {
             case ANSWERED -> of(service).onResult(0, TimeUnit.NANOSECONDS, true);
             case BROKEN, TIMEOUT -> of(service).onResult(0, TimeUnit.NANOSECONDS, false);
-            // Nobody waited in vain: these say nothing about the service.
+            // No caller waited for the service in vain.
             case UNAVAILABLE, IMPATIENT, ABORTED -> of(service).releasePermission();
         }
     }
@@ -64,7 +63,7 @@ final class Breakers {
     private CircuitBreaker of(String service) {
         return breakers.computeIfAbsent(service, name -> {
             CircuitBreaker breaker = CircuitBreaker.of(name, configuration);
-            breaker.getEventPublisher().onStateTransition(Breakers::tell);
+            breaker.getEventPublisher().onStateTransition(Breakers::logTransition);
             Gauge.builder("warren.gateway.available", breaker, it -> it.getState() == State.CLOSED ? 1 : 0)
                     .description("1 while the circuit breaker of the service is closed, 0 while"
                             + " it is open and requests are rejected")
@@ -74,7 +73,7 @@ final class Breakers {
         });
     }
 
-    private static void tell(CircuitBreakerOnStateTransitionEvent change) {
+    private static void logTransition(CircuitBreakerOnStateTransitionEvent change) {
         switch (change.getStateTransition()) {
             case CLOSED_TO_OPEN ->
                 log.warn(

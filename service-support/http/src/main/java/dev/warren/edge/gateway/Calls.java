@@ -13,7 +13,6 @@ import io.micronaut.http.HttpMethod;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.MutableHttpHeaders;
 import io.micronaut.http.MutableHttpRequest;
-import io.micronaut.http.ServerHttpRequest;
 import io.micronaut.http.body.ByteBody.SplitBackpressureMode;
 import io.micronaut.http.client.RawHttpClient;
 import io.micronaut.http.client.annotation.Client;
@@ -22,70 +21,53 @@ import io.micronaut.http.server.netty.NettyHttpRequest;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.opentelemetry.api.trace.Span;
+import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.SpanKind;
 import jakarta.inject.Singleton;
 import java.io.EOFException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import reactor.core.publisher.Mono;
 
-/** Calls of single instances. Never blocks; bodies stream both ways. Thread-safe. */
+/** Sends a request to one instance. Bodies stream in both directions. Never blocks. Thread-safe. */
 @Singleton
-final class Calls {
+record Calls(@Client("gateway") RawHttpClient client, Addresses addresses, Proxies proxies, Tracing tracing) {
 
-    /** The client and this gateway say these themselves. */
-    private static final Set<String> SAID_ANEW = Headers.caseless(
+    /** The client sets the first three itself, and {@code Forwarded} replaces the others. */
+    private static final List<String> REMOVED = List.of(
             HttpHeaders.HOST,
             HttpHeaders.CONTENT_LENGTH,
             HttpHeaders.EXPECT,
-            Deadline.HEADER,
             "X-Forwarded-For",
             "X-Forwarded-Host",
             "X-Forwarded-Port",
             "X-Forwarded-Prefix",
-            "X-Forwarded-Proto",
-            RequestContext.REQUEST_ID_HEADER);
-
-    private static final int FIRST_STATUS = 200;
-    private static final int LAST_STATUS = 599;
-
-    private final RawHttpClient client;
-    private final Addresses addresses;
-    private final Proxies proxies;
-    private final Tracing tracing;
-
-    Calls(@Client("gateway") RawHttpClient client, Addresses addresses, Proxies proxies, Tracing tracing) {
-        this.client = client;
-        this.addresses = addresses;
-        this.proxies = proxies;
-        this.tracing = tracing;
-    }
+            "X-Forwarded-Proto");
 
     /**
-     * Sends a request as it is. Its body stays readable, so that it can be sent again.
+     * Sends the request, whose body stays readable for a retry. The caller must read or close the response.
      *
-     * @param left how long the caller waits for the answer to begin, which the instance is told
-     * @return the answer, to be read or closed; otherwise a {@code TimeoutException}, or what the client throws
+     * @param timeout until the response begins; afterwards the result fails with a {@code TimeoutException}
      */
     CompletableFuture<ByteBodyHttpResponse<?>> send(
-            ServerHttpRequest<?> request, Instance to, Target target, Duration left) {
-        Span span = begin(request, to);
-        Supplier<MutableHttpRequest<?>> copy = () -> copy(request, to, target, left, span);
-        var answer = Tunnel.of(request)
-                .map(it -> it.open(to, copy.get(), left))
-                .orElseGet(() -> exchange(request, copy, left));
-        // Beside the answer: what follows from it would tell of failures in another form.
-        answer.whenComplete((response, thrown) -> end(span, response, thrown));
-        return answer;
+            NettyHttpRequest<?> request, Instance to, Target target, Duration timeout) {
+        Span span = startSpan(request, to);
+        Supplier<MutableHttpRequest<?>> copy = () -> copy(request, to, target, timeout, span);
+        var result = Tunnel.of(request)
+                .map(it -> it.open(to, copy.get(), timeout))
+                .orElseGet(() -> exchange(request, copy).orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS));
+        // The dependent stage is not returned, because it would wrap failures in a CompletionException.
+        result.whenComplete((response, thrown) -> endSpan(span, response, thrown));
+        return result;
     }
 
-    /** Who is to keep an instance: as the caller names itself, or by its token, or by its address. */
+    /** Identifies the caller for the strategy {@code same-caller}. */
     String caller(HttpRequest<?> request) {
         HttpHeaders headers = request.getHeaders();
         return headers.findFirst("X-Warren-Caller")
@@ -94,93 +76,78 @@ final class Calls {
     }
 
     private CompletableFuture<ByteBodyHttpResponse<?>> exchange(
-            ServerHttpRequest<?> request, Supplier<MutableHttpRequest<?>> copy, Duration patience) {
-        var answer = new CompletableFuture<ByteBodyHttpResponse<?>>();
-        // The slower of the two readers is the copy that stays, which waits in memory: no more than max-request-size.
+            NettyHttpRequest<?> request, Supplier<MutableHttpRequest<?>> copy) {
+        var result = new CompletableFuture<ByteBodyHttpResponse<?>>();
+        // The part that stays for a retry is buffered in memory, up to max-request-size.
         var body = request.byteBody().split(SplitBackpressureMode.FASTEST);
         var pending = new PendingCall();
         Mono.fromSupplier(copy)
                 .doOnNext(pending::sending)
-                .flatMap(sent -> Mono.from(client.exchange(sent, body, null)).doOnNext(begun -> {
-                    pending.responded();
-                    Upstream.note(sent, begun);
-                }))
+                .flatMap(sent -> Mono.from(client.exchange(sent, body, null)))
+                .doOnNext(response -> pending.responded())
                 .doOnError(thrown -> pending.failed())
-                .map(ByteBodyHttpResponse.class::cast)
-                .doOnNext(Calls::requireAnswer)
                 .subscribe(
-                        response -> {
-                            if (!answer.complete(response)) {
-                                Upstream.drop(response);
-                            }
-                        },
-                        answer::completeExceptionally);
-        answer.whenComplete((response, thrown) -> {
+                        response -> complete(result, (ByteBodyHttpResponse<?>) response),
+                        result::completeExceptionally);
+        ChannelFuture callerLeft = request.getChannelHandlerContext().channel().closeFuture();
+        ChannelFutureListener abort = it -> result.completeExceptionally(new EOFException());
+        callerLeft.addListener(abort);
+        result.whenComplete((response, thrown) -> {
+            callerLeft.removeListener(abort);
             if (thrown != null) {
                 pending.abandon();
             }
         });
-        failWhenCallerLeaves(request, answer);
-        return answer.orTimeout(patience.toNanos(), TimeUnit.NANOSECONDS);
+        return result;
     }
 
-    private static void failWhenCallerLeaves(ServerHttpRequest<?> request, CompletableFuture<?> answer) {
-        if (request instanceof NettyHttpRequest<?> received) {
-            ChannelFuture closed = received.getChannelHandlerContext().channel().closeFuture();
-            ChannelFutureListener fail = it -> answer.completeExceptionally(new EOFException());
-            closed.addListener(fail);
-            answer.whenComplete((response, thrown) -> closed.removeListener(fail));
+    private static void complete(CompletableFuture<ByteBodyHttpResponse<?>> result, ByteBodyHttpResponse<?> response) {
+        // A forwarded 101 would make the caller read what follows as another protocol.
+        if (response.code() < 200 || response.code() > 599) {
+            result.completeExceptionally(
+                    new HttpClientException("The instance returned the unexpected status " + response.code()));
+        }
+        if (!result.complete(response)) {
+            response.close();
         }
     }
 
-    private Span begin(ServerHttpRequest<?> request, Instance to) {
-        String method = request.getMethod() == HttpMethod.CUSTOM ? "HTTP" : request.getMethodName();
-        Span span = tracing.begin(
-                SpanKind.CLIENT, method, RequestContext.spanOf(request).getSpanContext());
-        span.setAttribute("http.request.method", method.equals("HTTP") ? "_OTHER" : method);
-        span.setAttribute("peer.service", to.service());
-        span.setAttribute("server.address", to.address());
-        span.setAttribute("server.port", to.port());
-        return span;
+    private MutableHttpRequest<?> copy(
+            HttpRequest<?> request, Instance to, Target target, Duration timeout, Span span) {
+        String uri = URI.create(addresses.of(to) + target.path()).toString();
+        MutableHttpRequest<?> copy = HttpRequest.create(request.getMethod(), uri, request.getMethodName());
+        MutableHttpHeaders headers = copy.getHeaders();
+        ProxyHeaders.copy(request.getHeaders(), headers);
+        REMOVED.forEach(headers::remove);
+        if (to.profile().foreign() && target.by().equals(Target.BY_NAME)) {
+            // Tools call every instance by name with an operator's token, which a foreign instance must not get.
+            headers.remove(HttpHeaders.AUTHORIZATION);
+        }
+        headers.add(HttpHeaders.FORWARDED, ProxyHeaders.forwarded(proxies.asked(request)));
+        headers.add(HttpHeaders.VIA, ProxyHeaders.VIA);
+        headers.set(RequestContext.REQUEST_ID_HEADER, RequestContext.idOf(request));
+        headers.set(ProxyHeaders.TIMEOUT, Long.toString(timeout.toMillis()));
+        headers.set(Traces.HEADER, Traces.header(span.getSpanContext()));
+        return copy;
     }
 
-    private static void end(Span span, ByteBodyHttpResponse<?> response, Throwable thrown) {
+    private Span startSpan(HttpRequest<?> request, Instance to) {
+        String method = request.getMethod() == HttpMethod.CUSTOM ? "HTTP" : request.getMethodName();
+        SpanContext parent = RequestContext.spanOf(request).getSpanContext();
+        return tracing.begin(SpanKind.CLIENT, method, parent)
+                .setAttribute("http.request.method", method.equals("HTTP") ? "_OTHER" : method)
+                .setAttribute("peer.service", to.service())
+                .setAttribute("server.address", to.address())
+                .setAttribute("server.port", to.port());
+    }
+
+    private static void endSpan(Span span, ByteBodyHttpResponse<?> response, Throwable thrown) {
         if (thrown == null) {
-            span.setAttribute("http.response.status_code", response.code());
-            span.end();
+            span.setAttribute("http.response.status_code", response.code()).end();
         } else if (thrown instanceof CancellationException) {
             Tracing.fail(span, "cancelled");
         } else {
             Tracing.fail(span, Failure.of(thrown).name().toLowerCase(Locale.ROOT));
         }
-    }
-
-    /** 1xx are none, and passed on, 101 would make the caller take what follows for something else. */
-    private static void requireAnswer(ByteBodyHttpResponse<?> response) {
-        int status = response.code();
-        if (status < FIRST_STATUS || status > LAST_STATUS) {
-            Upstream.drop(response);
-            throw new HttpClientException("The instance returned the unexpected status " + status);
-        }
-    }
-
-    private MutableHttpRequest<?> copy(
-            ServerHttpRequest<?> request, Instance to, Target target, Duration left, Span span) {
-        MutableHttpRequest<?> copy = HttpRequest.create(
-                request.getMethod(),
-                URI.create(addresses.of(to) + target.path()).toString(),
-                request.getMethodName());
-        MutableHttpHeaders headers = copy.getHeaders();
-        Headers.pass(request.getHeaders(), headers, SAID_ANEW);
-        if (to.profile().foreign() && target.by().equals(Target.BY_NAME)) {
-            // Operators' tools ask every instance so, and their token opens everything.
-            headers.remove(HttpHeaders.AUTHORIZATION);
-        }
-        headers.add(Forwarded.HEADER, Forwarded.of(proxies.asked(request)));
-        headers.add(Via.HEADER, Via.hop());
-        headers.set(RequestContext.REQUEST_ID_HEADER, RequestContext.idOf(request));
-        headers.set(Deadline.HEADER, Long.toString(left.toMillis()));
-        headers.set(Traces.HEADER, Traces.header(span.getSpanContext()));
-        return copy;
     }
 }

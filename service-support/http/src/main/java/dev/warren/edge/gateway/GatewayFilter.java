@@ -1,24 +1,23 @@
 package dev.warren.edge.gateway;
 
-import dev.warren.edge.gateway.Targets.Target;
+import dev.warren.edge.discovery.ForwardedRequests;
 import dev.warren.edge.security.Cors;
 import io.micronaut.core.order.Ordered;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.MutableHttpResponse;
-import io.micronaut.http.ServerHttpRequest;
 import io.micronaut.http.annotation.RequestFilter;
 import io.micronaut.http.annotation.ServerFilter;
 import io.micronaut.http.filter.ServerFilterPhase;
+import io.micronaut.http.server.netty.NettyHttpRequest;
 import io.micronaut.web.router.RouteAttributes;
 import io.micronaut.web.router.Router;
-import jakarta.inject.Named;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes on what this service does not answer itself and another one does. Before security, as it is for the owner of a path to say who
- * may do what there. {@link Admission} protects the owners that do not.
+ * Forwards the requests that another service serves. It runs before the security filter, because that service
+ * authorizes its own requests. {@link Admission} protects the services that do not. Never blocks.
  */
 @ServerFilter(ServerFilter.MATCH_ALL_PATTERN)
 final class GatewayFilter implements Ordered {
@@ -27,46 +26,36 @@ final class GatewayFilter implements Ordered {
     private final Targets targets;
     private final Gateway gateway;
     private final Cors cors;
-    private final Runnable recordForwarded;
+    private final ForwardedRequests forwarded;
 
-    GatewayFilter(
-            Router router,
-            Targets targets,
-            Gateway gateway,
-            Cors cors,
-            @Named("forwarded-requests") Runnable recordForwarded) {
+    GatewayFilter(Router router, Targets targets, Gateway gateway, Cors cors, ForwardedRequests forwarded) {
         this.router = router;
         this.targets = targets;
         this.gateway = gateway;
         this.cors = cors;
-        this.recordForwarded = recordForwarded;
+        this.forwarded = forwarded;
     }
 
     /**
-     * No conditional filter: of a request that names its origin, as browsers do, its condition is not asked.
-     *
-     * @return null if the request is this service's own, or nobody's
+     * Returns null if the request is not forwarded. This is not a {@code ConditionalFilter}, because Micronaut ignores
+     * the condition for a request with an {@code Origin}.
      */
     @RequestFilter
     @Nullable
-    CompletionStage<@Nullable MutableHttpResponse<?>> pass(HttpRequest<?> request) {
-        if (request.getHeaders().contains(Via.HEADER) && Via.passedOn(request.getHeaders())) {
-            recordForwarded.run();
+    CompletionStage<@Nullable MutableHttpResponse<?>> filter(HttpRequest<?> request) {
+        if (ProxyHeaders.isForwarded(request.getHeaders())) {
+            forwarded.arrived();
         }
+        Optional<Tunnel> tunnel = Tunnel.of(request);
         // The response of a tunnel passes no filter.
-        Tunnel.of(request).ifPresent(tunnel -> tunnel.tell(cors.responseHeaders(request)));
-        return target(request)
-                .map(target -> gateway.pass((ServerHttpRequest<?>) request, target))
+        tunnel.ifPresent(it -> it.addResponseHeaders(cors.responseHeaders(request)));
+        return tunnel.map(Tunnel::target)
+                .or(() -> targets.find(request.getMethodName(), request::getUri, request.getHeaders(), isOwn(request)))
+                .map(target -> gateway.forward((NettyHttpRequest<?>) request, target))
                 .orElse(null);
     }
 
-    private Optional<Target> target(HttpRequest<?> request) {
-        return Tunnel.of(request)
-                .map(Tunnel::target)
-                .or(() -> targets.find(request.getMethodName(), request::getUri, request.getHeaders(), isOwn(request)));
-    }
-
-    /** A path of this service with another method is its own, too: it says what is possible. */
+    /** A path that this service has with another method also stays here, and gets 405. */
     private boolean isOwn(HttpRequest<?> request) {
         return RouteAttributes.getRouteMatch(request).isPresent()
                 || !router.findAny(request).isEmpty();

@@ -1,6 +1,6 @@
 package dev.warren.edge.gateway;
 
-import dev.warren.edge.discovery.Instances;
+import dev.warren.edge.discovery.LiveInstances;
 import dev.warren.messaging.registry.Instance;
 import io.micronaut.context.annotation.Value;
 import io.micronaut.http.uri.UriMatchTemplate;
@@ -20,12 +20,12 @@ final class HiddenRoutes {
 
     private static final Logger log = LoggerFactory.getLogger(HiddenRoutes.class);
 
-    private final Instances instances;
+    private final LiveInstances instances;
     private final Router router;
     private final String self;
     private final Set<List<String>> checked = new HashSet<>();
 
-    HiddenRoutes(Instances instances, Router router, @Value("${micronaut.application.name:}") String self) {
+    HiddenRoutes(LiveInstances instances, Router router, @Value("${micronaut.application.name:}") String self) {
         this.instances = instances;
         this.router = router;
         this.self = self;

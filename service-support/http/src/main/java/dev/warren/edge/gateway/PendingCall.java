@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class PendingCall {
 
+    /** The attribute in which the client stores the connection of a request. */
+    private static final String CHANNEL = "netty_channel";
+
     private static final long CONNECTING_POLL_MILLIS = 50;
 
     private volatile @Nullable HttpRequest<?> request;
@@ -32,11 +35,11 @@ final class PendingCall {
         hasFailed = true;
     }
 
-    /** Closes the connection. Once a response has started, {@link Upstream#drop} is responsible for that instead. */
+    /** Closes the connection. Once a response has started, closing the response does that instead. */
     void abandon() {
         // Read first: a call that has failed without a connection will not get one.
         boolean isOver = hasFailed;
-        Optional<Channel> connection = Optional.ofNullable(request).flatMap(Upstream::channel);
+        Optional<Channel> connection = Optional.ofNullable(request).flatMap(it -> it.getAttribute(CHANNEL, Channel.class));
         if (connection.isPresent()) {
             connection.get().eventLoop().execute(() -> closeUnlessResponded(connection.get()));
         } else if (!isOver) {

@@ -17,15 +17,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Which path belongs to which service, as the live instances say; of a service without any, as its last ones said, so that its absence
- * is told from a path that never was. Of several services that answer the same path, one that lives comes before one that is gone, and
- * otherwise the one that was heard of first: nobody takes over what another answers. Immutable.
+ * The paths that services have announced. A service without a live instance keeps its last paths, so that they return
+ * 503 rather than 404. If services share a path, a live one wins, and then the one that announced it first, so that no
+ * service can take over the path of another. Immutable.
  */
 record Routes(Set<UUID> instances, Map<String, Set<String>> ofServices, List<Route> byPrecedence) {
 
     static final Routes NONE = new Routes(Set.of(), Map.of(), List.of());
 
-    /** Whether these are the routes that those instances announced; an instance announces the same all its life. */
+    /** Whether these are the routes of those instances. The routes of an instance never change. */
     boolean areOf(List<Instance> live) {
         return live.size() == instances.size() && live.stream().allMatch(instance -> instances.contains(instance.id()));
     }
@@ -60,24 +60,25 @@ record Routes(Set<UUID> instances, Map<String, Set<String>> ofServices, List<Rou
         return service.getValue().stream().flatMap(text -> Route.of(service.getKey(), text).stream());
     }
 
-    /** @param path as it was asked for, not decoded */
+    /** Takes a path that is not decoded. */
     Optional<Route> find(String path) {
-        return byPrecedence.stream().filter(route -> route.matches(path)).findFirst();
+        return byPrecedence.stream()
+                .filter(route -> route.template().tryMatch(path) != null)
+                .findFirst();
     }
 
     boolean knows(String service) {
         return ofServices.containsKey(service);
     }
 
-    /** One path, or many of a kind, that a service answers. */
     record Route(String service, String text, UriMatchTemplate template) {
 
-        /** Literal text counts more than variables: {@code /orders/export} is asked before {@code /orders/{id}}. */
+        /** Literal text counts more than variables: {@code /orders/export} comes before {@code /orders/{id}}. */
         static final Comparator<Route> MOST_SPECIFIC_FIRST = Comparator.comparing(Route::template);
 
         private static final Logger log = LoggerFactory.getLogger(Route.class);
 
-        /** @return empty if the text is no template; the service's other routes are none the worse */
+        /** An invalid template must not affect the service's other routes. */
         static Optional<Route> of(String service, String text) {
             try {
                 return Optional.of(new Route(service, text, UriMatchTemplate.of(text)));
@@ -85,11 +86,6 @@ record Routes(Set<UUID> instances, Map<String, Set<String>> ofServices, List<Rou
                 log.warn("{} announced an invalid path template, which is ignored: {}", service, none.getMessage());
                 return Optional.empty();
             }
-        }
-
-        /** @param path as it was asked for, not decoded */
-        boolean matches(String path) {
-            return template.tryMatch(path) != null;
         }
     }
 }

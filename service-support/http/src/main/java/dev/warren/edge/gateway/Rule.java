@@ -11,39 +11,39 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A route by the operator: which requests, to which service, and how many and how large. Thread-safe. */
+/** A routing rule of the setting {@code warren.gateway.routes}. Thread-safe. */
 final class Rule {
 
-    private record Word(String form, String example) {}
+    private record Option(String pattern, String example) {}
 
-    private static final Map<String, Word> WORDS = new TreeMap<>(Map.of(
+    private static final Map<String, Option> OPTIONS = new TreeMap<>(Map.of(
             "to",
-            new Word("[\\w.-]+", "stock"),
+            new Option("[\\w.-]+", "stock"),
             "host",
-            new Word("[\\w.-]+", "shop.example.com"),
+            new Option("[\\w.-]+", "shop.example.com"),
             "path",
-            new Word("/[!-~&&[^?#*{]]*", "/files"),
+            new Option("/[!-~&&[^?#*{]]*", "/files"),
             "header",
-            new Word("[\\w-]+:[!-~]+", "X-Beta:yes"),
+            new Option("[\\w-]+:[!-~]+", "X-Beta:yes"),
             "strip",
-            new Word("true|false", "true"),
+            new Option("true|false", "true"),
             "per-second",
-            new Word("[1-9][0-9]{0,5}", "100"),
+            new Option("[1-9][0-9]{0,5}", "100"),
             "max-upload",
-            new Word("(?i)[1-9][0-9]{0,5}[MGT]B", "500MB")));
+            new Option("(?i)[1-9][0-9]{0,5}[MGT]B", "500MB")));
 
-    /** Of what instances announce: it sets no limit. */
+    /** For the routes that instances announce. It sets no limit. */
     static final Rule NONE = new Rule(Map.of());
 
-    private final Map<String, String> words;
+    private final Map<String, String> options;
     private final String prefix;
-    private final @Nullable Bucket allowance;
+    private final @Nullable Bucket rateLimit;
 
-    private Rule(Map<String, String> words) {
-        this.words = words;
-        prefix = words.getOrDefault("path", "").replaceFirst("/+$", "");
-        int rate = Integer.parseInt(words.getOrDefault("per-second", "0"));
-        allowance = rate == 0
+    private Rule(Map<String, String> options) {
+        this.options = options;
+        prefix = options.getOrDefault("path", "").replaceFirst("/+$", "");
+        int rate = Integer.parseInt(options.getOrDefault("per-second", "0"));
+        rateLimit = rate == 0
                 ? null
                 : Bucket.builder()
                         .addLimit(limit -> limit.capacity(rate).refillGreedy(rate, Duration.ofSeconds(1)))
@@ -51,7 +51,7 @@ final class Rule {
                         .build();
     }
 
-    /** @throws IllegalArgumentException if one of them is no rule */
+    /** @throws IllegalArgumentException if one of them is not a valid rule */
     static List<Rule> all(@Nullable List<String> texts) {
         return texts == null
                 ? List.of()
@@ -59,30 +59,30 @@ final class Rule {
     }
 
     private static Rule of(String text) {
-        var words = new HashMap<String, String>();
+        var options = new HashMap<String, String>();
         for (String pair : text.strip().split("\\s+")) {
             String[] parts = pair.split("=", 2);
-            Word word = WORDS.get(parts[0]);
-            if (word == null) {
+            Option option = OPTIONS.get(parts[0]);
+            if (option == null) {
                 throw refused(
                         text,
                         "has the unknown key %s; the valid keys are %s"
-                                .formatted(parts[0], String.join(", ", WORDS.keySet())));
+                                .formatted(parts[0], String.join(", ", OPTIONS.keySet())));
             }
-            if (parts.length < 2 || !parts[1].matches(word.form())) {
+            if (parts.length < 2 || !parts[1].matches(option.pattern())) {
                 throw refused(
                         text,
-                        "has the invalid entry %s; a valid example is %s=%s".formatted(pair, parts[0], word.example()));
+                        "has the invalid entry %s; a valid example is %s=%s".formatted(pair, parts[0], option.example()));
             }
-            if (words.put(parts[0], parts[1]) != null) {
+            if (options.put(parts[0], parts[1]) != null) {
                 throw refused(text, "has the key %s twice; separate rules with a comma".formatted(parts[0]));
             }
         }
-        if (!words.containsKey("to") || Stream.of("host", "path", "header").noneMatch(words::containsKey)) {
+        if (!options.containsKey("to") || Stream.of("host", "path", "header").noneMatch(options::containsKey)) {
             throw refused(
                     text, "must have to= and at least one of host=, path= and header=, as in path=/files to=storage");
         }
-        return new Rule(words);
+        return new Rule(options);
     }
 
     private static IllegalArgumentException refused(String text, String why) {
@@ -91,8 +91,8 @@ final class Rule {
 
     /** @param path not decoded */
     boolean matches(String path, HttpHeaders headers) {
-        String host = words.get("host");
-        String[] header = words.getOrDefault("header", "").split(":", 2);
+        String host = options.get("host");
+        String[] header = options.getOrDefault("header", "").split(":", 2);
         return (path.equals(prefix) || path.startsWith(prefix + "/"))
                 && (host == null
                         || headers.findFirst(HttpHeaders.HOST)
@@ -103,23 +103,23 @@ final class Rule {
     }
 
     String service() {
-        return words.getOrDefault("to", "");
+        return options.getOrDefault("to", "");
     }
 
-    /** What a path that matches is called at the service. */
-    String there(String path) {
-        String rest = Boolean.parseBoolean(words.get("strip")) ? path.substring(prefix.length()) : path;
+    /** Returns the path at the service, for a path that matches. */
+    String forwardedPath(String path) {
+        String rest = Boolean.parseBoolean(options.get("strip")) ? path.substring(prefix.length()) : path;
         return rest.isEmpty() ? "/" : rest;
     }
 
-    /** Counts a request; false if there were too many. */
-    boolean letsPass() {
-        return allowance == null || allowance.tryConsume(1);
+    /** Counts a request, and returns false if it exceeds {@code per-second}. */
+    boolean tryAcquire() {
+        return rateLimit == null || rateLimit.tryConsume(1);
     }
 
-    /** In bytes; 0 where the server's own limit holds. */
-    long mostUploaded() {
-        String size = words.getOrDefault("max-upload", "0MB").toUpperCase(Locale.ROOT);
+    /** In bytes; 0 if the server's own limit applies. */
+    long maxUpload() {
+        String size = options.getOrDefault("max-upload", "0MB").toUpperCase(Locale.ROOT);
         int unit = size.length() - 2;
         return Long.parseLong(size.substring(0, unit)) << (20 + 10 * "MGT".indexOf(size.charAt(unit)));
     }

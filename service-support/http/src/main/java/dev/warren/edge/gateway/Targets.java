@@ -1,6 +1,6 @@
 package dev.warren.edge.gateway;
 
-import dev.warren.edge.discovery.Instances;
+import dev.warren.edge.discovery.LiveInstances;
 import dev.warren.messaging.registry.Instance;
 import io.micronaut.http.HttpHeaders;
 import jakarta.inject.Singleton;
@@ -12,41 +12,40 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Finds out where a request belongs . Never blocks. Thread-safe. */
+/** Finds the service to which a request is forwarded. Never blocks. Thread-safe. */
 @Singleton
 final class Targets {
 
     private static final String SERVICES = "/services/";
 
-    /** They are about the way, not about what is at its end. */
-    private static final Set<String> NEVER_PASSED_ON = Set.of("CONNECT", "TRACE");
+    private static final Set<String> NEVER_FORWARDED = Set.of("CONNECT", "TRACE");
 
-    private final Instances instances;
+    private final LiveInstances instances;
     private final List<Rule> rules;
     private final AtomicReference<Routes> routes = new AtomicReference<>(Routes.NONE);
 
-    Targets(Instances instances, GatewaySettings settings) {
+    Targets(LiveInstances instances, GatewaySettings settings) {
         this.rules = Rule.all(settings.routes());
         this.instances = instances;
     }
 
     /**
      * @param isOwn whether this service has such a path
-     * @return empty if it stays here
+     * @return empty if the request is not forwarded
      */
     Optional<Target> find(String method, Supplier<URI> uri, HttpHeaders headers, boolean isOwn) {
-        if (isOwn && rules.isEmpty() || NEVER_PASSED_ON.contains(method) || Via.passedOn(headers)) {
+        if (isOwn && rules.isEmpty() || NEVER_FORWARDED.contains(method) || ProxyHeaders.isForwarded(headers)) {
             return Optional.empty();
         }
-        URI asked = uri.get();
-        String path = asked.getRawPath();
-        String query = asked.getRawQuery() == null ? "" : "?" + asked.getRawQuery();
+        URI requested = uri.get();
+        String path = requested.getRawPath();
+        String query = requested.getRawQuery() == null ? "" : "?" + requested.getRawQuery();
         for (Rule rule : rules) {
             if (rule.matches(path, headers)) {
                 return Optional.of(new Target(
                         rule.service(),
                         instance -> true,
-                        rule.there(path) + query,
+                        rule.forwardedPath(path) + query,
                         "rule-" + (rules.indexOf(rule) + 1),
                         rule));
             }
@@ -55,7 +54,8 @@ final class Targets {
     }
 
     private Optional<Target> announced(String path, String query) {
-        Routes known = routes();
+        List<Instance> live = instances.all();
+        Routes known = routes.updateAndGet(last -> last.areOf(live) ? last : last.after(live));
         return path.startsWith(SERVICES)
                 ? named(known, path.substring(SERVICES.length()), query)
                 : known.find(path)
@@ -67,34 +67,29 @@ final class Targets {
                                 Rule.NONE));
     }
 
-    /** @param path of the form {@code name/what/is/asked/there}, with the name of a service or the id of one instance */
+    /** @param path of the form {@code NAME/PATH}, with the name of a service or the id of one instance */
     private Optional<Target> named(Routes known, String path, String query) {
         int slash = path.indexOf('/');
         if (slash < 0) {
             return Optional.empty();
         }
         String name = path.substring(0, slash);
-        String there = path.substring(slash) + query;
+        String rest = path.substring(slash) + query;
         return known.knows(name)
-                ? Optional.of(new Target(name, instance -> true, there, Target.BY_NAME, Rule.NONE))
+                ? Optional.of(new Target(name, instance -> true, rest, Target.BY_NAME, Rule.NONE))
                 : instances.all().stream()
                         .filter(instance -> instance.id().toString().equals(name))
                         .findFirst()
                         .map(one -> new Target(
-                                one.service(), it -> it.id().equals(one.id()), there, Target.BY_NAME, Rule.NONE));
-    }
-
-    private Routes routes() {
-        var live = instances.all();
-        return routes.updateAndGet(known -> known.areOf(live) ? known : known.after(live));
+                                one.service(), it -> it.id().equals(one.id()), rest, Target.BY_NAME, Rule.NONE));
     }
 
     /**
-     * Where a request is to go.
+     * The destination of a request.
      *
      * @param eligible which of the service's instances can answer it
-     * @param path what it is called there, with its query, not decoded
-     * @param by how that was found, for the caller to see
+     * @param path the path and query at the service, not decoded
+     * @param by how the service was found, for the header {@code X-Warren-Route}
      */
     record Target(String service, Predicate<Instance> eligible, String path, String by, Rule rule) {
 

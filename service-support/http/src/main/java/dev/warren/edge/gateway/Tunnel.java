@@ -22,6 +22,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.DefaultHttpRequest;
 import io.netty.handler.codec.http.DefaultLastHttpContent;
 import io.netty.handler.codec.http.HttpClientCodec;
 import io.netty.handler.codec.http.HttpContent;
@@ -33,6 +34,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpStatusClass;
 import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.websocketx.extensions.compression.WebSocketServerCompressionHandler;
 import io.netty.handler.timeout.IdleState;
@@ -47,7 +49,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -55,39 +56,45 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A WebSocket or a large upload, on a connection of its own to the owner. The server is given the head alone, so that its filters, the balancer and
- * its problems work as ever; once the owner answers, the caller's connection is taken from it. Each side is read only as fast as the other takes
- * it, and ends with it. Everything happens on the event loop of the caller's connection.
+ * Forwards a WebSocket or a large upload on a connection of its own. Micronaut's client can do neither, and its server
+ * has one size limit for all routes. The server receives only the request's head, so that filters, load balancing and
+ * error responses work as usual. When the instance responds, the tunnel takes the caller's connection from the server.
+ * Each side is read only as fast as the other accepts data. Everything runs on the caller's event loop.
  */
 final class Tunnel extends ChannelDuplexHandler {
 
     static final String SERVER = ChannelPipelineCustomizer.HANDLER_MICRONAUT_INBOUND;
 
+    private static final List<String> BODY_HEADERS =
+            List.of("Content-Length", "Transfer-Encoding", "Content-Encoding", "Expect");
+
     private final HttpRequest head;
     private final Target target;
+    private final long maxUpload;
 
-    /** What was read before there was an owner. */
-    private final Queue<Object> held = new ArrayDeque<>();
+    /** The messages that arrived before the instance was connected. */
+    private final Queue<Object> buffered = new ArrayDeque<>();
 
-    private final Map<String, String> told = new ConcurrentHashMap<>();
+    private final Map<String, String> responseHeaders = new ConcurrentHashMap<>();
     private @Nullable ChannelHandlerContext caller;
-    private @Nullable Owner owner;
+    private @Nullable Upstream upstream;
     private long uploaded;
-    private boolean isWhole;
+    private boolean isRequestComplete;
     private boolean isSwitched;
 
     Tunnel(HttpRequest head, Target target) {
         this.head = head;
         this.target = target;
+        this.maxUpload = target.rule().maxUpload();
     }
 
     static Optional<Tunnel> of(io.micronaut.http.HttpRequest<?> request) {
-        return request instanceof NettyHttpRequest<?> it && it.getNativeRequest() instanceof HeadAlone head
+        return request instanceof NettyHttpRequest<?> it && it.getNativeRequest() instanceof HeadOnly head
                 ? Optional.of(head.tunnel)
                 : Optional.empty();
     }
 
-    static boolean isSocket(HttpRequest head) {
+    static boolean isWebSocket(HttpRequest head) {
         return head.method().equals(HttpMethod.GET) && head.headers().containsValue(UPGRADE, WEBSOCKET, true);
     }
 
@@ -99,30 +106,41 @@ final class Tunnel extends ChannelDuplexHandler {
         return target;
     }
 
-    /** Adds headers to the answer. */
-    void tell(Map<String, String> headers) {
-        told.putAll(headers);
+    void addResponseHeaders(Map<String, String> headers) {
+        responseHeaders.putAll(headers);
     }
 
     /**
      * May be called again if the instance cannot be reached.
      *
-     * @param patience from the end of the request until its answer begins
-     * @return the status of an answer that is on its way to the caller already
+     * @param timeout from the end of the request until its response begins
+     * @return the status of a response that the tunnel is already sending to the caller
      */
-    CompletableFuture<ByteBodyHttpResponse<?>> open(Instance to, MutableHttpRequest<?> copy, Duration patience) {
-        if (HttpUtil.getContentLength(head, 0L) > target.rule().mostUploaded()) {
-            return CompletableFuture.failedFuture(Answers.tooLarge(target.rule().mostUploaded()));
+    CompletableFuture<ByteBodyHttpResponse<?>> open(Instance to, MutableHttpRequest<?> copy, Duration timeout) {
+        if (HttpUtil.getContentLength(head, 0L) > maxUpload) {
+            return CompletableFuture.failedFuture(GatewayProblems.tooLarge(maxUpload));
         }
-        var next = new Owner(patience);
-        Dialling.connect(caller().channel(), to, copy.getUri(), next).addListener(dialled -> {
-            if (dialled.isSuccess()) {
-                next.begin(Dialling.head(head, copy, target.path(), isSocket(head)));
+        var next = new Upstream(timeout);
+        TunnelConnections.connect(caller().channel(), to, copy.getUri(), next, connected -> {
+            if (connected.isSuccess()) {
+                next.begin(forwardedHead(copy));
             } else {
-                next.answer.completeExceptionally(dialled.cause());
+                next.result.completeExceptionally(connected.cause());
             }
         });
-        return next.answer;
+        return next.result;
+    }
+
+    private HttpRequest forwardedHead(MutableHttpRequest<?> copy) {
+        var forwarded = new DefaultHttpRequest(HttpVersion.HTTP_1_1, head.method(), target.path());
+        var headers = forwarded.headers();
+        copy.getHeaders().forEachValue(headers::add);
+        BODY_HEADERS.forEach(name -> headers.set(name, head.headers().getAll(name)));
+        headers.set("Host", copy.getUri().getRawAuthority());
+        if (isWebSocket(head)) {
+            headers.set(CONNECTION, UPGRADE).set(UPGRADE, WEBSOCKET);
+        }
+        return forwarded;
     }
 
     private ChannelHandlerContext caller() {
@@ -134,10 +152,10 @@ final class Tunnel extends ChannelDuplexHandler {
         caller = context;
     }
 
-    /** The server would read on, wherever it is to go. */
+    /** Applies backpressure, because the server would always read on. */
     @Override
     public void read(ChannelHandlerContext context) {
-        if (owner != null && owner.channel().isWritable()) {
+        if (upstream != null && upstream.channel().isWritable()) {
             context.read();
         }
     }
@@ -151,21 +169,21 @@ final class Tunnel extends ChannelDuplexHandler {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         if (message == head) {
-            context.fireChannelRead(new HeadAlone(this));
+            context.fireChannelRead(new HeadOnly(this));
             if (head instanceof HttpContent whole) {
-                held.add(new DefaultLastHttpContent(whole.content()));
+                buffered.add(new DefaultLastHttpContent(whole.content()));
             }
-        } else if (owner == null) {
-            held.add(message);
+        } else if (upstream == null) {
+            buffered.add(message);
         } else {
-            owner.take(message);
+            upstream.send(message);
         }
     }
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
-        if (owner != null) {
-            owner.channel().config().setAutoRead(context.channel().isWritable());
+        if (upstream != null) {
+            upstream.channel().config().setAutoRead(context.channel().isWritable());
         }
         context.fireChannelWritabilityChanged();
     }
@@ -181,38 +199,38 @@ final class Tunnel extends ChannelDuplexHandler {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        held.forEach(ReferenceCountUtil::release);
-        held.clear();
-        if (owner != null) {
-            owner.answer.completeExceptionally(new EOFException());
-            Dialling.hangUp(owner.channel());
+        buffered.forEach(ReferenceCountUtil::release);
+        buffered.clear();
+        if (upstream != null) {
+            upstream.result.completeExceptionally(new EOFException());
+            TunnelConnections.closeAfterFlush(upstream.channel());
         }
         context.fireChannelInactive();
     }
 
-    /** What the server sees. If it answers that itself it hangs up, as the body was not read. */
-    private static final class HeadAlone extends DefaultFullHttpRequest {
+    /** The request that the server receives. If it responds itself, it disconnects, because the body is unread. */
+    private static final class HeadOnly extends DefaultFullHttpRequest {
 
         private final Tunnel tunnel;
 
-        HeadAlone(Tunnel tunnel) {
+        HeadOnly(Tunnel tunnel) {
             super(tunnel.head.protocolVersion(), tunnel.head.method(), tunnel.head.uri(), Unpooled.EMPTY_BUFFER);
             this.tunnel = tunnel;
             headers().set(tunnel.head.headers()).add(CONNECTION, CLOSE).remove(UPGRADE);
-            Dialling.OF_THE_BODY.forEach(headers()::remove);
+            BODY_HEADERS.forEach(headers()::remove);
         }
     }
 
-    /** The other end. */
-    private final class Owner extends ChannelInboundHandlerAdapter {
+    /** The connection to the instance. */
+    private final class Upstream extends ChannelInboundHandlerAdapter {
 
-        private final CompletableFuture<ByteBodyHttpResponse<?>> answer = new CompletableFuture<>();
-        private final Duration patience;
+        private final CompletableFuture<ByteBodyHttpResponse<?>> result = new CompletableFuture<>();
+        private final Duration timeout;
         private @Nullable Channel channel;
-        private boolean answers;
+        private boolean isResponding;
 
-        Owner(Duration patience) {
-            this.patience = patience;
+        Upstream(Duration timeout) {
+            this.timeout = timeout;
         }
 
         Channel channel() {
@@ -229,38 +247,37 @@ final class Tunnel extends ChannelDuplexHandler {
                 fail(new EOFException());
                 return;
             }
-            owner = this;
+            upstream = this;
             channel().writeAndFlush(request);
-            while (!held.isEmpty()) {
-                take(held.remove());
+            while (!buffered.isEmpty()) {
+                send(buffered.remove());
             }
             read(caller());
         }
 
-        void take(Object message) {
+        void send(Object message) {
             if (isSwitched) {
                 channel().writeAndFlush(message);
-            } else if (isWhole || !(message instanceof HttpContent part)) {
-                // A further request would reach the owner past every rule.
+            } else if (isRequestComplete || !(message instanceof HttpContent part)) {
+                // A further request would bypass the routing rules and the admission.
                 ReferenceCountUtil.release(message);
-            } else if ((uploaded += part.content().readableBytes())
-                    > target.rule().mostUploaded()) {
+            } else if ((uploaded += part.content().readableBytes()) > maxUpload) {
                 part.release();
-                fail(Answers.tooLarge(target.rule().mostUploaded()));
+                fail(GatewayProblems.tooLarge(maxUpload));
             } else {
-                isWhole = part instanceof LastHttpContent;
+                isRequestComplete = part instanceof LastHttpContent;
                 channel().writeAndFlush(part);
-                if (isWhole) {
-                    var late = channel()
+                if (isRequestComplete) {
+                    var timer = channel()
                             .eventLoop()
-                            .schedule(() -> fail(new TimeoutException()), patience.toNanos(), TimeUnit.NANOSECONDS);
-                    answer.whenComplete((begun, thrown) -> late.cancel(false));
+                            .schedule(() -> fail(new TimeoutException()), timeout.toNanos(), TimeUnit.NANOSECONDS);
+                    result.whenComplete((begun, thrown) -> timer.cancel(false));
                 }
             }
         }
 
-        private void fail(Throwable why) {
-            answer.completeExceptionally(why);
+        private void fail(Throwable cause) {
+            result.completeExceptionally(cause);
             channel().close();
         }
 
@@ -270,47 +287,47 @@ final class Tunnel extends ChannelDuplexHandler {
                 ReferenceCountUtil.release(message);
                 fail(new IOException("The response of the instance is not valid HTTP"));
             } else if (message instanceof HttpResponse response) {
-                begins(response);
-            } else if (!answers) {
+                responseStarted(response);
+            } else if (!isResponding) {
                 ReferenceCountUtil.release(message);
             } else {
                 caller().writeAndFlush(message);
                 if (message instanceof LastHttpContent) {
-                    ends();
+                    responseEnded();
                 }
             }
         }
 
-        private void begins(HttpResponse response) {
-            if (answer.isDone()) {
+        private void responseStarted(HttpResponse response) {
+            if (result.isDone()) {
                 return;
             }
-            isSwitched = isSocket(head) && response.status().equals(HttpResponseStatus.SWITCHING_PROTOCOLS);
+            isSwitched = isWebSocket(head) && response.status().equals(HttpResponseStatus.SWITCHING_PROTOCOLS);
             if (isInterim(response) && !isSwitched) {
                 if (response.status().equals(HttpResponseStatus.CONTINUE)) {
                     caller().writeAndFlush(new DefaultFullHttpResponse(head.protocolVersion(), response.status()));
                 }
                 return;
             }
-            answers = true;
-            // What the frames are compressed with is agreed between the two ends.
+            isResponding = true;
+            // The caller and the instance negotiate the compression of frames with each other.
             caller().pipeline().remove(WebSocketServerCompressionHandler.class);
             caller().pipeline().remove(SERVER);
-            var passed = new NettyHttpHeaders();
-            Headers.pass(new NettyHttpHeaders(response.headers(), ConversionService.SHARED), passed, Set.of());
+            var copied = new NettyHttpHeaders();
+            ProxyHeaders.copy(new NettyHttpHeaders(response.headers(), ConversionService.SHARED), copied);
             boolean isChunked = HttpUtil.isTransferEncodingChunked(response);
             response.headers()
-                    .set(passed.getNettyHeaders())
+                    .set(copied.getNettyHeaders())
                     .set(CONNECTION, isSwitched ? UPGRADE : CLOSE)
                     .set(UPGRADE, isSwitched ? List.of(WEBSOCKET) : List.of());
             HttpUtil.setTransferEncodingChunked(response, isChunked);
-            told.forEach(response.headers()::set);
+            responseHeaders.forEach(response.headers()::set);
             caller().writeAndFlush(response.setProtocolVersion(head.protocolVersion()));
-            answer.complete(ByteBodyHttpResponseWrapper.wrap(
+            result.complete(ByteBodyHttpResponseWrapper.wrap(
                     io.micronaut.http.HttpResponse.status(response.status().code(), ""), NettyByteBodyFactory.empty()));
         }
 
-        private void ends() {
+        private void responseEnded() {
             if (isSwitched) {
                 caller().pipeline().remove(HttpServerCodec.class);
                 channel().pipeline().remove(HttpClientCodec.class);
@@ -332,10 +349,10 @@ final class Tunnel extends ChannelDuplexHandler {
 
         @Override
         public void channelInactive(ChannelHandlerContext context) {
-            if (answers) {
-                Dialling.hangUp(caller().channel());
+            if (isResponding) {
+                TunnelConnections.closeAfterFlush(caller().channel());
             } else {
-                answer.completeExceptionally(new IOException("The instance closed the connection before it responded"));
+                result.completeExceptionally(new IOException("The instance closed the connection before it responded"));
             }
         }
     }

@@ -1,17 +1,15 @@
 package dev.warren.edge.gateway;
 
 import dev.warren.edge.gateway.Targets.Target;
+import dev.warren.edge.wire.PipelineCustomizer;
 import io.micronaut.context.BeanProvider;
-import io.micronaut.context.event.BeanCreatedEvent;
-import io.micronaut.context.event.BeanCreatedEventListener;
 import io.micronaut.core.convert.ConversionService;
 import io.micronaut.http.netty.NettyHttpHeaders;
 import io.micronaut.http.server.HttpServerConfiguration;
-import io.micronaut.http.server.netty.NettyServerCustomizer;
 import io.micronaut.web.router.Router;
-import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPipeline;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
@@ -20,31 +18,33 @@ import jakarta.inject.Singleton;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
-/** Sees each request before the server does, and gives a {@link Tunnel} to those that the server could not pass on. */
+/** Gives a {@link Tunnel} to each request that Micronaut's server and client cannot forward. */
 @Singleton
-final class Tunnels implements BeanCreatedEventListener<NettyServerCustomizer.Registry> {
+final class Tunnels extends PipelineCustomizer {
 
     private final BeanProvider<Targets> targets;
     private final BeanProvider<Router> router;
-    private final BeanProvider<HttpServerConfiguration> server;
+    private final long maxRequestSize;
 
-    Tunnels(BeanProvider<Targets> targets, BeanProvider<Router> router, BeanProvider<HttpServerConfiguration> server) {
+    Tunnels(BeanProvider<Targets> targets, BeanProvider<Router> router, HttpServerConfiguration server) {
         this.targets = targets;
         this.router = router;
-        this.server = server;
+        this.maxRequestSize = server.getMaxRequestSize();
     }
 
     @Override
-    public NettyServerCustomizer.Registry onCreated(BeanCreatedEvent<NettyServerCustomizer.Registry> event) {
-        event.getBean().register(new OnEachChannel(null, server.get().getMaxRequestSize()));
-        return event.getBean();
+    protected void customize(ChannelPipeline pipeline) {
+        if (pipeline.get(Tunnel.SERVER) != null) {
+            pipeline.addBefore(Tunnel.SERVER, null, new Detector());
+        }
     }
 
-    private Optional<Target> target(HttpRequest head, long mostHeld) {
-        boolean isSocket = Tunnel.isSocket(head);
-        if (!isSocket && !HttpUtil.isTransferEncodingChunked(head) && HttpUtil.getContentLength(head, 0L) <= mostHeld) {
+    private Optional<Target> target(HttpRequest head) {
+        boolean isWebSocket = Tunnel.isWebSocket(head);
+        if (!isWebSocket
+                && !HttpUtil.isTransferEncodingChunked(head)
+                && HttpUtil.getContentLength(head, 0L) <= maxRequestSize) {
             return Optional.empty();
         }
         try {
@@ -54,36 +54,16 @@ final class Tunnels implements BeanCreatedEventListener<NettyServerCustomizer.Re
                     router.get().findAny(uri.getRawPath(), null).findAny().isPresent();
             return targets.get()
                     .find(head.method().name(), () -> uri, headers, isOwn)
-                    .filter(it -> isSocket || it.rule().mostUploaded() > 0);
+                    .filter(it -> isWebSocket || it.rule().maxUpload() > 0);
         } catch (URISyntaxException refusedByTheServer) {
             return Optional.empty();
         }
     }
 
-    private final class OnEachChannel extends ChannelDuplexHandler implements NettyServerCustomizer {
+    private final class Detector extends ChannelDuplexHandler {
 
-        private final @Nullable Channel channel;
-        private final long mostHeld;
-
-        /** A tunnel takes the connection over, and would overtake these. */
+        /** A tunnel takes over the connection, so it would overtake the responses to these requests. */
         private int unanswered;
-
-        OnEachChannel(@Nullable Channel channel, long mostHeld) {
-            this.channel = channel;
-            this.mostHeld = mostHeld;
-        }
-
-        @Override
-        public NettyServerCustomizer specializeForChannel(Channel child, ChannelRole role) {
-            return new OnEachChannel(child, mostHeld);
-        }
-
-        @Override
-        public void onStreamPipelineBuilt() {
-            if (channel != null && channel.pipeline().get(Tunnel.SERVER) != null) {
-                channel.pipeline().addBefore(Tunnel.SERVER, null, this);
-            }
-        }
 
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
@@ -91,7 +71,7 @@ final class Tunnels implements BeanCreatedEventListener<NettyServerCustomizer.Re
                     && unanswered++ == 0
                     && head.decoderResult().isSuccess()
                     && head.uri().startsWith("/")) {
-                target(head, mostHeld).ifPresent(it -> context.pipeline().replace(this, null, new Tunnel(head, it)));
+                target(head).ifPresent(it -> context.pipeline().replace(this, null, new Tunnel(head, it)));
             }
             context.fireChannelRead(message);
         }

@@ -1,4 +1,4 @@
-/** Passes requests that belong to another service on to one of its instances, so that any edge answers for the whole system; nobody calls this, requests come through it. */
+/** Forwards a request for another service to one of its instances, so that every service serves the whole API. */
 @NullMarked
 package dev.warren.edge.gateway;
 

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -15,19 +16,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one proxy says of whoever asked it, in either of the two ways of saying it. Null is what it does not say.
+ * What one proxy reports about its client. A part that it does not report is null.
  *
- * @param node an address, perhaps with a port, or a name that says nothing
+ * @param node an address with an optional port, or an obfuscated name
  */
 record Hop(
         @Nullable String node,
         @Nullable String scheme,
         @Nullable String host) {
 
-    private static final Hop SILENT = new Hop(null, null, null);
+    private static final Hop EMPTY = new Hop(null, null, null);
 
     /** Ports that browsers leave out. */
-    private static final Set<String> OF_THE_SCHEME = Set.of("80", "443");
+    private static final Set<String> DEFAULT_PORTS = Set.of("80", "443");
 
     private static final Pattern PAIR =
             Pattern.compile("\\G[ \\t]*([A-Za-z]+)=(?:\"([^\"\\\\]*+)\"|([^ \\t;,\"]*+))[ \\t]*([;,]|\\z)");
@@ -38,19 +39,19 @@ record Hop(
     /**
      * Reads elements of {@code Forwarded} (RFC 7239).
      *
-     * @return the nearest last; empty if the text is none of these, as nobody knows then who has written which part of it
+     * @return the nearest hop last; empty if the text is malformed, because the author of each part is then unknown
      */
     static List<Hop> forwarded(List<String> lines) {
         String text = String.join(",", lines);
         var hops = new ArrayList<Hop>();
-        Hop hop = SILENT;
+        Hop hop = EMPTY;
         int end = 0;
         for (Matcher pair = PAIR.matcher(text); end < text.length() && pair.find(); end = pair.end()) {
             String value = pair.group(2) == null ? pair.group(3) : pair.group(2);
             hop = hop.with(pair.group(1).toLowerCase(Locale.ROOT), value);
             if (!pair.group(4).equals(";")) {
                 hops.add(hop);
-                hop = SILENT;
+                hop = EMPTY;
             }
         }
         return end == text.length() ? hops : List.of();
@@ -67,11 +68,11 @@ record Hop(
         return hops.isEmpty() && (scheme != null || host != null) ? List.of(new Hop(null, scheme, host)) : hops;
     }
 
-    private static @Nullable String withPort(@Nullable String said, HttpHeaders headers) {
+    private static @Nullable String withPort(@Nullable String forwardedHost, HttpHeaders headers) {
         String port = headers.get("X-Forwarded-Port");
-        String host = said == null ? headers.get(HttpHeaders.HOST) : said;
-        boolean isMissing = port != null && host != null && !OF_THE_SCHEME.contains(port) && !host.matches(".*:\\d+");
-        return isMissing ? host + ":" + port : said;
+        String host = forwardedHost == null ? headers.get(HttpHeaders.HOST) : forwardedHost;
+        boolean isMissing = port != null && host != null && !DEFAULT_PORTS.contains(port) && !host.matches(".*:\\d+");
+        return isMissing ? host + ":" + port : forwardedHost;
     }
 
     private Hop with(String name, String value) {
@@ -83,14 +84,14 @@ record Hop(
         };
     }
 
-    /** Looks nothing up. */
+    /** Never resolves a name. */
     Optional<InetAddress> address() {
         Matcher parts = NODE.matcher(node == null ? "" : node);
         return parts.matches()
                 ? Stream.of(parts.group(1), parts.group(2), parts.group(3))
-                        .filter(it -> it != null && (NetUtil.isValidIpV4Address(it) || NetUtil.isValidIpV6Address(it)))
-                        .map(NetUtil::createInetAddressFromIpAddressString)
+                        .filter(Objects::nonNull)
                         .findFirst()
+                        .map(NetUtil::createInetAddressFromIpAddressString)
                 : Optional.empty();
     }
 }

@@ -1,7 +1,6 @@
 package dev.warren.edge.proxies;
 
 import dev.warren.edge.discovery.LiveInstances;
-import dev.warren.edge.proxies.ProxySettings.Network;
 import io.micronaut.context.BeanProvider;
 import io.micronaut.context.annotation.Replaces;
 import io.micronaut.core.order.Ordered;
@@ -13,29 +12,33 @@ import io.micronaut.http.annotation.ServerFilter;
 import io.micronaut.http.server.HttpServerConfiguration;
 import io.micronaut.http.server.util.DefaultHttpClientAddressResolver;
 import io.micronaut.http.server.util.DefaultHttpHostResolver;
+import io.micronaut.http.server.util.HttpClientAddressResolver;
 import io.micronaut.runtime.server.EmbeddedServer;
+import io.netty.handler.ipfilter.IpSubnetFilterRule;
 import jakarta.inject.Singleton;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells how a request was asked before it was passed on. Anybody can send headers that say so: they are believed of the proxies that
- * {@code edge.proxies.trusted} names, and of other edges, which the registry knows; on a machine that runs one, anybody can pose as it.
- * Never blocks. Thread-safe.
+ * Reads the forwarding headers of a request. Any client can send them, so they count only from the proxies in
+ * {@code edge.proxies.trusted}, and from the addresses of gateways in the registry. Micronaut's own resolvers trust
+ * every sender, so this class replaces them. Never blocks. Thread-safe.
  */
 @Singleton
-public final class Proxies {
+@Replaces(DefaultHttpClientAddressResolver.class)
+public final class Proxies implements HttpClientAddressResolver {
 
     private static final Pattern SCHEME = Pattern.compile("https?");
     private static final Pattern HOST = Pattern.compile("([A-Za-z0-9._-]+|\\[[0-9A-Fa-f:.]+])(:\\d{1,5})?");
 
-    /** One slash each: two at the beginning would name another host. */
+    /** A prefix that starts with two slashes would name another host. */
     private static final Pattern PREFIX = Pattern.compile("(/[A-Za-z0-9._~-]+)+/?");
 
-    private final List<Network> trusted;
+    private final List<IpSubnetFilterRule> trusted;
     private final LiveInstances instances;
 
     Proxies(ProxySettings settings, LiveInstances instances) {
@@ -43,22 +46,37 @@ public final class Proxies {
         this.instances = instances;
     }
 
-    public Asked asked(HttpRequest<?> request) {
+    @Override
+    @SuppressWarnings("rawtypes")
+    public String resolve(HttpRequest request) {
+        return asked(request).address();
+    }
+
+    public OriginalRequest asked(HttpRequest<?> request) {
         HttpHeaders headers = request.getHeaders();
         InetAddress sender = request.getRemoteAddress().getAddress();
-        var asked = new Asked(
-                sender.getHostAddress(), request.isSecure() ? "https" : "http", headers.get(HttpHeaders.HOST), "");
         boolean isTrusted = trusts(sender);
-        // An edge says all it knows in Forwarded, and passes no X-Forwarded-… on: with these it was a proxy, though at
-        // an edge's address.
-        List<Hop> told = isTrusted ? Hop.xForwarded(headers) : List.of();
+        // A gateway sends only Forwarded. X-Forwarded headers come from a proxy, even at a gateway's address.
+        List<Hop> hops = isTrusted ? Hop.xForwarded(headers) : List.of();
         List<String> forwarded = headers.getAll(HttpHeaders.FORWARDED);
-        if (told.isEmpty() && !forwarded.isEmpty()) {
-            // What the client itself has sent comes before the line that an edge adds.
-            told = isEdge(sender) ? lastOf(forwarded) : isTrusted ? Hop.forwarded(forwarded) : List.of();
+        if (hops.isEmpty() && !forwarded.isEmpty()) {
+            // A gateway adds its line after those that the client has sent.
+            hops = isGateway(sender) ? lastOf(forwarded) : isTrusted ? Hop.forwarded(forwarded) : List.of();
         }
-        Asked first = follow(told, asked);
-        return new Asked(first.address(), first.scheme(), first.host(), isTrusted ? prefix(headers) : "");
+        String address = sender.getHostAddress();
+        String scheme = request.isSecure() ? "https" : "http";
+        String host = headers.get(HttpHeaders.HOST);
+        for (Hop hop : hops.reversed()) {
+            Optional<InetAddress> client = hop.address();
+            address = client.map(InetAddress::getHostAddress).orElse(address);
+            scheme = matching(SCHEME, hop.scheme()).orElse(scheme);
+            host = matching(HOST, hop.host()).orElse(host);
+            // The earlier hops come from this client, so they may be forged.
+            if (client.filter(this::trusts).isEmpty()) {
+                break;
+            }
+        }
+        return new OriginalRequest(address, scheme, host, isTrusted ? prefix(headers) : "");
     }
 
     private static List<Hop> lastOf(List<String> forwarded) {
@@ -66,74 +84,33 @@ public final class Proxies {
         return hops.isEmpty() ? hops : List.of(hops.getLast());
     }
 
-    /** From the nearest to the first that a trusted one has heard from: what that one says in turn may be anything. */
-    private Asked follow(List<Hop> told, Asked asked) {
-        Asked first = asked;
-        for (Hop hop : told.reversed()) {
-            Optional<InetAddress> address = hop.address();
-            first = new Asked(
-                    address.map(InetAddress::getHostAddress).orElse(first.address()),
-                    fitting(SCHEME, hop.scheme()).orElse(first.scheme()),
-                    fitting(HOST, hop.host()).orElse(first.host()),
-                    "");
-            if (address.filter(this::trusts).isEmpty()) {
-                return first;
-            }
-        }
-        return first;
-    }
-
     private static String prefix(HttpHeaders headers) {
-        return fitting(PREFIX, headers.get("X-Forwarded-Prefix")).orElse("").replaceFirst("/$", "");
+        return matching(PREFIX, headers.get("X-Forwarded-Prefix")).orElse("").replaceFirst("/$", "");
     }
 
-    private static Optional<String> fitting(Pattern form, @Nullable String said) {
-        return Optional.ofNullable(said).filter(form.asMatchPredicate());
+    private static Optional<String> matching(Pattern pattern, @Nullable String value) {
+        return Optional.ofNullable(value).filter(pattern.asMatchPredicate());
     }
 
     /** Whether {@code edge.proxies.trusted} has this address. */
     public boolean trusts(InetAddress address) {
-        return trusted.stream().anyMatch(network -> network.has(address));
+        return trusted.stream().anyMatch(network -> network.matches(new InetSocketAddress(address, 0)));
     }
 
-    private boolean isEdge(InetAddress address) {
+    private boolean isGateway(InetAddress address) {
         String text = address.getHostAddress();
         return instances.all().stream()
                 .anyMatch(instance ->
                         !instance.profile().foreign() && instance.address().equals(text));
     }
 
-    /** Tells the framework from which address it was asked; its own way is to believe everybody's headers. */
-    @Singleton
-    @Replaces(DefaultHttpClientAddressResolver.class)
-    static final class CallerOutside extends DefaultHttpClientAddressResolver {
-
-        private final HttpServerConfiguration settings;
-        private final Proxies proxies;
-
-        CallerOutside(HttpServerConfiguration settings, Proxies proxies) {
-            super(settings);
-            this.settings = settings;
-            this.proxies = proxies;
-        }
-
-        @Override
-        @SuppressWarnings("rawtypes")
-        public String resolve(HttpRequest request) {
-            return settings.getClientAddressHeader() == null
-                    ? proxies.asked(request).address()
-                    : super.resolve(request);
-        }
-    }
-
-    /** Tells the framework for which host it was asked; its own way is to believe everybody's headers. */
     @Singleton
     @Replaces(DefaultHttpHostResolver.class)
-    static final class HostOutside extends DefaultHttpHostResolver {
+    static final class OriginalHost extends DefaultHttpHostResolver {
 
         private final Proxies proxies;
 
-        HostOutside(HttpServerConfiguration settings, BeanProvider<EmbeddedServer> server, Proxies proxies) {
+        OriginalHost(HttpServerConfiguration settings, BeanProvider<EmbeddedServer> server, Proxies proxies) {
             super(settings, server);
             this.proxies = proxies;
         }
@@ -141,20 +118,14 @@ public final class Proxies {
         @Override
         @SuppressWarnings("rawtypes")
         protected String getDefaultHost(HttpRequest request) {
-            Asked asked = proxies.asked(request);
-            return asked.host() == null ? getEmbeddedHost() : asked.scheme() + "://" + asked.host();
+            OriginalRequest original = proxies.asked(request);
+            return original.host() == null ? getEmbeddedHost() : original.scheme() + "://" + original.host();
         }
     }
 
-    /** Gives back to a {@code Location} the prefix that a proxy took off the path, in answers of other services, too. */
+    /** Adds the prefix that a proxy has removed to {@code Location}, also in the responses of other services. */
     @ServerFilter(ServerFilter.MATCH_ALL_PATTERN)
-    static final class Locations implements Ordered {
-
-        private final Proxies proxies;
-
-        Locations(Proxies proxies) {
-            this.proxies = proxies;
-        }
+    record Locations(Proxies proxies) implements Ordered {
 
         @ResponseFilter
         void complete(HttpRequest<?> request, MutableHttpResponse<?> response) {

@@ -1,4 +1,4 @@
-/** What a request was before proxies passed it on: who asked, by which scheme, for which host, under which path; for the edge itself. */
+/** The address, scheme, host and path prefix of a request before proxies forwarded it. */
 @NullMarked
 package dev.warren.edge.proxies;
 

@@ -2,10 +2,9 @@ package dev.warren.edge.services;
 
 import java.util.List;
 
-/** What every instance of every service answers itself: it is never asked elsewhere, and is no part of what a service is for. */
+/** The controllers that every service has. Their routes are not announced, and never forwarded. */
 public final class EveryEdge {
 
-    /** Where those controllers live. */
     private static final List<String> CONTROLLERS = List.of(
             "io.micronaut.",
             "dev.warren.edge.services.",

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Predicate;
 
-/** Answers who is alive. Never blocks: what is known is in memory. */
+/** Lists the live instances. Never blocks, because the registry is in memory. */
 @Controller("/services")
 @Secured(Roles.OPERATOR)
 public final class ServicesController {
@@ -35,21 +35,21 @@ public final class ServicesController {
      */
     @Get
     Page<LiveInstance> services(@QueryValue(defaultValue = "false") boolean healthy) {
-        return Page.all(those(instance -> !healthy || instance.isHealthy()));
+        return Page.all(matching(instance -> !healthy || instance.isHealthy()));
     }
 
     /** Lists the live instances of one service. */
     @Get("/{name}")
     Page<LiveInstance> instances(String name, @QueryValue(defaultValue = "false") boolean healthy) {
         List<LiveInstance> found =
-                those(instance -> instance.service().equals(name) && (!healthy || instance.isHealthy()));
+                matching(instance -> instance.service().equals(name) && (!healthy || instance.isHealthy()));
         if (found.isEmpty()) {
             throw ProblemException.notFound((healthy ? "healthy" : "live") + " instance of the service", name);
         }
         return Page.all(found);
     }
 
-    private List<LiveInstance> those(Predicate<Instance> wanted) {
+    private List<LiveInstance> matching(Predicate<Instance> wanted) {
         return instances.all().stream().filter(wanted).map(LiveInstance::of).toList();
     }
 
@@ -80,7 +80,7 @@ public final class ServicesController {
             Map<String, String> documents) {
 
         public static LiveInstance of(Instance it) {
-            Profile told = it.profile();
+            Profile profile = it.profile();
             return new LiveInstance(
                     it.service(),
                     it.id(),
@@ -90,13 +90,13 @@ public final class ServicesController {
                     it.startedAt(),
                     it.lastSeen(),
                     it.state(),
-                    told.ready(),
-                    told.foreign(),
+                    profile.ready(),
+                    profile.foreign(),
                     it.routes(),
-                    told.publishes(),
-                    told.consumes(),
-                    told.answers(),
-                    told.documents());
+                    profile.publishes(),
+                    profile.consumes(),
+                    profile.answers(),
+                    profile.documents());
         }
     }
 }

@@ -1,4 +1,4 @@
-/** Who is alive, as this instance knows it from heartbeats; for whoever asks over HTTP. */
+/** Announces this instance in the service registry, and lists the live instances over HTTP. */
 @NullMarked
 package dev.warren.edge.services;
 

@@ -1,4 +1,4 @@
-/** What is done about a connection below the requests, where the server's own codec takes too much or says too much; nobody calls this, connections come through it. */
+/** Netty handlers that correct and complete what the HTTP server does with a connection. */
 @NullMarked
 package dev.warren.edge.wire;
 

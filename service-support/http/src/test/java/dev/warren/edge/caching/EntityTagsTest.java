@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.edge.problem.ProblemException;
 import io.micronaut.http.HttpRequest;
-import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -13,12 +13,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** RFC 9110, 8.8.3 and 13.1. */
 class EntityTagsTest {
 
-    private static EntityTags of(String... values) {
+    private static Set<String> of(String... values) {
         var request = HttpRequest.GET("/");
         for (String value : values) {
             request.header("If-Match", value);
         }
-        return EntityTags.of(request, "If-Match").orElseThrow();
+        return EntityTags.of(request, "If-Match");
     }
 
     @Test
@@ -28,28 +28,21 @@ class EntityTagsTest {
 
     @Test
     void a_star_is_any_version() {
-        assertThat(of("*").has(EntityTags.tag("7"))).isTrue();
+        assertThat(EntityTags.match(of("*"), EntityTags.tag("7"))).isTrue();
     }
 
     @Test
     void several_tags_may_be_given_in_one_header_or_in_several() {
-        assertThat(of("\"1\" , \"2\"", "\"a,b\"").tags()).containsExactlyInAnyOrder("\"1\"", "\"2\"", "\"a,b\"");
-        assertThat(of("\"1\",\"2\"").has(EntityTags.tag("2"))).isTrue();
-        assertThat(of("\"1\",\"2\"").has(EntityTags.tag("3"))).isFalse();
-    }
-
-    @Test
-    void a_weak_tag_is_like_the_version_but_does_not_equal_it() {
-        assertThat(of("W/\"1\"").has(EntityTags.tag("1"))).isFalse();
-        assertThat(of("W/\"1\"").hasLike(EntityTags.tag("1"))).isTrue();
-        assertThat(of("W/\"1\"").hasLike(EntityTags.tag("2"))).isFalse();
+        assertThat(of("\"1\" , \"2\"", "\"a,b\"")).containsExactlyInAnyOrder("\"1\"", "\"2\"", "\"a,b\"");
+        assertThat(EntityTags.match(of("\"1\",\"2\""), EntityTags.tag("2"))).isTrue();
+        assertThat(EntityTags.match(of("\"1\",\"2\""), EntityTags.tag("3"))).isFalse();
     }
 
     @Test
     void a_change_may_be_made_by_whoever_read_the_version_through_a_proxy_that_compresses() {
-        new IfMatch(Optional.of(of("W/\"1\""))).require("1");
+        new IfMatch(of("W/\"1\"")).require("1");
 
-        assertThatThrownBy(() -> new IfMatch(Optional.of(of("W/\"1\""))).require("2"))
+        assertThatThrownBy(() -> new IfMatch(of("W/\"1\"")).require("2"))
                 .isInstanceOf(ProblemException.class);
     }
 

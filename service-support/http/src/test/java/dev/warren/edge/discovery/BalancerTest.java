@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.edge.discovery.Balancer.Strategy;
 import dev.warren.messaging.registry.Instance;
 import dev.warren.messaging.registry.Instance.State;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -27,7 +30,9 @@ class BalancerTest {
     private static final Instance C = instance(3, State.UP);
     private static final Instance SUSPECT = instance(4, State.SUSPECT);
 
-    private final Ejections ejections = new Ejections(Duration.ofSeconds(1), Duration.ofSeconds(8));
+    private Instant now = START;
+    private final Ejections ejections = new Ejections(
+            settings(Strategy.RANDOM), new SimpleMeterRegistry(), ((InstantSource) () -> now).withZone(ZoneOffset.UTC));
 
     private int callers;
 
@@ -36,13 +41,18 @@ class BalancerTest {
                 "carrier", new UUID(0, id), "127.0.0.1", 8080 + (int) id, "0", START, List.of(), START, state);
     }
 
-    private static Instant after(long millis) {
-        return START.plusMillis(millis);
+    private static BalancingSettings settings(Strategy strategy) {
+        return new BalancingSettings(strategy, Duration.ofSeconds(1), Duration.ofSeconds(8));
+    }
+
+    private boolean isEjectedAfter(long millis) {
+        now = now.plusMillis(millis);
+        return ejections.isEjected(A.id());
     }
 
     private Map<Instance, Long> chosen(Strategy strategy, int times, List<Instance> instances) {
-        var balancer = new Balancer(strategy, ejections);
-        return Stream.generate(() -> balancer.next(instances, () -> "caller " + callers++, START)
+        var balancer = new Balancer(settings(strategy), ejections);
+        return Stream.generate(() -> balancer.next(instances, () -> "caller " + callers++)
                         .orElseThrow())
                 .limit(times)
                 .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
@@ -50,7 +60,7 @@ class BalancerTest {
 
     @Test
     void nobody_is_chosen_of_none() {
-        assertThat(new Balancer(Strategy.ROUND_ROBIN, ejections).next(List.of(), () -> null, START))
+        assertThat(new Balancer(settings(Strategy.ROUND_ROBIN), ejections).next(List.of(), () -> "caller"))
                 .isEmpty();
     }
 
@@ -73,7 +83,7 @@ class BalancerTest {
 
     @Test
     void a_suspect_one_is_better_than_none_and_than_one_that_failed() {
-        ejections.failed(A.id(), START);
+        ejections.failed(A, "failed");
 
         assertThat(chosen(Strategy.ROUND_ROBIN, 10, List.of(SUSPECT))).containsOnlyKeys(SUSPECT);
         assertThat(chosen(Strategy.ROUND_ROBIN, 10, List.of(A, SUSPECT))).containsOnlyKeys(SUSPECT);
@@ -81,41 +91,39 @@ class BalancerTest {
 
     @Test
     void one_that_failed_is_left_alone_but_never_the_last() {
-        ejections.failed(A.id(), START);
+        ejections.failed(A, "failed");
         assertThat(chosen(Strategy.ROUND_ROBIN, 10, List.of(A, B))).containsOnlyKeys(B);
 
-        ejections.failed(B.id(), START);
+        ejections.failed(B, "failed");
         assertThat(chosen(Strategy.ROUND_ROBIN, 10, List.of(A, B))).containsOnlyKeys(A, B);
     }
 
     @Test
     void it_is_left_alone_for_longer_and_longer_up_to_a_bound_until_it_succeeds() {
-        long begin = 0;
-        for (long expected : new long[] {1, 2, 4, 8, 8, 8}) {
-            assertThat(ejections.failed(A.id(), after(begin))).isTrue();
-            assertThat(ejections.isEjected(A.id(), after(begin + expected * 1_000 - 1)))
-                    .isTrue();
-            begin += expected * 1_000;
-            assertThat(ejections.isEjected(A.id(), after(begin))).isFalse();
+        for (long seconds : new long[] {1, 2, 4, 8, 8, 8}) {
+            ejections.failed(A, "failed");
+            assertThat(isEjectedAfter(seconds * 1_000 - 1)).isTrue();
+            assertThat(isEjectedAfter(1)).isFalse();
         }
-        assertThat(ejections.succeeded(A.id())).isTrue();
-        ejections.failed(A.id(), after(begin));
-        assertThat(ejections.isEjected(A.id(), after(begin + 1_000))).isFalse();
+        ejections.succeeded(A);
+        ejections.failed(A, "failed");
+        assertThat(isEjectedAfter(1_000)).isFalse();
     }
 
     @Test
     void what_was_under_way_when_it_failed_counts_once() {
-        assertThat(ejections.failed(A.id(), START)).isTrue();
-        assertThat(ejections.failed(A.id(), after(10))).isFalse();
-        assertThat(ejections.isEjected(A.id(), after(1_000))).isFalse();
+        ejections.failed(A, "failed");
+        assertThat(isEjectedAfter(10)).isTrue();
+        ejections.failed(A, "failed");
+        assertThat(isEjectedAfter(990)).isFalse();
     }
 
     @Test
     void the_least_busy_is_asked_until_the_others_have_answered() {
-        var balancer = new Balancer(Strategy.LEAST_BUSY, ejections);
+        var balancer = new Balancer(settings(Strategy.LEAST_BUSY), ejections);
         var slow = new CompletableFuture<String>();
         Supplier<Instance> next =
-                () -> balancer.next(List.of(A, B), () -> null, START).orElseThrow();
+                () -> balancer.next(List.of(A, B), () -> "caller").orElseThrow();
         balancer.calling(A.id(), slow);
         assertThat(Stream.generate(next).limit(4)).containsOnly(B);
 
@@ -127,11 +135,11 @@ class BalancerTest {
     void a_caller_keeps_its_instance_at_every_edge_unless_that_one_goes() {
         for (int i = 0; i < 100; i++) {
             String caller = "caller " + i;
-            var here = new Balancer(Strategy.SAME_CALLER, ejections)
-                    .next(List.of(A, B, C), () -> caller, START)
+            var here = new Balancer(settings(Strategy.SAME_CALLER), ejections)
+                    .next(List.of(A, B, C), () -> caller)
                     .orElseThrow();
-            var there = new Balancer(Strategy.SAME_CALLER, ejections)
-                    .next(List.of(B, A), () -> caller, START)
+            var there = new Balancer(settings(Strategy.SAME_CALLER), ejections)
+                    .next(List.of(B, A), () -> caller)
                     .orElseThrow();
             assertThat(here).isIn(there, C);
         }

@@ -48,7 +48,7 @@ class ForwardedRequestsTest {
     private FutureTask<Boolean> draining(Duration quietPeriod, Duration limit, boolean afterRequest) {
         return new FutureTask<>(() -> {
             if (afterRequest) {
-                forwarded.run();
+                forwarded.arrived();
             }
             forwarded.drain(quietPeriod, limit);
             return true;

@@ -51,6 +51,7 @@ class FeedEventsTest {
                 Arguments.of(Map.of(), ""),
                 Arguments.of(Map.of(), "{"),
                 Arguments.of(Map.of(), "{} {}"),
+                Arguments.of(Map.of(), "\0\0\0{not UTF-32"),
                 Arguments.of(Map.of(), "[".repeat(2_000) + "]".repeat(2_000)),
                 Arguments.of(Map.of(), "[".repeat(1_000) + "]".repeat(1_000)));
     }

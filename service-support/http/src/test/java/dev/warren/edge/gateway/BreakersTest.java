@@ -2,7 +2,7 @@ package dev.warren.edge.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.edge.gateway.Passage.Outcome;
+import dev.warren.edge.gateway.Forwarding.Outcome;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -22,51 +22,51 @@ class BreakersTest {
     @BeforeEach
     void ten_requests_end_without_an_answer() {
         for (int i = 0; i < 10; i++) {
-            assertThat(breakers.letPass("carrier")).isTrue();
+            assertThat(breakers.tryAcquire("carrier")).isTrue();
             breakers.ended("carrier", Outcome.TIMEOUT);
         }
     }
 
     @Test
     void it_opens_for_the_service_that_does_not_answer_and_for_no_other() {
-        assertThat(breakers.letPass("carrier")).isFalse();
+        assertThat(breakers.tryAcquire("carrier")).isFalse();
         assertThat(available()).isZero();
-        assertThat(breakers.letPass("sorter")).isTrue();
+        assertThat(breakers.tryAcquire("sorter")).isTrue();
     }
 
     @Test
     void one_probe_every_two_seconds_closes_it_if_it_is_answered() {
         now.updateAndGet(it -> it.plusMillis(2_001));
-        assertThat(breakers.letPass("carrier")).isTrue();
-        assertThat(breakers.letPass("carrier")).isFalse();
+        assertThat(breakers.tryAcquire("carrier")).isTrue();
+        assertThat(breakers.tryAcquire("carrier")).isFalse();
         breakers.ended("carrier", Outcome.BROKEN);
-        assertThat(breakers.letPass("carrier")).isFalse();
+        assertThat(breakers.tryAcquire("carrier")).isFalse();
 
         now.updateAndGet(it -> it.plusMillis(2_001));
-        assertThat(breakers.letPass("carrier")).isTrue();
+        assertThat(breakers.tryAcquire("carrier")).isTrue();
         breakers.ended("carrier", Outcome.ANSWERED);
 
-        assertThat(breakers.letPass("carrier")).isTrue();
+        assertThat(breakers.tryAcquire("carrier")).isTrue();
         assertThat(available()).isEqualTo(1);
     }
 
     @Test
     void a_clock_that_is_set_back_does_not_keep_it_open() {
         now.updateAndGet(it -> it.minusSeconds(3600));
-        assertThat(breakers.letPass("carrier")).isFalse();
+        assertThat(breakers.tryAcquire("carrier")).isFalse();
 
         now.updateAndGet(it -> it.plusMillis(2_001));
-        assertThat(breakers.letPass("carrier")).isTrue();
+        assertThat(breakers.tryAcquire("carrier")).isTrue();
     }
 
     @ParameterizedTest
     @EnumSource(names = {"UNAVAILABLE", "IMPATIENT", "ABORTED"})
     void a_probe_that_tells_nothing_is_followed_by_another_one(Outcome outcome) {
         now.updateAndGet(it -> it.plusMillis(2_001));
-        assertThat(breakers.letPass("carrier")).isTrue();
+        assertThat(breakers.tryAcquire("carrier")).isTrue();
         breakers.ended("carrier", outcome);
 
-        assertThat(breakers.letPass("carrier")).isTrue();
+        assertThat(breakers.tryAcquire("carrier")).isTrue();
     }
 
     private double available() {

@@ -4,14 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.edge.proxies.Proxies;
 import dev.warren.edge.testing.Announced;
 import dev.warren.edge.testing.Owner;
 import dev.warren.local.TestClient;
 import dev.warren.local.TestClient.Answer;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micronaut.context.annotation.Property;
-import io.micronaut.http.client.HttpClient;
-import io.micronaut.http.client.annotation.Client;
+import io.micronaut.http.server.util.HttpClientAddressResolver;
 import io.micronaut.runtime.server.EmbeddedServer;
 import io.micronaut.test.extensions.junit5.annotation.MicronautTest;
 import jakarta.inject.Inject;
@@ -43,10 +43,6 @@ class GatewayTest {
 
     @Inject
     MeterRegistry meters;
-
-    @Inject
-    @Client("carrier")
-    HttpClient discovering;
 
     private final List<Owner> owners = new ArrayList<>();
 
@@ -272,13 +268,9 @@ class GatewayTest {
     }
 
     @Test
-    void a_client_of_a_service_finds_its_instances() {
-        Owner carrier = owner("carrier");
-
-        assertThat(discovering.toBlocking().exchange("/vans?x=1").status().getCode())
-                .isEqualTo(200);
-
-        assertThat(carrier.asked()).extracting(Owner.Asked::path).containsExactly("/vans?x=1");
+    void micronaut_takes_the_address_of_a_client_only_from_trusted_proxies() {
+        assertThat(server.getApplicationContext().getBean(HttpClientAddressResolver.class))
+                .isInstanceOf(Proxies.class);
     }
 
     @Test

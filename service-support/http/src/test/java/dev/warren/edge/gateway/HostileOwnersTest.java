@@ -101,7 +101,7 @@ class HostileOwnersTest {
         posed(connection -> connection.getInputStream().readAllBytes());
 
         // The gateway's own timeout is longer than the client waits, so only the caller's deadline can end this.
-        caller.post(path, "{}", Deadline.HEADER, "200").problem(504, "GATEWAY_TIMEOUT");
+        caller.post(path, "{}", ProxyHeaders.TIMEOUT, "200").problem(504, "GATEWAY_TIMEOUT");
     }
 
     @Test

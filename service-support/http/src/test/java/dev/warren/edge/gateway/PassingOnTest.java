@@ -2,8 +2,7 @@ package dev.warren.edge.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.edge.gateway.Passage.Retrying;
-import dev.warren.edge.problem.ProblemException;
+import dev.warren.edge.gateway.Forwarding.RetryPolicy;
 import dev.warren.edge.testing.Announced;
 import dev.warren.messaging.registry.Instance;
 import io.micronaut.http.HttpMethod;
@@ -93,13 +92,13 @@ class PassingOnTest {
     @ParameterizedTest
     @CsvSource({"GET, true", "HEAD, true", "PUT, true", "DELETE, true", "OPTIONS, true", "PATCH, false", "POST, false"})
     void what_is_idempotent_may_be_sent_twice(String method, boolean repeatable) {
-        assertThat(Retrying.isRepeatable(HttpRequest.create(HttpMethod.valueOf(method), "/x")))
+        assertThat(RetryPolicy.isRepeatable(HttpRequest.create(HttpMethod.valueOf(method), "/x")))
                 .isEqualTo(repeatable);
     }
 
     @Test
     void a_post_with_an_idempotency_key_may_be_sent_twice_too() {
-        assertThat(Retrying.isRepeatable(HttpRequest.POST("/x", "").header("idempotency-key", "k")))
+        assertThat(RetryPolicy.isRepeatable(HttpRequest.POST("/x", "").header("idempotency-key", "k")))
                 .isTrue();
     }
 
@@ -108,36 +107,36 @@ class PassingOnTest {
         "UNREACHABLE, false, true",
         "BROKEN, false, false",
         "TIMEOUT, false, false",
-        "UNWELL, false, false",
+        "UNAVAILABLE, false, false",
         "BROKEN, true, true",
         "TIMEOUT, true, true",
-        "UNWELL, true, true",
-        "NOT_ITS_OWN, true, false"
+        "UNAVAILABLE, true, true",
+        "ABORTED, true, false"
     })
     void what_may_have_been_handled_is_sent_again_only_if_that_does_no_harm(
             Failure failure, boolean repeatable, boolean again) {
-        assertThat(Retrying.goesOn(failure, repeatable, 1, SECOND)).isEqualTo(again);
-        assertThat(Retrying.goesOn(failure, repeatable, Retrying.MOST_TRIES, SECOND))
+        assertThat(RetryPolicy.allowsRetry(failure, repeatable, 1, SECOND)).isEqualTo(again);
+        assertThat(RetryPolicy.allowsRetry(failure, repeatable, RetryPolicy.MAX_TRIES, SECOND))
                 .isFalse();
-        assertThat(Retrying.goesOn(failure, repeatable, 1, Duration.ZERO)).isFalse();
+        assertThat(RetryPolicy.allowsRetry(failure, repeatable, 1, Duration.ZERO)).isFalse();
     }
 
     @Test
     void an_instance_gets_all_the_time_that_is_left_unless_another_one_can_be_asked() {
         Duration left = SECOND.multipliedBy(10);
-        assertThat(Retrying.patience(true, true, 1, SECOND, left)).isEqualTo(SECOND);
-        assertThat(Retrying.patience(true, true, 1, SECOND, SECOND.dividedBy(2)))
+        assertThat(RetryPolicy.timeout(true, true, 1, SECOND, left)).isEqualTo(SECOND);
+        assertThat(RetryPolicy.timeout(true, true, 1, SECOND, SECOND.dividedBy(2)))
                 .isEqualTo(SECOND.dividedBy(2));
-        assertThat(Retrying.patience(true, false, 1, SECOND, left)).isEqualTo(left);
-        assertThat(Retrying.patience(false, true, 1, SECOND, left)).isEqualTo(left);
-        assertThat(Retrying.patience(true, true, Retrying.MOST_TRIES, SECOND, left))
+        assertThat(RetryPolicy.timeout(true, false, 1, SECOND, left)).isEqualTo(left);
+        assertThat(RetryPolicy.timeout(false, true, 1, SECOND, left)).isEqualTo(left);
+        assertThat(RetryPolicy.timeout(true, true, RetryPolicy.MAX_TRIES, SECOND, left))
                 .isEqualTo(left);
     }
 
     @ParameterizedTest
     @CsvSource({"500, 500", "0, 0", "60000, 10000", "soon, 10000", "-1, 10000", "99999999999, 10000", ", 10000"})
     void a_caller_may_wait_for_less_but_not_for_more(String said, long millis) {
-        assertThat(Deadline.patience(said, SECOND.multipliedBy(10))).hasMillis(millis);
+        assertThat(ProxyHeaders.timeout(said, SECOND.multipliedBy(10))).hasMillis(millis);
     }
 
     @Test
@@ -147,16 +146,8 @@ class PassingOnTest {
                 .isEqualTo(Failure.UNREACHABLE);
         assertThat(Failure.of(new HttpClientException("reset"))).isEqualTo(Failure.BROKEN);
         assertThat(Failure.of(new IOException("Broken pipe"))).isEqualTo(Failure.BROKEN);
-        assertThat(Failure.of(new EOFException())).isEqualTo(Failure.NOT_ITS_OWN);
-        assertThat(Failure.of(new ContentLengthExceededException("large"))).isEqualTo(Failure.NOT_ITS_OWN);
-    }
-
-    @Test
-    void a_caller_that_breaks_off_is_no_failure_of_ours() {
-        var tooLarge = new ContentLengthExceededException("large");
-
-        assertThat(Answers.unread(new EOFException())).isInstanceOf(ProblemException.class);
-        assertThat(Answers.unread(tooLarge)).isSameAs(tooLarge);
+        assertThat(Failure.of(new EOFException())).isEqualTo(Failure.ABORTED);
+        assertThat(Failure.of(new ContentLengthExceededException("large"))).isEqualTo(Failure.ABORTED);
     }
 
     @ParameterizedTest
@@ -168,7 +159,7 @@ class PassingOnTest {
         "warren, false"
     })
     void what_was_passed_on_is_known_by_its_via(String via, boolean passedOn) {
-        assertThat(Via.passedOn(HttpRequest.GET("/").header("Via", via).getHeaders()))
+        assertThat(ProxyHeaders.isForwarded(HttpRequest.GET("/").header("Via", via).getHeaders()))
                 .isEqualTo(passedOn);
     }
 }

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
@@ -202,10 +203,24 @@ class RawRequestsTest {
     /** nginx asks so, unless it is told otherwise. */
     @ParameterizedTest
     @ValueSource(strings = {"", "Connection: close\r\n", "Connection: keep-alive\r\n"})
-    void whoever_asks_in_http_1_0_is_given_no_chunks_and_the_end_by_the_end_of_the_connection(String connection) {
-        ownerSays("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n5\r\nhello\r\n6\r\n world\r\n0\r\n\r\n");
+    void whoever_asks_in_http_1_0_is_given_no_chunks_and_the_end_by_the_end_of_the_connection(String connection)
+            throws IOException {
+        // A body that arrives together with its head would get a length.
+        var hasHead = new AtomicBoolean();
+        owner(socket -> {
+            Posed.says("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n5\r\nhello\r\n")
+                    .meet(socket);
+            await().untilTrue(hasHead);
+            Posed.says("6\r\n world\r\n0\r\n\r\n").meet(socket);
+        });
 
-        String answer = ask("GET " + path + " HTTP/1.0\r\n" + connection + "\r\n");
+        String answer;
+        try (Socket caller = Wire.connect(server.getPort())) {
+            Posed.says("GET " + path + " HTTP/1.0\r\n" + connection + "\r\n").meet(caller);
+            answer = new String(caller.getInputStream().readNBytes(1), ISO_8859_1);
+            hasHead.set(true);
+            answer += new String(caller.getInputStream().readAllBytes(), ISO_8859_1);
+        }
 
         assertThat(answer).startsWith("HTTP/1.0 200").endsWith("\r\n\r\nhello world");
         assertThat(answer.toLowerCase(Locale.ROOT)).doesNotContain("transfer-encoding", "keep-alive");

@@ -239,7 +239,7 @@ class RulesTest {
     @Test
     void a_websocket_that_nobody_answers_is_a_problem() {
         Owner storage = storage().saysNothing();
-        assertThat(Wire.ask(server.getPort(), SOCKET.replace("Host", Deadline.HEADER + ": 100\r\nHost"), false))
+        assertThat(Wire.ask(server.getPort(), SOCKET.replace("Host", ProxyHeaders.TIMEOUT + ": 100\r\nHost"), false))
                 .contains("GATEWAY_TIMEOUT");
         storage.close();
         assertThat(Wire.ask(server.getPort(), SOCKET, false)).contains("NO_INSTANCE");

@@ -151,7 +151,7 @@ class UpstreamConnectionsTest {
     @ParameterizedTest
     @ValueSource(strings = {"0", "200"})
     void a_time_out_while_connecting_or_waiting(String millis) {
-        caller.post(start(NEVER_RESPONDS), "{}", Deadline.HEADER, millis).problem(504, "GATEWAY_TIMEOUT");
+        caller.post(start(NEVER_RESPONDS), "{}", ProxyHeaders.TIMEOUT, millis).problem(504, "GATEWAY_TIMEOUT");
 
         // A connection that is closed before the request is written shows only in the heads.
         await().until(() -> accepted.get() > 0

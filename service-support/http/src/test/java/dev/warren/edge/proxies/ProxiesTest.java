@@ -24,7 +24,7 @@ class ProxiesTest {
             new ProxySettings(List.of("10.0.0.0/8", " 2001:db8::7 ")),
             () -> List.of(Announced.instance("carrier", EDGE, 1)));
 
-    private Asked asked(String sender, String... headers) {
+    private OriginalRequest asked(String sender, String... headers) {
         MutableHttpRequest<Object> request = HttpRequest.GET("/").header("Host", "inside:8080");
         for (int i = 0; i < headers.length; i += 2) {
             request.header(headers[i], headers[i + 1]);
@@ -39,7 +39,7 @@ class ProxiesTest {
 
     @Test
     void a_named_proxy_tells_who_asked_and_for_what() {
-        var outside = new Asked("192.0.2.1", "https", "shop.example", "/warren");
+        var outside = new OriginalRequest("192.0.2.1", "https", "shop.example", "/warren");
 
         assertThat(asked(
                         PROXY,
@@ -73,7 +73,7 @@ class ProxiesTest {
                         "/warren",
                         "Forwarded",
                         "for=192.0.2.1"))
-                .isEqualTo(new Asked("192.0.2.9", "http", "inside:8080", ""));
+                .isEqualTo(new OriginalRequest("192.0.2.9", "http", "inside:8080", ""));
     }
 
     @Test
@@ -90,7 +90,7 @@ class ProxiesTest {
                         PROXY,
                         "Forwarded",
                         "for=" + claimed + ";host=evil.example, for=\"[2001:db8::1]:4711\", for=10.1.1.1"))
-                .isEqualTo(new Asked("2001:db8:0:0:0:0:0:1", "http", "inside:8080", ""));
+                .isEqualTo(new OriginalRequest("2001:db8:0:0:0:0:0:1", "http", "inside:8080", ""));
         assertThat(asked(PROXY, "Forwarded", "for=" + claimed, "X-Forwarded-For", "192.0.2.1")
                         .address())
                 .isEqualTo("192.0.2.1");
@@ -104,7 +104,7 @@ class ProxiesTest {
                         "for=198.51.100.1",
                         "Forwarded",
                         "for=192.0.2.1;host=\"shop.example\";proto=https"))
-                .isEqualTo(new Asked("192.0.2.1", "https", "shop.example", ""));
+                .isEqualTo(new OriginalRequest("192.0.2.1", "https", "shop.example", ""));
         assertThat(asked(EDGE, "X-Forwarded-For", "192.0.2.1").address()).isEqualTo(EDGE);
     }
 
@@ -121,7 +121,7 @@ class ProxiesTest {
                 ""
             })
     void what_nobody_can_read_says_nothing(String forwarded) {
-        assertThat(asked(PROXY, "Forwarded", forwarded)).isEqualTo(new Asked(PROXY, "http", "inside:8080", ""));
+        assertThat(asked(PROXY, "Forwarded", forwarded)).isEqualTo(new OriginalRequest(PROXY, "http", "inside:8080", ""));
     }
 
     @ParameterizedTest

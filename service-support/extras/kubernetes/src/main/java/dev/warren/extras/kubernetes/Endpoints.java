@@ -30,13 +30,13 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks Kubernetes for the endpoints of a namespace again and again. While it does not answer, those that are known stay. Thread-safe. */
+/** Polls the EndpointSlices of a namespace. While the API server fails, the last known instances stay. Thread-safe. */
 @SettingsRule
 @Requires(property = "warren.kubernetes.selector", pattern = ".+")
 final class Endpoints implements InstanceSource {
 
     private static final Logger log = LoggerFactory.getLogger(Endpoints.class);
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final Path account;
     private final URI slices;
@@ -46,7 +46,7 @@ final class Endpoints implements InstanceSource {
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("kubernetes").daemon().factory());
     private volatile List<Instance> known = List.of();
-    private String trouble = "";
+    private String lastFailure = "";
 
     Endpoints(KubernetesSettings settings, ObjectMapper json, Clock clock) {
         this.json = json;
@@ -64,7 +64,7 @@ final class Endpoints implements InstanceSource {
                     .build();
             http = HttpClient.newBuilder()
                     .sslContext(tls.context())
-                    .connectTimeout(PATIENCE)
+                    .connectTimeout(TIMEOUT)
                     .build();
         } catch (IOException e) {
             throw new ConfigurationException(
@@ -73,37 +73,37 @@ final class Endpoints implements InstanceSource {
                             .formatted(account),
                     e);
         }
-        thread.scheduleWithFixedDelay(this::look, 0, settings.interval().toMillis(), TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(this::poll, 0, settings.interval().toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private String read(String file) throws IOException {
         return Files.readString(account.resolve(file)).strip();
     }
 
-    private void look() {
+    private void poll() {
         try {
             // Read each time: Kubernetes renews the token in its file.
             var request = HttpRequest.newBuilder(slices)
                     .header("Authorization", "Bearer " + read("token"))
-                    .timeout(PATIENCE)
+                    .timeout(TIMEOUT)
                     .build();
-            var answer = http.send(request, BodyHandlers.ofByteArray());
-            JsonNode list = json.readTree(answer.body());
-            if (answer.statusCode() != 200) {
+            var response = http.send(request, BodyHandlers.ofByteArray());
+            JsonNode list = json.readTree(response.body());
+            if (response.statusCode() != 200) {
                 throw new IOException(
-                        answer.statusCode() + " " + list.path("message").asText());
+                        response.statusCode() + " " + list.path("message").asText());
             }
             known = Slices.instances(list, clock.instant());
-            trouble = "";
+            lastFailure = "";
         } catch (IOException | RuntimeException e) {
-            String why = Failures.inWords(e);
-            if (!why.equals(trouble)) {
+            String failure = Failures.inWords(e);
+            if (!failure.equals(lastFailure)) {
                 log.warn(
                         "The Kubernetes API request to {} failed; the last known instances remain in use: {}",
                         slices,
-                        why);
+                        failure);
             }
-            trouble = why;
+            lastFailure = failure;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -71,8 +71,7 @@ class RegistryController {
         requireNotBuiltIn(name);
         List<Instance> live = registry().instances();
         requireFree(name, live);
-        // Without the zone, which means nothing elsewhere.
-        String address = proxies.asked(http).address().replaceFirst("%.*", "");
+        String address = proxies.asked(http).addressWithoutZone();
         List<Instance> same =
                 live.stream().filter(it -> it.service().equals(name)).toList();
         Optional<Instance> known = same.stream()
@@ -145,7 +144,7 @@ class RegistryController {
         return (route + "/").startsWith("/" + name + "/");
     }
 
-    /** Whoever could join a service, or take a path of it, would get its callers' tokens. */
+    /** An instance that joined a service, or took one of its paths, would get its callers' tokens. */
     private static void requireFree(String name, List<Instance> live) {
         for (Instance it : live) {
             boolean hasIt = it.service().equals(name) || it.routes().stream().anyMatch(route -> isBelow(name, route));

@@ -27,16 +27,16 @@ import java.util.function.Predicate;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Sinks;
 
-/** Tells who is alive whenever that changes. */
+/** Streams the live instances whenever they change. */
 @Controller("/registry")
 @Secured(Roles.OPERATOR)
 final class WatchController implements GracefulShutdownCapable {
 
-    /** An instance goes by silence, of which nothing tells. */
-    private static final Duration LOOK = Duration.ofMillis(250);
+    /** The registry is polled, because no event reports that an instance has expired. */
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
-    /** The list is repeated so often, which keeps proxies from hanging up. */
-    private static final int LOOKS_UNTIL_REPEATED = 60;
+    /** The list is repeated so often, which keeps proxies from closing the connection. */
+    private static final int POLLS_UNTIL_REPEATED = 60;
 
     private final LiveInstances live;
     private final Clock clock;
@@ -62,22 +62,22 @@ final class WatchController implements GracefulShutdownCapable {
     HttpResponse<Flux<Event<Page<LiveInstance>>>> watchRegistry(
             @Nullable @QueryValue String name, @QueryValue(defaultValue = "false") boolean healthy, Caller caller) {
         Predicate<Instance> wanted = it -> (name == null || it.service().equals(name)) && (!healthy || it.isHealthy());
-        var lists = Flux.interval(Duration.ZERO, LOOK)
+        var lists = Flux.interval(Duration.ZERO, POLL_INTERVAL)
                 .onBackpressureLatest()
-                .takeWhile(look -> clock.instant().isBefore(caller.until()))
+                .takeWhile(poll -> clock.instant().isBefore(caller.until()))
                 .takeUntilOther(stopping.asMono())
-                .map(look -> new Seen(
-                        look / LOOKS_UNTIL_REPEATED,
+                .map(poll -> new Snapshot(
+                        poll / POLLS_UNTIL_REPEATED,
                         live.all().stream().filter(wanted).toList()))
-                .distinctUntilChanged(Seen::essence)
-                .map(seen -> Event.of(Page.all(seen.instances()).map(LiveInstance::of)));
+                .distinctUntilChanged(Snapshot::key)
+                .map(snapshot -> Event.of(Page.all(snapshot.instances()).map(LiveInstance::of)));
         return HttpResponse.ok(lists).header("X-Accel-Buffering", "no");
     }
 
-    private record Seen(long round, List<Instance> instances) {
+    private record Snapshot(long round, List<Instance> instances) {
 
         /** Without what every heartbeat changes. */
-        List<?> essence() {
+        List<?> key() {
             return List.of(
                     round,
                     instances.stream()

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Closes a WebSocket as RFC 6455 requires: each side sends one close frame, and then the server closes the connection.
- * Micronaut neither replies to a client's close frame nor waits for the reply to its own, so clients report status 1006.
+ * Micronaut does not wait for the reply to its own close frame.
  */
 final class CloseHandshake extends ChannelDuplexHandler {
 

@@ -40,8 +40,8 @@ final class FeedSocket {
     private static final Logger log = LoggerFactory.getLogger(FeedSocket.class);
     private static final String READER = "reader";
 
-    /** Each is answered, whether the reader takes that or not. */
-    private static final int MOST_WISHES = 100;
+    /** Each message gets a reply, even if the client does not read it. */
+    private static final int MAX_MESSAGES = 100;
 
     private final Feed feed;
     private final Callers callers;
@@ -60,12 +60,12 @@ final class FeedSocket {
         CloseHandshake.addTo(connection);
         var reader = new Reader(session, callers.of(request).orElseThrow());
         session.put(READER, reader);
-        reader.follow(() -> new Wish(session.getRequestParameters().asMap(String.class, String.class)));
+        reader.follow(() -> new FeedQuery(session.getRequestParameters().asMap(String.class, String.class)));
     }
 
     @OnMessage(maxPayloadLength = 8_192)
-    public void wish(String message, WebSocketSession session) {
-        session.get(READER, Reader.class).ifPresent(reader -> reader.follow(() -> Wish.of(message, json)));
+    public void message(String message, WebSocketSession session) {
+        session.get(READER, Reader.class).ifPresent(reader -> reader.follow(() -> FeedQuery.of(message, json)));
     }
 
     @OnClose
@@ -79,7 +79,7 @@ final class FeedSocket {
         private final Caller caller;
         private Disposable.Swap following = Disposables.swap();
         private @Nullable String reached;
-        private int wishes;
+        private int messages;
 
         Reader(WebSocketSession session, Caller caller) {
             this.session = session;
@@ -90,24 +90,24 @@ final class FeedSocket {
             following.dispose();
         }
 
-        synchronized void follow(Supplier<Wish> told) {
+        synchronized void follow(Supplier<FeedQuery> parser) {
             stop();
-            var turn = Disposables.swap();
-            following = turn;
+            var subscription = Disposables.swap();
+            following = subscription;
             try {
-                if (wishes++ > MOST_WISHES) {
+                if (messages++ > MAX_MESSAGES) {
                     throw new ProblemException(
                             HttpStatus.TOO_MANY_REQUESTS,
                             "TOO_MANY_REQUESTS",
                             "The limit is %s messages per connection. Reconnect with lastEventId"
-                                    .formatted(MOST_WISHES));
+                                    .formatted(MAX_MESSAGES));
                 }
-                Wish wish = told.get();
-                // Subscribed to even if the reader has gone on since: only then the feed lets go of it at once.
-                feed.open(caller, wish.selection(caller), wish.place(reached), 0, /* positions= */ false)
-                        .thenAccept(blocks -> turn.update(blocks.map(Frame::of)
+                FeedQuery query = parser.get();
+                // Subscribes even if the filter was replaced since, because only that frees the reader at once.
+                feed.open(caller, query.selection(caller), query.position(reached), 0, /* positions= */ false)
+                        .thenAccept(blocks -> subscription.update(blocks.map(Frame::of)
                                 .startWith(Mono.just(List.of(new Frame(null, "selected", null))))
-                                .concatMap(frames -> Mono.fromFuture(send(frames, turn)), 0)
+                                .concatMap(frames -> Mono.fromFuture(send(frames, subscription)), 0)
                                 .subscribe(null, this::broken, () -> session.close(CloseReason.GOING_AWAY))))
                         .exceptionally(failure -> {
                             refuse(Objects.requireNonNullElse(failure.getCause(), failure));
@@ -130,9 +130,9 @@ final class FeedSocket {
             }
         }
 
-        private synchronized CompletableFuture<?> send(List<Frame> frames, Disposable turn) {
+        private synchronized CompletableFuture<?> send(List<Frame> frames, Disposable subscription) {
             CompletableFuture<?> last = CompletableFuture.completedFuture(null);
-            for (Frame frame : turn.isDisposed() ? List.<Frame>of() : frames) {
+            for (Frame frame : subscription.isDisposed() ? List.<Frame>of() : frames) {
                 reached = frame.id() == null ? reached : frame.id();
                 last = session.sendAsync(json.valueToTree(frame).toString());
             }

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A block of the feed as a message of the socket.
  *
- * @param id the place to come back to; null for what the feed tells of itself
- * @param data JSON; null for a sign of life
+ * @param id the position to resume from; null for a control event
+ * @param data JSON; null for a heartbeat
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record Frame(

@@ -12,7 +12,7 @@ import io.micronaut.http.annotation.RequestFilter;
 import io.micronaut.http.annotation.ServerFilter;
 import io.micronaut.http.filter.ServerFilterPhase;
 
-/** Tells whoever asks for the socket by plain HTTP, as a proxy does that drops {@code Upgrade}. */
+/** Explains the refusal of a plain HTTP request for the socket, as from a proxy that drops {@code Upgrade}. */
 @ServerFilter("/events/socket")
 @Requires(beans = Feed.class)
 final class UpgradeRequired implements Ordered {

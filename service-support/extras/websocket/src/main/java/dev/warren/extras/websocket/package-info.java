@@ -1,4 +1,4 @@
-/** The live feed over a WebSocket, on which a reader changes what it is given. */
+/** The live feed over a WebSocket, on which a client can change its filter. */
 @NullMarked
 package dev.warren.extras.websocket;
 

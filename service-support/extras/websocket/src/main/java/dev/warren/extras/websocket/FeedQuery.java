@@ -18,13 +18,13 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What a reader wants from now on, from its query or from a message. */
-record Wish(Map<String, String> words) {
+/** A client's filter and start position, from the query of its request or from a message. */
+record FeedQuery(Map<String, String> parameters) {
 
     private static final List<String> KNOWN = List.of("types", "subject", "order", "lastEventId");
 
-    Wish {
-        for (String name : words.keySet()) {
+    FeedQuery {
+        for (String name : parameters.keySet()) {
             if (!KNOWN.contains(name)) {
                 throw new ProblemException(
                         HttpStatus.BAD_REQUEST,
@@ -34,14 +34,14 @@ record Wish(Map<String, String> words) {
         }
     }
 
-    static Wish of(String message, ObjectMapper json) {
+    static FeedQuery of(String message, ObjectMapper json) {
         try {
-            JsonNode wish =
+            JsonNode fields =
                     json.reader(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(message);
-            if (!wish.isObject() || !wish.valueStream().allMatch(JsonNode::isTextual)) {
+            if (!fields.isObject() || !fields.valueStream().allMatch(JsonNode::isTextual)) {
                 throw malformed();
             }
-            return new Wish(wish.propertyStream()
+            return new FeedQuery(fields.propertyStream()
                     .collect(Collectors.toMap(
                             Map.Entry::getKey, it -> it.getValue().asText())));
         } catch (JsonProcessingException e) {
@@ -57,16 +57,16 @@ record Wish(Map<String, String> words) {
     }
 
     Selection selection(Caller caller) {
-        return new Selection(Selection.types(words.get("types")), id("subject"), id("order"), caller.only());
+        return new Selection(Selection.types(parameters.get("types")), id("subject"), id("order"), caller.only());
     }
 
-    /** @param reached by the reader so far */
+    /** @param reached the client's position so far */
     @Nullable
-    String place(@Nullable String reached) {
-        return words.getOrDefault("lastEventId", reached);
+    String position(@Nullable String reached) {
+        return parameters.getOrDefault("lastEventId", reached);
     }
 
     private Optional<UUID> id(String name) {
-        return Optional.ofNullable(words.get(name)).map(it -> Ids.parse(name, it));
+        return Optional.ofNullable(parameters.get(name)).map(it -> Ids.parse(name, it));
     }
 }
