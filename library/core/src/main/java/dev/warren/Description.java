@@ -2,9 +2,15 @@ package dev.warren;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import dev.warren.internal.codec.CheckedCodec;
 import dev.warren.internal.codec.EventTypes;
 import dev.warren.internal.codec.Jackson2Codec;
 import dev.warren.internal.consume.Limits;
+import dev.warren.internal.declarations.EventDefinition;
+import dev.warren.internal.declarations.EventWriter;
+import dev.warren.internal.declarations.Events;
+import dev.warren.internal.declarations.ReservedQueues;
+import dev.warren.internal.declarations.SagaCatalog;
 import dev.warren.internal.events.Erasures;
 import dev.warren.internal.handlers.HandlerDefinition;
 import dev.warren.internal.handlers.Invocation;
@@ -81,7 +87,7 @@ final class Description {
 
     private final Jackson2Codec defaultCodec = Jackson2Codec.byDefault();
     ObjectMapper json = defaultCodec.mapper();
-    EventCodec codec = new JacksonCodec(defaultCodec);
+    CheckedCodec codec = defaultCodec;
 
     final Map<String, Supplier<Optional<String>>> healthDetails = new HashMap<>();
 
@@ -148,7 +154,7 @@ final class Description {
                                     + " as @Event(\"order.placed.v1\"), or name the class with the builder's event(…)")
                             .formatted(listeners.get(event), event.getName()));
         }
-        return definition == null ? EventDefinition.annotated(event) : definition;
+        return definition == null ? EventBuilder.annotated(event) : definition;
     }
 
     boolean isEvent(Class<?> type) {

@@ -2,7 +2,10 @@ package dev.warren;
 
 import dev.warren.internal.codec.CheckedCodec;
 import dev.warren.internal.codec.EventClassCheck;
+import dev.warren.internal.declarations.EventDefinition;
+import dev.warren.internal.support.Routes;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -13,7 +16,8 @@ record DescriptionCheck(Description service) {
     /** @throws IllegalArgumentException if the codec would misread an event that the service consumes */
     void requireReadableEvents() {
         var routes = service.participant().routes();
-        if (!(service.codec instanceof JacksonCodec(CheckedCodec checked))) {
+        CheckedCodec checked = service.codec;
+        if (checked.isCustom()) {
             if (!service.genericTypes.isEmpty()) {
                 throw new IllegalArgumentException(
                         "An EventCodec would read %s without the type arguments. Use an event class that is not generic"
@@ -21,6 +25,7 @@ record DescriptionCheck(Description service) {
             }
             return;
         }
+        requireChosenMapper(routes);
         for (Class<?> event : service.consumed) {
             boolean isForeign = routes.hasSource(service.definition(event).name());
             Type type = service.genericTypes.getOrDefault(event, event);
@@ -44,6 +49,26 @@ record DescriptionCheck(Description service) {
                 .filter(service.consumed::contains)
                 .forEach(it ->
                         EventClassCheck.publishedAndConsumed(checked, it, service.genericTypes.getOrDefault(it, it)));
+    }
+
+    /** @throws IllegalStateException if the right mapper depends on other programs, and none is chosen */
+    private void requireChosenMapper(Routes routes) {
+        var fields = new ArrayList<String>();
+        for (EventDefinition event : service.events().definitions()) {
+            boolean isPublished = service.routing.destinations.containsKey(event.type());
+            if (isPublished || routes.hasSource(event.name())) {
+                Type type = service.genericTypes.getOrDefault(event.type(), event.type());
+                fields.addAll(service.codec.disputedFields(type, isPublished));
+            }
+        }
+        if (!fields.isEmpty()) {
+            throw new IllegalStateException("""
+                    Serde and Jackson encode %s differently. Set warren.json=default if the other publishers and \
+                    consumers of these existing queues and exchanges use Jackson, or \
+                    warren.json=application-for-existing if they use Serde. If this application has run before, it \
+                    has used Serde, unless it comes from data format 8 or earlier""".formatted(
+                            String.join(", ", fields)));
+        }
     }
 
     void requireHandlers() {

@@ -9,6 +9,7 @@ import dev.warren.internal.jdbc.MessagingConfiguration;
 import dev.warren.internal.jdbc.Schema;
 import dev.warren.internal.runtime.EngineSettings;
 import dev.warren.internal.support.Settings;
+import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Transactions;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
@@ -40,6 +41,7 @@ final class EngineOptions {
     List<Address> nodes = List.of();
     MeterRegistry meters = Metrics.globalRegistry;
     Tracing tracing = Tracing.none();
+    Sql.Work<List<String>> tableCheck = transaction -> List.of();
 
     EngineOptions(Description service) {
         this.service = service;
@@ -83,10 +85,6 @@ final class EngineOptions {
 
     <R extends Record> R read(Class<R> group) {
         return Settings.read(group, source());
-    }
-
-    boolean onlyMigrates() {
-        return read(MessagingConfiguration.class).migrations().only();
     }
 
     /** Returns the data source for Warren's own statements. */

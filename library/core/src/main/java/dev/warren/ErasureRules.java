@@ -1,5 +1,8 @@
 package dev.warren;
 
+import dev.warren.internal.declarations.ErasureScope;
+import dev.warren.internal.declarations.EventDefinition;
+import dev.warren.internal.declarations.IdClasses;
 import dev.warren.internal.events.Subjects;
 import dev.warren.internal.support.Versions;
 import dev.warren.messaging.Privacy;

@@ -1,5 +1,6 @@
 package dev.warren;
 
+import dev.warren.internal.declarations.EventDefinition;
 import dev.warren.internal.events.Subjects;
 import java.util.List;
 import java.util.function.Function;
@@ -64,6 +65,27 @@ public final class EventBuilder<E> {
     public EventBuilder<E> aliases(String... aliases) {
         this.aliases = List.of(aliases);
         return this;
+    }
+
+    /** @throws IllegalArgumentException if the class has no valid annotation */
+    static EventDefinition annotated(Class<?> type) {
+        var event = type.getAnnotation(Event.class);
+        if (event == null) {
+            throw new IllegalArgumentException(
+                    ("%s cannot be an event because it has no name. Annotate it, for example with"
+                                    + " @Event(\"order.placed.v1\"), or name it with the builder's event(…)")
+                            .formatted(type.getName()));
+        }
+        return new EventDefinition(
+                type,
+                event.value(),
+                event.ordered(),
+                event.schema(),
+                List.of(event.aliases()),
+                event.subject().isEmpty() ? Subjects.first(type) : Subjects.named(type, event.subject()),
+                !event.subject().isEmpty(),
+                event.plainSubject(),
+                event.journal());
     }
 
     EventDefinition build() {

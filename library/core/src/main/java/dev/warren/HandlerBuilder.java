@@ -2,6 +2,7 @@ package dev.warren;
 
 import dev.warren.internal.amqp.BrokerNames;
 import dev.warren.internal.consume.Limits;
+import dev.warren.internal.declarations.EventDefinition;
 import dev.warren.internal.handlers.HandlerDefinition;
 import dev.warren.internal.handlers.HandlerDefinition.Execution;
 import dev.warren.internal.handlers.Invocation;

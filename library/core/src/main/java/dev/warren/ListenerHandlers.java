@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Turns the listener methods that a framework has found into handlers. */
-record ListenerHandlers(WarrenBuilder builder, Description service) {
+record ListenerHandlers(Description service) {
 
     /** @param replaced these get no handler, but count for the names of the others, which are stored */
     void addAll(List<ListenerDeclaration> listeners, List<ListenerDeclaration> replaced) {
@@ -43,11 +43,11 @@ record ListenerHandlers(WarrenBuilder builder, Description service) {
         };
         service.routing.temporaryQueues.putAll(listener.options().queues().temporary());
         if (!nameOf(listener).isEmpty()) {
-            builder.handler(nameOf(listener), event, configure);
+            service.addHandler(nameOf(listener), event, configure);
         } else if (unnamed == 1) {
-            builder.handler(event, configure);
+            service.addHandler(null, event, configure);
         } else {
-            builder.handler(safe(listener.name()) + suffix(event), event, configure);
+            service.addHandler(safe(listener.name()) + suffix(event), event, configure);
         }
     }
 

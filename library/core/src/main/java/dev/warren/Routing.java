@@ -1,6 +1,10 @@
 package dev.warren;
 
 import dev.warren.internal.codec.FrameworkHeaders;
+import dev.warren.internal.declarations.EventDefinition;
+import dev.warren.internal.declarations.Events;
+import dev.warren.internal.declarations.ReservedQueues;
+import dev.warren.internal.declarations.TypeNames;
 import dev.warren.internal.handlers.HandlerDefinition;
 import dev.warren.internal.handlers.ListenerDeclaration;
 import dev.warren.internal.support.Routes;

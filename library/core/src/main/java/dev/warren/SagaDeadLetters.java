@@ -4,6 +4,7 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.consume.FailedMessages;
 import dev.warren.internal.consume.Recipient;
+import dev.warren.internal.declarations.EventDefinition;
 import dev.warren.internal.publish.Outbox;
 import dev.warren.internal.saga.FailedEvent;
 import dev.warren.internal.saga.Programs;

@@ -2,10 +2,12 @@ package dev.warren;
 
 import dev.warren.internal.consume.Guard;
 import dev.warren.internal.decider.ServiceRuntime.Service;
+import dev.warren.internal.declarations.SagaRecoveryWarnings;
 import dev.warren.internal.health.ProgressMonitor;
 import dev.warren.internal.health.Unfinished;
 import dev.warren.internal.jdbc.Failures;
 import dev.warren.internal.runtime.Dependencies;
+import dev.warren.internal.runtime.SagaOutput;
 import dev.warren.internal.saga.Command;
 import dev.warren.internal.saga.PendingCalls;
 import dev.warren.internal.saga.Programs;

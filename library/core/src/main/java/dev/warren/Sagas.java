@@ -76,11 +76,7 @@ public final class Sagas {
         this.parts = parts;
     }
 
-    /**
-     * Returns an instance that looks up the service on each call, so a framework can inject it before Warren starts.
-     *
-     * @hidden
-     */
+    /** Returns an instance that looks up the service on each call, so that it can be injected before Warren starts. */
     public static Sagas of(Supplier<Warren> running) {
         return new Sagas(() -> running.get().sagas().parts.get());
     }

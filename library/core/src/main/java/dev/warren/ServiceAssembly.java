@@ -17,8 +17,12 @@ import dev.warren.internal.runtime.KeepAlive;
 import dev.warren.internal.runtime.MessagePath;
 import dev.warren.internal.runtime.PendingWork;
 import dev.warren.internal.runtime.RunningService;
+import dev.warren.internal.runtime.SagaOutput;
+import dev.warren.internal.runtime.ServiceWaits;
 import dev.warren.internal.runtime.StartupCheck;
 import dev.warren.internal.saga.CommandIds;
+import dev.warren.internal.spi.OnDemandParts;
+import dev.warren.internal.spi.Operations;
 import dev.warren.internal.support.Lifecycle;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.Messaging;
@@ -72,7 +76,16 @@ final class ServiceAssembly {
         var targets = new Operations.Targets(parts.handlers, parts.consumers, parts.deadLetters, parts.instances);
         onDemand = new OnDemandParts(
                 () -> engine.startRequests(service.requestFormats),
-                () -> new Operations(service, infrastructure, configuration, targets));
+                () -> Operations.start(
+                        new Operations.Declarations(
+                                service.participant(),
+                                service.contract(),
+                                service.events(),
+                                service.declaredHandlers(),
+                                service.sagas.programs(service.codec, service.events())),
+                        infrastructure,
+                        configuration,
+                        targets));
         Lifecycle.Stop stopOwnParts = () -> {
             onDemand.close();
             sagas.release.close();

@@ -6,6 +6,7 @@ import dev.warren.internal.amqp.BrokerFailures;
 import dev.warren.internal.amqp.Connections;
 import dev.warren.internal.amqp.Definitions;
 import dev.warren.internal.amqp.TopologySettings;
+import dev.warren.internal.declarations.ServiceEvents;
 import dev.warren.internal.health.InstanceDeclarations;
 import dev.warren.internal.jdbc.RetentionSettings;
 import dev.warren.internal.recovery.QueueInspection;

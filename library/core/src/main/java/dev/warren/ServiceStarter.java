@@ -19,6 +19,7 @@ import dev.warren.internal.runtime.ServiceDefinition;
 import dev.warren.internal.runtime.StartupCheck;
 import dev.warren.internal.saga.Command;
 import dev.warren.internal.saga.StoredSaga;
+import dev.warren.internal.spi.Statistics;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.database.Sql;

@@ -4,6 +4,9 @@ import dev.warren.internal.handlers.CurrentInvocation;
 import dev.warren.internal.handlers.Handlers;
 import dev.warren.internal.handlers.Invocation;
 import dev.warren.internal.publish.Publisher;
+import dev.warren.internal.runtime.ServiceWaits;
+import dev.warren.internal.spi.OnDemandParts;
+import dev.warren.internal.spi.Operations;
 import dev.warren.internal.support.FailPoint;
 import dev.warren.internal.support.Lifecycle;
 import dev.warren.messaging.Contract;
@@ -133,24 +136,16 @@ public final class Warren implements AutoCloseable {
         UUID publishAt(Instant due, Object event) throws SQLException;
 
         /** Starts a saga if this transaction commits; see {@link Warren#startSaga}. */
-        default <T> boolean startSaga(SagaDefinition<T> saga, T data) throws SQLException {
-            throw new UnsupportedOperationException(getClass().getName() + " cannot start sagas");
-        }
+        <T> boolean startSaga(SagaDefinition<T> saga, T data) throws SQLException;
 
         /** Returns the id, attempt and headers of the message that is being handled. */
-        default MessageMetadata message() {
-            throw new UnsupportedOperationException(getClass().getName() + " has no message metadata");
-        }
+        MessageMetadata message();
 
         /** Like {@link #publish(Object)}, with headers; see {@link Warren#publish(Connection, Object, Map)}. */
-        default void publish(Object event, Map<String, String> headers) throws SQLException {
-            throw new UnsupportedOperationException(getClass().getName() + " cannot publish headers");
-        }
+        void publish(Object event, Map<String, String> headers) throws SQLException;
 
         /** Like {@link #publishAt(Instant, Object)}, with headers. */
-        default UUID publishAt(Instant due, Object event, Map<String, String> headers) throws SQLException {
-            throw new UnsupportedOperationException(getClass().getName() + " cannot publish headers");
-        }
+        UUID publishAt(Instant due, Object event, Map<String, String> headers) throws SQLException;
     }
 
     /**
@@ -237,16 +232,6 @@ public final class Warren implements AutoCloseable {
      */
     public <T> T transact(Sql.Work<T> work) throws SQLException {
         return publisher.transact(database, work);
-    }
-
-    /**
-     * Lets a framework report the end of the connection's current transaction. Call it before publishing.
-     *
-     * @return empty if the transaction is already being reported
-     * @hidden
-     */
-    public Optional<ReportedTransaction> reportCommit(Connection transaction) {
-        return publisher.reportCommit(transaction).map(ReportedTransaction::new);
     }
 
     /**
@@ -432,12 +417,20 @@ public final class Warren implements AutoCloseable {
     }
 
     /**
-     * Returns what the console needs beyond the stable API. The first call starts to build its index.
+     * Gives Warren's own modules, such as the starters and the console, an internal part of this service. Applications
+     * do not need it.
      *
-     * @hidden
+     * @throws IllegalArgumentException if the service has no part of this type
      */
-    public Operations operations() {
-        return administration.onDemand().operations();
+    public <T> T unwrap(Class<T> type) {
+        if (type == Publisher.class) {
+            return type.cast(publisher);
+        } else if (type == CurrentInvocation.class) {
+            return type.cast(invocation);
+        } else if (type == Operations.class) {
+            return type.cast(administration.onDemand().operations());
+        }
+        throw new IllegalArgumentException("Warren has no part of type " + type.getName());
     }
 
     /**
@@ -511,22 +504,5 @@ public final class Warren implements AutoCloseable {
                         },
                         Thread.ofPlatform().name("warren-stop").daemon(false)::start)
                 .join();
-    }
-
-    /**
-     * Like {@link #stop}, for a framework whose context a listener may close.
-     *
-     * @hidden
-     */
-    public void stopWithContext() {
-        if (invocation.get() == null) {
-            stop();
-            return;
-        }
-        try {
-            close();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 }

@@ -5,11 +5,9 @@ import com.rabbitmq.client.Address;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.Warren.Handler;
 import dev.warren.internal.amqp.Tls;
-import dev.warren.internal.codec.CheckedCodec;
 import dev.warren.internal.codec.Jackson2Codec;
 import dev.warren.internal.decider.ServiceRuntime.Service;
 import dev.warren.internal.events.Tracing;
-import dev.warren.internal.handlers.ListenerDeclaration;
 import dev.warren.internal.publish.RecurringEvent;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.Contract;
@@ -48,13 +46,17 @@ import javax.sql.DataSource;
  *
  * @since 0.1.0
  */
-public final class WarrenBuilder extends FrameworkHooks {
+public final class WarrenBuilder {
 
-    private final ServiceInspector inspector = new ServiceInspector(service, engineOptions);
+    private final Description service;
+    private final EngineOptions engineOptions;
+    private final ServiceInspector inspector;
     private Duration startupTimeout = Duration.ofMinutes(1);
 
     WarrenBuilder(String name) {
-        super(name);
+        service = new Description(name);
+        engineOptions = new EngineOptions(service);
+        inspector = new ServiceInspector(service, engineOptions);
     }
 
     /** Sets the service's PostgreSQL database. Warren creates its outbox, inbox and other tables there. */
@@ -249,7 +251,6 @@ public final class WarrenBuilder extends FrameworkHooks {
      * @throws IllegalArgumentException if the configuration is incomplete or inconsistent
      */
     public List<String> check() throws InterruptedException {
-        jsonDefaults.chooseForCheck();
         return inspector.check(startupTimeout);
     }
 
@@ -418,37 +419,14 @@ public final class WarrenBuilder extends FrameworkHooks {
      */
     public WarrenBuilder json(ObjectMapper json) {
         service.json = json;
-        return checkedCodec(new Jackson2Codec(json));
-    }
-
-    /** @hidden */
-    public WarrenBuilder checkedCodec(CheckedCodec codec) {
-        return codec(new JacksonCodec(codec));
+        service.codec = new Jackson2Codec(json);
+        return this;
     }
 
     /** Sets how events are converted to JSON and back, for libraries other than Jackson 2. */
     public WarrenBuilder codec(EventCodec codec) {
-        service.codec = Objects.requireNonNull(codec, "codec");
+        service.codec = new CustomCodec(Objects.requireNonNull(codec, "codec"));
         return this;
-    }
-
-    /**
-     * Adds a handler for each listener. Pass all of an application's listeners, because their names depend on it.
-     *
-     * @hidden
-     */
-    public void listeners(List<ListenerDeclaration> listeners) {
-        listeners(listeners, List.of());
-    }
-
-    /**
-     * Like {@link #listeners(List)}, for an application in which other beans replace those of some listeners.
-     *
-     * @hidden
-     */
-    public void listeners(List<ListenerDeclaration> listeners, List<ListenerDeclaration> replaced) {
-        service.waitsForStart = true;
-        new ListenerHandlers(this, service).addAll(listeners, replaced);
     }
 
     /** Sets the registry for Warren's metrics, which {@link Warren#close} removes. The default is Micrometer's global registry. */
@@ -497,9 +475,8 @@ public final class WarrenBuilder extends FrameworkHooks {
      */
     public Warren start() throws InterruptedException {
         service.check().requireHandlers();
-        jsonDefaults.chooseForStart(startupTimeout);
         service.check().requireReadableEvents();
-        return new ServiceStarter(service, engineOptions, startupTimeout).startHandlers(jsonDefaults::record);
+        return new ServiceStarter(service, engineOptions, startupTimeout).startHandlers(engineOptions.tableCheck);
     }
 
     /**
@@ -550,13 +527,20 @@ public final class WarrenBuilder extends FrameworkHooks {
         return inspector.definitions(vhost);
     }
 
-    /** Returns the description of the service from which its exchanges, queues and bindings are derived. */
-    public Participant participant() {
+    /**
+     * Gives Warren's own modules, such as the starters, an internal view of this builder. Applications do not need it.
+     *
+     * @throws ClassCastException if the builder has no view of this type
+     */
+    public <T> T unwrap(Class<T> type) {
+        return type.cast(new BuilderHooks(service, engineOptions));
+    }
+
+    Participant participant() {
         return service.participant();
     }
 
-    /** Returns the contract that names, serializes and deserializes the service's events. */
-    public Contract<Object> contract() {
+    Contract<Object> contract() {
         return service.contract();
     }
 }

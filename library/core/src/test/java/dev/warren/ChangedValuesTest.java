@@ -30,7 +30,7 @@ import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.events.PlainMessages;
 import dev.warren.internal.events.UnreadableMessageException;
-import dev.warren.internal.spi.DisabledService;
+import dev.warren.internal.starter.DisabledService;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.messaging.requests.Format;
 import dev.warren.messaging.requests.Formats;

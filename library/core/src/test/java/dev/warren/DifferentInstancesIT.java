@@ -11,6 +11,7 @@ import dev.warren.Workshop.Note;
 import dev.warren.Workshop.Step;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.consume.FailedMessages;
+import dev.warren.internal.spi.Operations;
 import dev.warren.local.Await;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.deadletters.Filter;
@@ -82,7 +83,7 @@ class DifferentInstancesIT {
         UUID letter = workshop.awaitDeadLetters(1).getFirst().id();
         awaitRows("held_events", 1);
         assertThat(other.deadLetters().forecast(Filter.PARKED).skipped()).isOne();
-        assertThat(other.operations().otherHandlers()).containsExactly("assembly");
+        assertThat(other.unwrap(Operations.class).otherHandlers()).containsExactly("assembly");
         worker.close();
         isFailing = false;
 

@@ -13,6 +13,7 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import dev.warren.internal.spi.FrameworkHooks;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,7 +75,7 @@ class EventClassesTest {
     @ParameterizedTest
     @ValueSource(classes = {Strict.class, Text.class, Polymorphic.class})
     void a_class_that_only_rejects_an_empty_object_is_accepted(Class<?> event) {
-        assertThatNoException().isThrownBy(consuming(event)::checkEventClasses);
+        assertThatNoException().isThrownBy(consuming(event).unwrap(FrameworkHooks.class)::checkEventClasses);
     }
 
     @Event("class.private.v1")
@@ -85,7 +86,7 @@ class EventClassesTest {
 
     @Test
     void a_class_that_would_be_sent_without_its_fields_is_refused() {
-        assertThatThrownBy(Warren.service("class").publishes(WithoutGetters.class)::checkEventClasses)
+        assertThatThrownBy(Warren.service("class").publishes(WithoutGetters.class).unwrap(FrameworkHooks.class)::checkEventClasses)
                 .hasMessageContainingAll("WithoutGetters would be sent as {}", "Add getters");
     }
 
@@ -108,13 +109,13 @@ class EventClassesTest {
     @ParameterizedTest
     @ValueSource(classes = {OnlySetters.class, AllIgnored.class})
     void a_class_whose_properties_are_not_written_is_refused(Class<?> event) {
-        assertThatThrownBy(Warren.service("class").publishes(event)::checkEventClasses)
+        assertThatThrownBy(Warren.service("class").publishes(event).unwrap(FrameworkHooks.class)::checkEventClasses)
                 .hasMessageContaining("would be sent as {}");
     }
 
     @Test
     void a_class_that_would_be_read_without_its_fields_is_refused() {
-        assertThatThrownBy(consuming(WithoutGetters.class)::checkEventClasses)
+        assertThatThrownBy(consuming(WithoutGetters.class).unwrap(FrameworkHooks.class)::checkEventClasses)
                 .hasMessageContainingAll("WithoutGetters cannot be read", "none of its fields", "Add getters");
     }
 
@@ -156,9 +157,9 @@ class EventClassesTest {
 
     @Test
     void a_field_that_jackson_does_not_see_is_refused_at_any_depth() {
-        assertThatThrownBy(consuming(Holder.class)::checkEventClasses)
+        assertThatThrownBy(consuming(Holder.class).unwrap(FrameworkHooks.class)::checkEventClasses)
                 .hasMessageContainingAll("cannot be read", "[text] of PartlyFluent", "@JsonIgnore");
-        assertThatThrownBy(Warren.service("class").publishes(Holder.class)::checkEventClasses)
+        assertThatThrownBy(Warren.service("class").publishes(Holder.class).unwrap(FrameworkHooks.class)::checkEventClasses)
                 .hasMessageContainingAll("cannot be sent", "[text] of PartlyFluent", "@JsonIgnore");
     }
 
@@ -167,7 +168,7 @@ class EventClassesTest {
 
     @Test
     void a_part_that_cannot_be_created_is_refused() {
-        assertThatThrownBy(consuming(Drawn.class)::checkEventClasses)
+        assertThatThrownBy(consuming(Drawn.class).unwrap(FrameworkHooks.class)::checkEventClasses)
                 .hasMessageContainingAll("it contains a " + Shape.class.getName(), "@JsonTypeInfo");
     }
 
@@ -188,7 +189,7 @@ class EventClassesTest {
 
     @Test
     void a_class_that_is_not_read_as_it_is_written_is_refused() {
-        assertThatThrownBy(consuming(TwoNames.class).publishes(TwoNames.class)::checkEventClasses)
+        assertThatThrownBy(consuming(TwoNames.class).publishes(TwoNames.class).unwrap(FrameworkHooks.class)::checkEventClasses)
                 .hasMessageContaining("[TwoNames.code] would get wrong values");
     }
 
@@ -215,7 +216,7 @@ class EventClassesTest {
     @ParameterizedTest
     @ValueSource(classes = {DayChanged.class, Prefixed.class, OnPurpose.class})
     void a_class_that_comes_back_as_it_asks_to_is_accepted(Class<?> event) {
-        assertThatNoException().isThrownBy(consuming(event).publishes(event)::checkEventClasses);
+        assertThatNoException().isThrownBy(consuming(event).publishes(event).unwrap(FrameworkHooks.class)::checkEventClasses);
     }
 
     @Test

@@ -10,6 +10,7 @@ import dev.warren.internal.handlers.ListenerAttributes;
 import dev.warren.internal.handlers.ListenerDeclaration;
 import dev.warren.internal.handlers.ListenerTransaction;
 import dev.warren.internal.handlers.Signature;
+import dev.warren.internal.spi.FrameworkHooks;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -89,7 +90,7 @@ class HandlerChangesIT {
     @Test
     void a_listener_of_an_existing_queue_returns_no_result() {
         var service = workshop.service();
-        service.listeners(List.of(listener("prices.quote", "", String.class)));
+        service.unwrap(FrameworkHooks.class).listeners(List.of(listener("prices.quote", "", String.class)), List.of());
 
         assertRefused(service.consumes(Job.class, it -> it.queue("a")), "prices.quote", "not be sent as a reply");
     }
@@ -105,10 +106,10 @@ class HandlerChangesIT {
     /** @param methods each is {@code bean.method}, or {@code bean.method=name} */
     private WarrenBuilder listeners(String... methods) {
         var service = workshop.service();
-        service.listeners(Stream.of(methods)
+        service.unwrap(FrameworkHooks.class).listeners(Stream.of(methods)
                 .map(it -> (it + "=").split("=", -1))
                 .map(it -> listener(it[0], it[1], void.class))
-                .toList());
+                .toList(), List.of());
         return service;
     }
 

@@ -9,6 +9,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.Workshop.Job;
+import dev.warren.internal.spi.Operations;
+import dev.warren.internal.spi.ScheduledEvents;
+import dev.warren.internal.spi.Statistics;
 import dev.warren.local.Await;
 import dev.warren.messaging.Retries;
 import dev.warren.saga.Effect;
@@ -218,7 +221,7 @@ class LimitsIT {
 
         shop.publish(Workshop.jobs(8));
 
-        await().untilAsserted(() -> assertThat(warren.operations().statistics().queues())
+        await().untilAsserted(() -> assertThat(warren.unwrap(Operations.class).statistics().queues())
                 .contains(new Statistics.Queue("workshop.handler.sms.events", 0L, 8L - called.size())));
     }
 
@@ -230,7 +233,7 @@ class LimitsIT {
                         Job.class,
                         h -> h.retries(Retries.times(1, ofSeconds(12)).then(1, ofHours(1)))
                                 .nonTransactional((job, message) -> call(job.name()))));
-        ScheduledEvents outbox = warren.operations().scheduledEvents();
+        ScheduledEvents outbox = warren.unwrap(Operations.class).scheduledEvents();
         shop.publish(new Job("bad early"));
         UUID retry = await().until(
                         () -> outbox.list(ScheduledEvents.Kind.RETRY, ScheduledEvents.Position.START, 1),

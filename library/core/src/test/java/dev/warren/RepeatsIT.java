@@ -107,7 +107,7 @@ class RepeatsIT {
     /** Stores an event as the version of Warren without names did; as a delayed retry if it is due after its time. */
     private UUID storeAsReleased(Object event, int position, Instant time, Instant due) throws Exception {
         String key = "garden %s %s %s"
-                .formatted(EventDefinition.annotated(event.getClass()).name(), position, time);
+                .formatted(EventBuilder.annotated(event.getClass()).name(), position, time);
         UUID id = UUID.nameUUIDFromBytes(key.getBytes(UTF_8));
         var said = new PublishedEvent(event, MICROS.between(Instant.EPOCH, time), time);
         var message = new EventMessages<>(garden().participant(), garden().contract())

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.warren.Workshop.Job;
 import dev.warren.Workshop.Note;
 import dev.warren.Workshop.Step;
+import dev.warren.internal.spi.Operations;
 import dev.warren.local.Await;
 import dev.warren.local.ExactlyOnce;
 import dev.warren.local.LocalPgBouncer;
@@ -95,7 +96,7 @@ class SchemaIT {
         await().untilAsserted(() -> assertThat(workshop.texts("select name from tenant.done order by position"))
                 .containsExactly("step 1", "step 2"));
         await().until(() -> warren.sagas().find("job", "job").orElseThrow().status() == SagaStatus.COMPLETED);
-        await().until(warren.operations().causeIndex()::isReady);
+        await().until(warren.unwrap(Operations.class).causeIndex()::isReady);
         warren.awaitIdle(Await.LIMIT);
         ExactlyOnce.each(workshop.database, "select 'step ' || generate_series(1, 2)")
                 .resultsIn(workshop.database, "select name from tenant.done", Await.LIMIT);

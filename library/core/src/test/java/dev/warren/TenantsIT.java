@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.warren.Workshop.Job;
 import dev.warren.Workshop.Step;
+import dev.warren.internal.publish.Publisher;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -32,7 +33,7 @@ class TenantsIT {
                 it -> publish(warren, it, new Job("a")),
                 it -> publish(warren, it, new Step("chair", 1)),
                 it -> {
-                    try (var reported = warren.reportCommit(it).orElseThrow()) {
+                    try (var reported = warren.unwrap(Publisher.class).reportCommit(it).orElseThrow()) {
                         return publish(warren, it, new Job("a"));
                     }
                 },

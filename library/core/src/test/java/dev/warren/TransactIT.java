@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.internal.publish.Publisher;
 import dev.warren.local.Await;
 import dev.warren.local.RecordingDriver;
 import dev.warren.local.TestBroker;
@@ -125,7 +126,7 @@ class TransactIT {
     void publishing_does_not_make_this_or_the_next_transaction_read_only() throws SQLException {
         try (var connection = POOL.getConnection()) {
             connection.setAutoCommit(false);
-            try (var transaction = warren.reportCommit(connection).orElseThrow()) {
+            try (var transaction = warren.unwrap(Publisher.class).reportCommit(connection).orElseThrow()) {
                 warren.publish(connection, new Lent("atlas"));
                 Sql.update(connection, "create table loans (book text)");
                 transaction.beforeCommit();

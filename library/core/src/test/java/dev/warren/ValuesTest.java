@@ -135,14 +135,14 @@ class ValuesTest {
     private static byte[] write(WarrenBuilder service, Object event) {
         return service.contract()
                 .write()
-                .apply(EventDefinition.annotated(event.getClass()).name(), event);
+                .apply(EventBuilder.annotated(event.getClass()).name(), event);
     }
 
     private static Object read(Class<?> type, String body) {
         return service(type)
                 .contract()
                 .read()
-                .apply(EventDefinition.annotated(type).name(), body.getBytes(UTF_8));
+                .apply(EventBuilder.annotated(type).name(), body.getBytes(UTF_8));
     }
 
     @ParameterizedTest
@@ -186,7 +186,7 @@ class ValuesTest {
 
     private static JsonNode schemaOf(WarrenBuilder service, Class<?> event) throws Exception {
         return RELEASED.readTree(service.asyncApi())
-                .at("/components/messages/" + EventDefinition.annotated(event).name() + "/payload");
+                .at("/components/messages/" + EventBuilder.annotated(event).name() + "/payload");
     }
 
     @Test

@@ -10,6 +10,8 @@ import com.rabbitmq.client.impl.ContentHeaderPropertyWriter;
 import dev.warren.Workshop.Job;
 import dev.warren.Workshop.Note;
 import dev.warren.internal.publish.WireProperties;
+import dev.warren.internal.spi.Operations;
+import dev.warren.internal.spi.ScheduledEvents;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.database.Sql;
 import java.io.IOException;
@@ -116,7 +118,7 @@ class WaitingRetriesIT {
             queues.channel.queueDelete("workshop.handler.workshop.job.v1.events");
             queues.channel.queueDelete("workshop.handler.export.events");
 
-            var waiting = after.operations().scheduledEvents();
+            var waiting = after.unwrap(Operations.class).scheduledEvents();
             for (var retry : waiting.list(ScheduledEvents.Kind.RETRY, ScheduledEvents.Position.START, 10)) {
                 after.transact(it -> waiting.retryNow(it, retry.id()));
             }

@@ -23,7 +23,12 @@ public final class ConsoleServer implements AutoCloseable {
     private final HttpServer server;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-    ConsoleServer(HttpHandler handler, int port) throws IOException {
+    /**
+     * Serves a console's handler. {@link WarrenConsole#listen} and the starters call this.
+     *
+     * @throws IOException if the port is in use
+     */
+    public ConsoleServer(HttpHandler handler, int port) throws IOException {
         try {
             server = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0, "/", handler);
         } catch (BindException e) {

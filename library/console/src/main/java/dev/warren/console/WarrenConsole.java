@@ -2,12 +2,10 @@ package dev.warren.console;
 
 import com.sun.net.httpserver.HttpHandler;
 import dev.warren.Warren;
+import dev.warren.console.internal.Console;
 import java.io.IOException;
 import java.security.Principal;
-import java.util.Map;
 import java.util.function.BiPredicate;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A web page on which operators inspect and repair a service. Immutable and thread-safe.
@@ -24,56 +22,21 @@ import org.jspecify.annotations.Nullable;
 public final class WarrenConsole {
 
     /** The default role for reading. */
-    public static final String READ_ROLE = "WARREN_READ";
+    public static final String READ_ROLE = Console.READ_ROLE;
 
     /** The default role for reading and changing. */
-    public static final String CHANGE_ROLE = "WARREN_CHANGE";
+    public static final String CHANGE_ROLE = Console.CHANGE_ROLE;
 
-    static final String API_PATH = "/api/";
+    private final Console console;
 
-    private final Api api;
-    private final Access access;
-
-    private WarrenConsole(Api api, Access access) {
-        this.api = api;
-        this.access = access;
+    private WarrenConsole(Console console) {
+        this.console = console;
     }
 
     /** Returns a console for a running service. It serves nothing until it is mounted. */
     public static WarrenConsole of(Warren warren) {
-        warren.operations(); // starts to build the index
-        return of(() -> warren);
-    }
-
-    /**
-     * Returns a console that asks for the service at each request, because a framework may restart it.
-     *
-     * @hidden
-     */
-    public static WarrenConsole of(Supplier<Warren> warren) {
-        return of(warren, null);
-    }
-
-    /**
-     * Like {@link #of(Supplier)}, with a route for spans.
-     *
-     * @hidden
-     */
-    public static WarrenConsole of(Supplier<Warren> warren, @Nullable SpanSource spans) {
-        return of(warren, spans, System.getenv());
-    }
-
-    /**
-     * Like {@link #of(Supplier, SpanSource)}, with the environment variables that a shop sets.
-     *
-     * @hidden
-     */
-    public static WarrenConsole of(
-            Supplier<Warren> warren, @Nullable SpanSource spans, Map<String, String> environment) {
-        return new WarrenConsole(
-                new Api(warren, spans),
-                new Access(
-                        READ_ROLE, CHANGE_ROLE, false, SecuredShop.of(environment), DevelopmentToken.of(environment)));
+        Console.prepare(warren);
+        return new WarrenConsole(Console.of(() -> warren));
     }
 
     /**
@@ -82,17 +45,12 @@ public final class WarrenConsole {
      * @throws IllegalArgumentException if a role is blank
      */
     public WarrenConsole roles(String read, String change) {
-        if (read.isBlank() || change.isBlank()) {
-            throw new IllegalArgumentException(
-                    "The console's roles must not be blank but were \"%s\" and \"%s\"".formatted(read, change));
-        }
-        return new WarrenConsole(api, new Access(read, change, access.readOnly(), access.shop(), access.token()));
+        return new WarrenConsole(console.roles(read, change));
     }
 
     /** Returns a copy that refuses all changes, or allows them. The default is to allow them. */
     public WarrenConsole readOnly(boolean readOnly) {
-        return new WarrenConsole(
-                api, new Access(access.readRole(), access.changeRole(), readOnly, access.shop(), access.token()));
+        return new WarrenConsole(console.readOnly(readOnly));
     }
 
     /**
@@ -103,7 +61,7 @@ public final class WarrenConsole {
      * @throws IOException if the port is in use
      */
     public ConsoleServer listen(int port) throws IOException {
-        return new ConsoleServer(new JdkHandler(this, access.shop() == null ? LocalUser::of : exchange -> null), port);
+        return new ConsoleServer(console.localHandler(), port);
     }
 
     /**
@@ -114,60 +72,6 @@ public final class WarrenConsole {
      * @param hasRole returns whether a user has a role
      */
     public HttpHandler handler(BiPredicate<Principal, String> hasRole) {
-        return new JdkHandler(this, exchange -> {
-            var user = exchange.getPrincipal();
-            return user == null ? null : new ConsoleRequest.User(user.getUsername(), role -> hasRole.test(user, role));
-        });
-    }
-
-    /**
-     * Answers a request that an adapter has translated. Blocks on the database.
-     *
-     * @hidden
-     */
-    public ConsoleResponse handle(ConsoleRequest request) {
-        DevelopmentToken token = access.token();
-        ConsoleResponse signedIn = token == null ? null : token.signIn(request);
-        if (signedIn != null) {
-            return signedIn;
-        }
-        try {
-            Access.Operator operator = access.admit(request);
-            if (!request.path().startsWith(API_PATH)) {
-                return Assets.serve(request);
-            }
-            access.checkCall(request, operator);
-            return api.call(request, request.path().substring(API_PATH.length()), operator);
-        } catch (Problem problem) {
-            return problem.response();
-        }
-    }
-
-    /**
-     * Returns the spans for the property {@code warren.console.spans}.
-     *
-     * @hidden
-     */
-    public static SpanSource recentSpans() {
-        try {
-            Class.forName("io.opentelemetry.sdk.trace.SdkTracerProvider");
-        } catch (ClassNotFoundException e) {
-            throw new IllegalStateException(
-                    "warren.console.spans=true needs the dependency io.opentelemetry:opentelemetry-sdk-trace", e);
-        }
-        return new RecentSpans();
-    }
-
-    /**
-     * Checks the property {@code warren.console.path}.
-     *
-     * @hidden
-     */
-    public static String checkedPath(String path) {
-        if (!path.matches("(/[\\w-]+)+")) {
-            throw new IllegalArgumentException(
-                    "warren.console.path must look like /warren or /admin/messaging but was \"%s\"".formatted(path));
-        }
-        return path;
+        return console.handler(hasRole);
     }
 }

@@ -3,6 +3,7 @@ package dev.warren.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.warren.console.internal.Console;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -60,7 +61,7 @@ class AccessTest {
     }
 
     private Client start(Map<String, String> environment) throws IOException {
-        var console = WarrenConsole.of(
+        var console = Console.of(
                 () -> {
                     throw new IllegalStateException("Warren is not running");
                 },

@@ -3,6 +3,7 @@ package dev.warren.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.local.Await;
 import java.io.IOException;
 import java.net.Socket;
@@ -16,7 +17,7 @@ public record Client(int port, Map<String, String> headers) {
     public record Response(int status, String head, String body) {
 
         public JsonNode json() throws IOException {
-            return Json.MAPPER.readTree(body.substring(body.indexOf('{'), body.lastIndexOf('}') + 1));
+            return new ObjectMapper().readTree(body.substring(body.indexOf('{'), body.lastIndexOf('}') + 1));
         }
     }
 

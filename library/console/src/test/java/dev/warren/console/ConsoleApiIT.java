@@ -7,6 +7,9 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.Event;
 import dev.warren.Warren;
+import dev.warren.console.internal.Console;
+import dev.warren.console.internal.ShopSecret;
+import dev.warren.console.internal.SpanSource;
 import dev.warren.local.Await;
 import dev.warren.local.TestDatabase;
 import dev.warren.messaging.Retries;
@@ -63,15 +66,14 @@ class ConsoleApiIT {
                 .toString();
         var secret = new ShopSecret(file);
         var variables = Map.of("MICRONAUT_SECURITY_ENABLED", "true", "EDGE_SECURITY_SECRET_FILE", file);
-        try (var secured = WarrenConsole.of(() -> bakery.warren, new RecentSpans(), variables)
-                        .roles("READER", "WRITER")
-                        .readOnly(false)
-                        .listen(0);
-                var withoutSecret = WarrenConsole.of(
-                                () -> bakery.warren, null, Map.of("MICRONAUT_SECURITY_ENABLED", "true"))
-                        .listen(0)) {
+        var signing = Console.of(() -> bakery.warren, SpanSource.recent(), variables)
+                .roles("READER", "WRITER")
+                .readOnly(false);
+        var closed = Console.of(() -> bakery.warren, null, Map.of("MICRONAUT_SECURITY_ENABLED", "true"));
+        try (var secured = new ConsoleServer(signing.localHandler(), 0);
+                var withoutSecret = new ConsoleServer(closed.localHandler(), 0)) {
             Client client = Client.of(secured.uri().getPort());
-            Client signed = client.with(SecuredShop.SIGNATURE_HEADER, secret.sign("console:search?q=1"));
+            Client signed = client.with("X-Warren-Signature", secret.sign("console:search?q=1"));
             String pause = "handlers/pause?name=oven";
             String spans = "/api/spans?trace=%s&signature=" + secret.sign("spans:a1");
 
@@ -82,7 +84,7 @@ class ConsoleApiIT {
                             client.get("/api/dead-letters"),
                             client.get(spans.formatted("b2")),
                             signed.get("/api/search?q=2"),
-                            client.with(SecuredShop.SIGNATURE_HEADER, secret.sign("console:" + pause))
+                            client.with("X-Warren-Signature", secret.sign("console:" + pause))
                                     .changing()
                                     .post("/api/" + pause, ""),
                             Client.of(withoutSecret.uri().getPort()).get("/api/overview")))

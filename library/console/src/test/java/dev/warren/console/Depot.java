@@ -81,7 +81,7 @@ final class Depot implements AutoCloseable {
             return await().pollDelay(Duration.ZERO)
                     .until(
                             () -> get(route),
-                            it -> !it.get("warnings").toString().contains(Page.INDEXING));
+                            it -> !it.get("warnings").toString().contains("still being indexed"));
         }
 
         JsonNode post(String route) throws IOException {

@@ -4,7 +4,8 @@ import static dev.warren.conformance.Feature.*;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.warren.ScheduledEvents;
+import dev.warren.internal.spi.Operations;
+import dev.warren.internal.spi.ScheduledEvents;
 import dev.warren.Warren;
 import dev.warren.conformance.Parcels.Parcel;
 import dev.warren.messaging.database.Sql;
@@ -266,7 +267,7 @@ final class FeatureScenario {
     /** The successor of a cancelled parcel must not wait for it. */
     private void cancel() throws Exception {
         Warren warren = system.publishers.last();
-        var scheduled = warren.operations().scheduledEvents();
+        var scheduled = warren.unwrap(Operations.class).scheduledEvents();
         Parcel cancelled = ParcelWorkload.parcel(UUID.randomUUID(), 0);
         UUID id = workload.publishAt(inAMonth(), system.publishers.first(), cancelled);
         assertThat(system.dueLater()).contains(id.toString());

@@ -13,6 +13,7 @@ import dev.warren.Warren;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.consume.Recipient;
 import dev.warren.internal.publish.WireProperties;
+import dev.warren.internal.spi.Operations;
 import dev.warren.local.Await;
 import dev.warren.messaging.database.Sql;
 import java.time.Duration;
@@ -82,7 +83,7 @@ record Operator(FeatureSet features, ParcelSystem system) {
                 && !label.endsWith(Receiver.SAGA.handlerName(features))) {
             return;
         }
-        if (warren.transact(it -> warren.operations().scheduledEvents().retryNow(it, retry.id()))) {
+        if (warren.transact(it -> warren.unwrap(Operations.class).scheduledEvents().retryNow(it, retry.id()))) {
             system.service.failures.waitingForOperator.removeIf(it -> label.endsWith(it.handlerName(features)));
             if (waitsAnHour) {
                 system.service.observations.note(RETRY_NOW);
@@ -138,7 +139,7 @@ record Operator(FeatureSet features, ParcelSystem system) {
 
     private void refreshPauses() throws Exception {
         for (Warren instance : system.consumers.running) {
-            instance.operations().pauses().orElseThrow().refresh();
+            instance.unwrap(Operations.class).pauses().orElseThrow().refresh();
         }
     }
 }

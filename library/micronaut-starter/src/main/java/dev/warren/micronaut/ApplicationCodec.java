@@ -20,15 +20,9 @@ import java.util.Optional;
 record ApplicationCodec(CheckedCodec own, ApplicationMapper application, boolean isChosen, boolean forOwnEvents)
         implements ForwardingCodec {
 
-    /** Format 8 had no {@code warren.json}, so an application that sets it has chosen to change its JSON. */
-    @Override
-    public CheckedCodec asInFormat8() {
-        return isChosen ? this : own;
-    }
-
     @Override
     public List<String> disputedFields(Type event, boolean isPublished) {
-        return application.disputedFields(event, isPublished, own);
+        return isChosen ? List.of() : application.disputedFields(event, isPublished, own);
     }
 
     @Override

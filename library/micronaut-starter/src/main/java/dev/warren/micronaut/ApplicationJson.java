@@ -1,7 +1,8 @@
 package dev.warren.micronaut;
 
-import dev.warren.WarrenBuilder;
 import dev.warren.internal.codec.Jackson2Codec;
+import dev.warren.internal.spi.FrameworkHooks;
+import dev.warren.internal.starter.Format8Check;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.json.JsonMapper;
 
@@ -11,10 +12,12 @@ record ApplicationJson(ApplicationContext context) {
 
     private static final String FOR_EXISTING = "application-for-existing";
 
-    void applyTo(WarrenBuilder service) {
+    void applyTo(FrameworkHooks service) {
         String chosen = context.getProperty(PROPERTY, String.class, "");
         boolean forOwnEvents = chosen.equalsIgnoreCase("application");
-        service.keepEarlierJson(chosen.isEmpty() ? "default" : null);
+        if (chosen.isEmpty()) {
+            new Format8Check(service).requireProperty("default");
+        }
         if (chosen.equalsIgnoreCase("default")) {
             return;
         }
@@ -26,8 +29,7 @@ record ApplicationJson(ApplicationContext context) {
                 .map(it -> new ApplicationMapper(it, context))
                 .orElse(null);
         if (mapper != null) {
-            service.checkedCodec(
-                    new ApplicationCodec(Jackson2Codec.byDefault(), mapper, !chosen.isEmpty(), forOwnEvents));
+            service.codec(new ApplicationCodec(Jackson2Codec.byDefault(), mapper, !chosen.isEmpty(), forOwnEvents));
         } else if (!chosen.isEmpty()) {
             throw new IllegalStateException(
                     PROPERTY + " is \"" + chosen + "\", but the application has no JsonMapper bean."

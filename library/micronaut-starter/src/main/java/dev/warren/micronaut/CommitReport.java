@@ -1,30 +1,26 @@
 package dev.warren.micronaut;
 
-import dev.warren.ReportedTransaction;
-import dev.warren.Warren;
+import dev.warren.internal.publish.TransactionEvents;
 import io.micronaut.transaction.TransactionStatus;
 import io.micronaut.transaction.support.TransactionSynchronization;
-import java.sql.Connection;
 
 /** Reports the end of a Micronaut transaction to Warren. */
-record CommitReport(ReportedTransaction transaction) implements TransactionSynchronization {
+record CommitReport(TransactionEvents transaction) implements TransactionSynchronization {
 
     private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
-    /** Registers the callbacks, once for each transaction. Where that is not possible, Warren polls the outbox. */
-    static void register(ManagedTransactions transactions, Connection connection, Warren warren) {
+    /** Registers the callbacks. Where that is not possible, Warren polls the outbox. */
+    static void register(ManagedTransactions transactions, TransactionEvents transaction) {
+        if (isInCallback()) {
+            transaction.close();
+            return;
+        }
         TransactionStatus<?> status = transactions.status().orElseThrow();
-        warren.reportCommit(connection).ifPresent(transaction -> {
-            if (isInCallback()) {
-                transaction.close();
-            } else {
-                status.registerSynchronization(new CommitReport(transaction));
-                // JPA flushes after the last callback, and can then still roll back.
-                if (!transactions.defersWrites()) {
-                    status.registerSynchronization(new LastCallback(transaction));
-                }
-            }
-        });
+        status.registerSynchronization(new CommitReport(transaction));
+        // JPA flushes after the last callback, and can then still roll back.
+        if (!transactions.defersWrites()) {
+            status.registerSynchronization(new LastCallback(transaction));
+        }
     }
 
     /** Micronaut fails the transaction if a callback is added while it calls the others, and does not expose that phase. */
@@ -50,7 +46,7 @@ record CommitReport(ReportedTransaction transaction) implements TransactionSynch
         transaction.close();
     }
 
-    private record LastCallback(ReportedTransaction transaction) implements TransactionSynchronization {
+    private record LastCallback(TransactionEvents transaction) implements TransactionSynchronization {
 
         @Override
         public int getOrder() {

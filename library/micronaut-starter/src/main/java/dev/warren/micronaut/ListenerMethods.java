@@ -1,10 +1,11 @@
 package dev.warren.micronaut;
 
-import dev.warren.WarrenBuilder;
 import dev.warren.internal.handlers.ListenerAttributes;
 import dev.warren.internal.handlers.ListenerDeclaration;
 import dev.warren.internal.handlers.ListenerTransaction;
 import dev.warren.internal.handlers.ListenerTransaction.Signal;
+import dev.warren.internal.spi.FrameworkHooks;
+import dev.warren.internal.starter.TemplateBackend;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.context.processor.ExecutableMethodProcessor;
 import io.micronaut.core.naming.NameUtils;
@@ -54,7 +55,7 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
     public void process(BeanDefinition<?> bean, ExecutableMethod<?, ?> method) {
         // With eager singletons, a bean's initialization can start Warren, which would then lack this listener.
         if (isRead) {
-            throw Backend.notStarted();
+            throw TemplateBackend.notStarted();
         }
         found.add(new Found(bean, method));
     }
@@ -64,7 +65,7 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
         return listeners().called();
     }
 
-    void addTo(WarrenBuilder service) {
+    void addTo(FrameworkHooks service) {
         var listeners = listeners();
         service.listeners(listeners.called(), listeners.replaced());
     }

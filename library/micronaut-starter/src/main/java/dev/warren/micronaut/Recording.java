@@ -1,6 +1,6 @@
 package dev.warren.micronaut;
 
-import dev.warren.internal.spi.TransactionalTable;
+import dev.warren.internal.starter.TransactionalTable;
 import io.micronaut.transaction.TransactionStatus;
 import io.micronaut.transaction.support.TransactionSynchronization;
 import java.util.Optional;

@@ -2,49 +2,40 @@ package dev.warren.micronaut;
 
 import dev.warren.Warren;
 import dev.warren.WarrenBuilder;
-import dev.warren.internal.spi.DisabledService;
-import dev.warren.internal.spi.MemoryTable;
-import dev.warren.internal.spi.RecordedEvents;
-import dev.warren.internal.spi.RecordedSagas;
-import dev.warren.internal.spi.TransactionalTable;
-import dev.warren.messaging.PublishInterceptor;
-import dev.warren.saga.SagaDefinition;
+import dev.warren.internal.handlers.ListenerDeclaration;
+import dev.warren.internal.starter.AbstractRecordingBackend;
+import dev.warren.internal.starter.DisabledService;
+import dev.warren.internal.starter.TemplateBackend;
 import io.micronaut.context.BeanContext;
 import io.micronaut.context.annotation.Requires;
-import io.micronaut.transaction.TransactionStatus;
+import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
-import java.time.Instant;
-import java.util.Map;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/** Records events and sagas instead of sending them, and refuses what the outbox would refuse. Thread-safe. */
+/** Records the events and sagas of an application without Warren. Thread-safe. */
 @Singleton
 @Requires(property = Backend.ENABLED, value = "false")
-final class RecordingBackend implements Backend {
-
-    final RecordedEvents events = new RecordedEvents(this::newTable);
-    final RecordedSagas sagas = new RecordedSagas(this::newTable);
+final class RecordingBackend extends AbstractRecordingBackend implements Backend {
 
     /** Null in a context without a database. */
-    final @Nullable ManagedTransactions transactions;
+    private final @Nullable ManagedTransactions transactions;
 
     private final BeanContext beans;
     private volatile @Nullable DisabledService started;
 
+    @Inject
     RecordingBackend(BeanContext beans) {
+        this(beans, beans.containsBean(DataSource.class) ? beans.getBean(ManagedTransactions.class) : null);
+    }
+
+    private RecordingBackend(BeanContext beans, @Nullable ManagedTransactions transactions) {
+        super(new Recording(() -> transactions == null ? Optional.empty() : transactions.status()));
         this.beans = beans;
-        transactions = beans.containsBean(DataSource.class) ? beans.getBean(ManagedTransactions.class) : null;
-    }
-
-    private <E> MemoryTable<E> newTable() {
-        return new TransactionalTable<>(new Recording(this::transaction));
-    }
-
-    private Optional<TransactionStatus<?>> transaction() {
-        return transactions == null ? Optional.empty() : transactions.status();
+        this.transactions = transactions;
     }
 
     @Override
@@ -58,59 +49,54 @@ final class RecordingBackend implements Backend {
     }
 
     @Override
-    public void publish(Object event, Map<String, String> headers) {
-        add(event, headers, null);
-    }
-
-    @Override
-    public UUID publishAt(Instant due, Object event, Map<String, String> headers) {
-        return add(event, headers, due);
-    }
-
-    private UUID add(Object event, Map<String, String> headers, @Nullable Instant due) {
-        requireTransaction("publish " + event.getClass().getSimpleName());
+    protected void requireWritable(Object event) {
         var contract = started().contract();
         var unused = contract.write().apply(contract.type().apply(event), event);
-        return events.add(
-                new RecordedEvents.Entry(event, headers, due), beans.getBeansOfType(PublishInterceptor.class));
     }
 
     @Override
-    public boolean cancel(UUID id) {
-        requireTransaction("cancel a scheduled event");
-        return events.cancel(id);
+    protected boolean hasSaga(String name) {
+        return started().hasSaga(name);
     }
 
     @Override
-    public <T> boolean startSaga(SagaDefinition<T> saga, T data) {
-        requireTransaction("start saga " + saga.name());
-        requireDeclared(saga);
-        return sagas.start(saga, data);
+    protected <T> Collection<T> beans(Class<T> type) {
+        return beans.getBeansOfType(type);
     }
 
     @Override
-    public boolean cancelSaga(SagaDefinition<?> saga, Object key, String reason, boolean preventsStart) {
-        requireTransaction("cancel saga " + saga.name());
-        requireDeclared(saga);
-        return sagas.cancel(saga, key, reason, preventsStart);
-    }
-
-    private void requireDeclared(SagaDefinition<?> saga) {
-        if (!started().hasSaga(saga)) {
-            throw Backend.unknown(saga);
+    protected void requireReady(String task) {
+        if (transactions != null) {
+            transactions.join(task, connection -> connection);
         }
     }
 
-    private void requireTransaction(String task) {
-        if (transactions != null) {
-            transactions.join(task, connection -> connection);
+    @Override
+    protected List<ListenerDeclaration> listeners() {
+        return beans.getBean(ListenerMethods.class).all();
+    }
+
+    @Override
+    protected DisabledService.Received transmit(Object event) {
+        return started().transmit(event);
+    }
+
+    @Override
+    protected void inListenerTransaction(Runnable call) {
+        if (transactions == null) {
+            call.run();
+        } else {
+            transactions.handle(transaction -> {
+                call.run();
+                return transaction;
+            });
         }
     }
 
     DisabledService started() {
         DisabledService current = started;
         if (current == null) {
-            throw Backend.notStarted();
+            throw TemplateBackend.notStarted();
         }
         return current;
     }

@@ -4,6 +4,8 @@ import com.rabbitmq.client.Address;
 import dev.warren.Warren;
 import dev.warren.WarrenBuilder;
 import dev.warren.internal.amqp.ManagementAddress;
+import dev.warren.internal.spi.FrameworkHooks;
+import dev.warren.internal.starter.SagaBeans;
 import dev.warren.internal.support.Settings;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.Messaging;
@@ -79,28 +81,25 @@ final class WarrenStartup implements ApplicationEventListener<StartupEvent>, Ord
 
     private void start() {
         boolean enabled = isEnabled();
-        try {
-            var listening = context.getBean(ListenerMethods.class).beanTypes();
-            new UnseenListeners(ApplicationClasses.of(context), listening).refuse();
-            var service = describe(enabled, enabled);
-            var rabbit = new RabbitBeans(context, service.participant().routes());
-            rabbit.refuseSerializers(service.plainJsonEvents());
-            if (enabled) {
-                rabbit.declareTopology();
-            }
-            context.getBean(Backend.class).start(service);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("Startup was interrupted before Warren's tables were up to date", e);
+        var listening = context.getBean(ListenerMethods.class).beanTypes();
+        new UnseenListeners(ApplicationClasses.of(context), listening).refuse();
+        var service = describe(enabled, enabled);
+        var hooks = service.unwrap(FrameworkHooks.class);
+        var rabbit = new RabbitBeans(context, hooks.participant().routes());
+        rabbit.refuseSerializers(hooks.plainJsonEvents());
+        if (enabled) {
+            rabbit.declareTopology();
         }
+        context.getBean(Backend.class).start(service);
     }
 
     /** @param connects whether to set the application's database and broker */
     WarrenBuilder describe(boolean needsName, boolean connects) {
         var service = Warren.service(name(needsName));
-        context.getBean(ListenerMethods.class).addTo(service);
+        var hooks = service.unwrap(FrameworkHooks.class);
+        context.getBean(ListenerMethods.class).addTo(hooks);
         applySettings(service);
-        new ApplicationJson(context).applyTo(service);
+        new ApplicationJson(context).applyTo(hooks);
         if (connects) {
             connect(service);
         }
@@ -110,13 +109,13 @@ final class WarrenStartup implements ApplicationEventListener<StartupEvent>, Ord
             backend.awaitStart();
             next.proceed();
         });
-        new SagaBeans(context, backend::awaitStart).addTo(service);
+        new SagaBeans(context::getBeansOfType, backend::awaitStart).addTo(service);
         context.findBean(MeterRegistry.class).ifPresent(service::meterRegistry);
         context.findBean(OpenTelemetry.class).ifPresent(service::tracing);
         context.getBeansOfType(ConsumeInterceptor.class).forEach(service::consumeInterceptor);
         context.getBeansOfType(PublishInterceptor.class).forEach(service::publishInterceptor);
         context.getBeansOfType(WarrenCustomizer.class).forEach(it -> it.customize(service));
-        if (connects && !service.hasBroker()) {
+        if (connects && !hooks.hasBroker()) {
             throw severalBrokers();
         }
         return service;

@@ -1,8 +1,6 @@
 package dev.warren.micronaut;
 
 import dev.warren.WarrenBuilder;
-import dev.warren.internal.handlers.ListenerDeclaration;
-import dev.warren.internal.spi.TestDelivery;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.recovery.QueueReport;
@@ -18,7 +16,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Shows what the application published, and delivers events to its listeners, without a broker or PostgreSQL. The bean
@@ -123,8 +120,7 @@ public final class WarrenTester {
 
     /** Forgets the events and sagas that were recorded so far. */
     public void clear() {
-        backend.events.clear();
-        backend.sagas.clear();
+        backend.clear();
     }
 
     /**
@@ -144,7 +140,7 @@ public final class WarrenTester {
 
     /** Like {@link #deliver(Object)}, with the headers that {@link MessageMetadata#headers()} returns. */
     public void deliver(Object event, Map<String, String> headers) {
-        deliver(null, event, headers);
+        backend.deliver(null, event, headers);
     }
 
     /**
@@ -152,31 +148,6 @@ public final class WarrenTester {
      * required if the listeners of a class have different queues; {@code ""} selects those that have none.
      */
     public void deliverFrom(String queue, Object event, Map<String, String> headers) {
-        deliver(queue, event, headers);
-    }
-
-    private void deliver(@Nullable String queue, Object event, Map<String, String> headers) {
-        var received = backend.started().transmit(event);
-        Class<?> type = received.event().getClass();
-        var listeners = ListenerDeclaration.receiving(
-                beans.getBean(ListenerMethods.class).all(), type, queue);
-        if (listeners.isEmpty()) {
-            throw new IllegalArgumentException("The application has no @WarrenListener for " + type.getName());
-        }
-        var delivery = TestDelivery.of(received.type(), headers, beans.getBeansOfType(ConsumeInterceptor.class));
-        MessageMetadata message = delivery.message();
-        for (ListenerDeclaration listener : listeners) {
-            // As with a broker, no listener sees what another one changed in the event.
-            Object copy = backend.started().transmit(event).event();
-            Runnable call = () -> delivery.call(() -> listener.call(copy, () -> message));
-            if (backend.transactions == null || !listener.options().transactional()) {
-                call.run();
-            } else {
-                backend.transactions.handle(transaction -> {
-                    call.run();
-                    return transaction;
-                });
-            }
-        }
+        backend.deliver(queue, event, headers);
     }
 }

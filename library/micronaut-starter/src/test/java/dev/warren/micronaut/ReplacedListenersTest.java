@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.Event;
+import dev.warren.internal.spi.FrameworkHooks;
 import dev.warren.messaging.Retries;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.context.annotation.Factory;
@@ -122,7 +123,7 @@ class ReplacedListenersTest {
         try (var application = start("subclass")) {
             var service = application.getBean(WarrenStartup.class).describe(false, false);
 
-            assertThat(service.participant().toString())
+            assertThat(service.unwrap(FrameworkHooks.class).participant().toString())
                     .contains("stub.on.post.ordered.v1")
                     .doesNotContain("mailer.on");
         }

@@ -6,6 +6,7 @@ import static io.micronaut.transaction.TransactionDefinition.Propagation.REQUIRE
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.micronaut.Trips.*;
 import dev.warren.saga.SagaDefinition;
 import io.micronaut.context.ApplicationContext;
@@ -18,6 +19,7 @@ import java.sql.Connection;
 import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -109,6 +111,24 @@ class WarrenTesterTest {
 
         assertThat(warren.published()).containsExactly(new RoomReserved(id, "7"));
         assertThatThrownBy(() -> warren.deliver(new RoomRefused(id))).hasMessageContaining("no @WarrenListener");
+    }
+
+    @Test
+    void an_interceptor_wraps_the_listeners_transaction() {
+        var settings = Map.<String, Object>of(
+                "warren.enabled", false, "trips", true, "datasources.default.url", "jdbc:h2:mem:intercepted");
+        try (var application = ApplicationContext.run(settings)) {
+            application.registerSingleton(ConsumeInterceptor.class, (message, next) -> {
+                next.proceed();
+                throw new IllegalStateException("after the commit");
+            });
+            var tester = application.getBean(WarrenTester.class);
+
+            var delivery = CompletableFuture.runAsync(() -> tester.deliver(new ReserveRoom(id)));
+
+            assertThatThrownBy(delivery::join).hasRootCauseMessage("after the commit");
+            assertThat(tester.published()).containsExactly(new RoomReserved(id, "7"));
+        }
     }
 
     @Test

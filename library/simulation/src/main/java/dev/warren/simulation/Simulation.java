@@ -1,6 +1,7 @@
 package dev.warren.simulation;
 
 import dev.warren.WarrenBuilder;
+import dev.warren.internal.spi.FrameworkHooks;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Participant;
@@ -112,7 +113,8 @@ public final class Simulation {
      */
     public <K extends Comparable<K>, S, I, F> SimulatedService<K, S, I, F> service(
             WarrenBuilder service, Decider<K, S, I, F> decider) {
-        return service(service.participant(), service.contract(), decider);
+        var declared = service.unwrap(FrameworkHooks.class);
+        return service(declared.participant(), declared.contract(), decider);
     }
 
     /** Adds a service that is described by a {@link Participant} and a {@link Contract} instead of a builder. */

@@ -7,6 +7,8 @@ import dev.warren.internal.codec.EventSources;
 import dev.warren.internal.codec.FrameworkHeaders;
 import dev.warren.internal.handlers.ListenerDeclaration;
 import dev.warren.internal.handlers.ListenerTransaction;
+import dev.warren.internal.spi.FrameworkHooks;
+import dev.warren.internal.starter.SagaBeans;
 import dev.warren.internal.support.Routes;
 import dev.warren.internal.support.Settings;
 import dev.warren.messaging.ConsumeInterceptor;
@@ -14,7 +16,6 @@ import dev.warren.messaging.Messaging;
 import dev.warren.messaging.PublishInterceptor;
 import io.opentelemetry.api.OpenTelemetry;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,24 +42,24 @@ record Application(ConfigurableListableBeanFactory beans, Environment environmen
             String defaultName, Runnable awaitStart, Function<ListenerMethod, ListenerTransaction> transaction) {
         var builder = Warren.service(name(defaultName));
         var properties = Binder.get(environment);
-        var listeners = listeners(transaction);
-        builder.listeners(listeners);
+        var hooks = builder.unwrap(FrameworkHooks.class);
+        hooks.listeners(listeners(transaction), List.of());
         List<ListenerMethod> methods = ListenerMethod.findAll(beans);
         if (methods.stream().anyMatch(ListenerMethod::hasQueues)) {
             QueueListenerChecks.checkContainerFactories(beans);
         }
-        builder.watchQueues(new QueueBeans(beans).needingConsumers());
+        hooks.watchQueues(new QueueBeans(beans).needingConsumers());
         beans.getBeanProvider(DeclarableBeans.class)
-                .ifUnique(it -> builder.healthDetail("declarations", it.refused::problem));
-        var consumed = new HashSet<>(new SagaBeans(beans, awaitStart).addTo(builder));
-        listeners.forEach(listener -> consumed.addAll(listener.signature().events()));
+                .ifUnique(it -> hooks.healthDetail("declarations", it.refused::problem));
+        new SagaBeans(beans::getBeanProvider, awaitStart).addTo(builder);
+        Set<Class<?>> consumed = hooks.consumed();
         Class<?>[] published = new DeclaredEvents(beans, environment).published(consumed);
         builder.publishes(published);
         beans.getBean(DomainEventsConfiguration.BEAN, DomainEvents.class).requireChoice(List.of(published));
         all(ConsumeInterceptor.class).forEach(builder::consumeInterceptor);
         all(PublishInterceptor.class).forEach(builder::publishInterceptor);
         var json = properties.bind("warren.json", ApplicationJson.class).orElse(null);
-        ApplicationJson.apply(json, builder, beans);
+        ApplicationJson.apply(json, hooks, beans);
         if (json == ApplicationJson.APPLICATION) {
             Stream.of(published).filter(EventSources::hasIncidentalSource).forEach(Application::refuseSource);
         }
@@ -69,16 +70,16 @@ record Application(ConfigurableListableBeanFactory beans, Environment environmen
                         .bind(setting.name(), bindable(setting))
                         .ifBound(value -> builder.set(setting.name(), value)));
         all(WarrenCustomizer.class).forEach(it -> it.customize(builder));
-        Routes routes = builder.participant().routes();
+        Routes routes = hooks.participant().routes();
         boolean hasExchange = routes.publications().values().stream().anyMatch(it -> it.destination() != null);
-        builder.frameworkHeaders(
-                routes.sources().isEmpty() ? Map.of() : typeNames(consumed),
-                hasExchange && (json == null || json == ApplicationJson.APPLICATION)
-                        ? TemplateHeaders.find(beans)
-                        : FrameworkHeaders.NONE);
-        builder.keepEarlierJson(json == null ? "format-8" : null);
         if (json == ApplicationJson.FORMAT_8) {
-            builder.useJsonOfFormat8();
+            hooks.omitMapperHeader();
+        } else {
+            hooks.frameworkHeaders(
+                    routes.sources().isEmpty() ? Map.of() : typeNames(consumed),
+                    hasExchange && json != ApplicationJson.DEFAULT
+                            ? TemplateHeaders.find(beans)
+                            : FrameworkHeaders.NONE);
         }
         new MovedListenerChecks(methods, routes, properties).check(new QueueBeans(beans).withSingleActiveConsumer());
         return builder;

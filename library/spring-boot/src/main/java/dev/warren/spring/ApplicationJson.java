@@ -1,9 +1,10 @@
 package dev.warren.spring;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.warren.WarrenBuilder;
 import dev.warren.internal.codec.CheckedCodec;
 import dev.warren.internal.codec.Jackson2Codec;
+import dev.warren.internal.spi.FrameworkHooks;
+import dev.warren.internal.starter.Format8Check;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
@@ -24,10 +25,15 @@ enum ApplicationJson {
             ApplicationJson.class.getClassLoader());
 
     /** @param chosen null if the property is not set */
-    static void apply(@Nullable ApplicationJson chosen, WarrenBuilder service, ListableBeanFactory beans) {
+    static void apply(@Nullable ApplicationJson chosen, FrameworkHooks service, ListableBeanFactory beans) {
+        if (chosen == null) {
+            new Format8Check(service).requireProperty("format-8");
+        } else if (chosen == APPLICATION) {
+            new Format8Check(service).requireNoMark();
+        }
         CheckedCodec own = chosen == APPLICATION ? ofApplication(beans) : ofWarren(chosen == null && HAS_BOOT_4);
         var converter = chosen == DEFAULT ? Optional.<ApplicationConverter>empty() : ApplicationConverter.find(beans);
-        service.checkedCodec(converter.isPresent() ? new ConverterCodec(own, converter.get()) : own);
+        service.codec(converter.isPresent() ? new ConverterCodec(own, converter.get(), chosen == FORMAT_8) : own);
     }
 
     private static CheckedCodec ofWarren(boolean othersUseJackson3) {

@@ -109,11 +109,6 @@ final class BothJacksonsCodec implements CheckedCodec {
     }
 
     @Override
-    public CheckedCodec asInFormat8() {
-        return new BothJacksonsCodec(/* othersUseJackson3= */ false);
-    }
-
-    @Override
     public Object read(ForeignMessage message, Type type) throws IOException {
         if (!othersUseJackson3
                 || !message.isFromExistingQueue()

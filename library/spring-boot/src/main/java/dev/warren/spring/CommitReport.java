@@ -1,6 +1,6 @@
 package dev.warren.spring;
 
-import dev.warren.ReportedTransaction;
+import dev.warren.internal.publish.TransactionEvents;
 import org.springframework.core.Ordered;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.support.ResourceHolder;
@@ -10,13 +10,13 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /** Reports the end of the current Spring transaction to Warren. */
 final class CommitReport implements TransactionSynchronization {
 
-    private final ReportedTransaction transaction;
+    private final TransactionEvents transaction;
 
-    private CommitReport(ReportedTransaction transaction) {
+    private CommitReport(TransactionEvents transaction) {
         this.transaction = transaction;
     }
 
-    static void register(ReportedTransaction transaction) {
+    static void register(TransactionEvents transaction) {
         TransactionSynchronizationManager.registerSynchronization(new CommitReport(transaction));
     }
 

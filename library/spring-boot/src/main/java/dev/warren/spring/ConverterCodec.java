@@ -27,15 +27,6 @@ import org.springframework.util.ClassUtils;
 record ConverterCodec(CheckedCodec own, ApplicationConverter application, boolean comparesReadings)
         implements ForwardingCodec {
 
-    ConverterCodec(CheckedCodec own, ApplicationConverter application) {
-        this(own, application, false);
-    }
-
-    @Override
-    public CheckedCodec asInFormat8() {
-        return new ConverterCodec(own.asInFormat8(), application, true);
-    }
-
     /**
      * The converter reads every message, unless Warren's default mapper has written it. The other reader is tried
      * only if the chosen one fails on a message of Warren, because released versions do not mark their mapper.

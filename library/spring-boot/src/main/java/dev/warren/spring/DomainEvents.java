@@ -3,6 +3,7 @@ package dev.warren.spring;
 import dev.warren.Event;
 import dev.warren.internal.codec.EventClass;
 import dev.warren.internal.codec.KotlinTypes;
+import dev.warren.internal.starter.TemplateBackend;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.spring.EventOrigins.Origin;
 import java.util.List;
@@ -82,7 +83,7 @@ final class DomainEvents implements ApplicationListener<ApplicationEvent>, Order
             throw new IllegalStateException("publishEvent cannot send %s to the broker: %s"
                     .formatted(
                             type.getName(),
-                            target == null ? Backend.notStarted().getMessage() : whyNot(type)));
+                            target == null ? TemplateBackend.notStarted().getMessage() : whyNot(type)));
         }
     }
 

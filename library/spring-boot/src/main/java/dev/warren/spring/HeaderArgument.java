@@ -5,7 +5,6 @@ import dev.warren.internal.handlers.Signature.Parameter;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.config.BeanExpressionContext;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.boot.convert.ApplicationConversionService;
 import org.springframework.core.DefaultParameterNameDiscoverer;
@@ -25,7 +24,7 @@ final class HeaderArgument extends HeaderMethodArgumentResolver {
     /** @throws IllegalArgumentException if the header has no name, or a placeholder has no value */
     static Parameter of(ConfigurableBeanFactory beans, MethodParameter parameter, Header header) {
         parameter.initParameterNameDiscovery(new DefaultParameterNameDiscoverer());
-        Object name = header.name().isEmpty() ? parameter.getParameterName() : evaluate(beans, header.name());
+        Object name = header.name().isEmpty() ? parameter.getParameterName() : ListenerMethod.evaluate(beans, header.name());
         if (name == null) {
             throw new IllegalArgumentException("@Header needs a name, or the compiler flag -parameters");
         }
@@ -40,12 +39,6 @@ final class HeaderArgument extends HeaderMethodArgumentResolver {
                         CurrentMessage.asSent()
                                 .map(it -> SentHeaders.of(it).get(key))
                                 .orElse(value)));
-    }
-
-    private static @Nullable Object evaluate(ConfigurableBeanFactory beans, String text) {
-        String resolved = beans.resolveEmbeddedValue(text);
-        var expressions = beans.getBeanExpressionResolver();
-        return expressions == null ? resolved : expressions.evaluate(resolved, new BeanExpressionContext(beans, null));
     }
 
     /** The value travels as the payload, because Spring's messages overwrite the headers id and timestamp. */

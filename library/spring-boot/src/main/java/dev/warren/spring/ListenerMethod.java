@@ -19,6 +19,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.config.BeanExpressionContext;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.MethodIntrospector;
@@ -120,6 +122,13 @@ record ListenerMethod(
     static String nameOf(Class<?> event) {
         Event declared = event.getAnnotation(Event.class);
         return declared == null ? event.getSimpleName() : declared.value();
+    }
+
+    /** Resolves the placeholders and expressions in an attribute of an annotation. */
+    static @Nullable Object evaluate(ConfigurableBeanFactory beans, String text) {
+        String resolved = beans.resolveEmbeddedValue(text);
+        var expressions = beans.getBeanExpressionResolver();
+        return expressions == null ? resolved : expressions.evaluate(resolved, new BeanExpressionContext(beans, null));
     }
 
     private Optional<Duration> duration(String text) {

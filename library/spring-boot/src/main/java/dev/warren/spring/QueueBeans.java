@@ -11,7 +11,6 @@ import org.springframework.amqp.core.Binding;
 import org.springframework.amqp.core.Declarable;
 import org.springframework.amqp.core.Declarables;
 import org.springframework.amqp.core.Queue;
-import org.springframework.beans.factory.config.BeanExpressionContext;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /** The application's {@code Queue} beans, and the queues that its listeners name. */
@@ -22,7 +21,7 @@ record QueueBeans(ConfigurableListableBeanFactory beans) {
         if (declared.isEmpty()) {
             return ListenerAttributes.Queues.NONE;
         }
-        var names = declared.stream().flatMap(it -> names(it, evaluate(it))).toList();
+        var names = declared.stream().flatMap(it -> names(it, ListenerMethod.evaluate(beans, it))).toList();
         var temporary = new HashMap<String, Routes.Temporary>();
         for (Queue queue : all(Queue.class)) {
             if (names.contains(queue.getName()) && isTemporary(queue)) {
@@ -30,12 +29,6 @@ record QueueBeans(ConfigurableListableBeanFactory beans) {
             }
         }
         return new ListenerAttributes.Queues(declared, names, temporary);
-    }
-
-    private @Nullable Object evaluate(String text) {
-        String resolved = beans.resolveEmbeddedValue(text);
-        var expressions = beans.getBeanExpressionResolver();
-        return expressions == null ? resolved : expressions.evaluate(resolved, new BeanExpressionContext(beans, null));
     }
 
     private static Stream<String> names(String text, @Nullable Object value) {

@@ -1,7 +1,6 @@
 package dev.warren.spring;
 
-import dev.warren.internal.spi.MemoryTable;
-import dev.warren.internal.spi.TransactionalTable;
+import dev.warren.internal.starter.TransactionalTable;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -11,10 +10,6 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 
 /** Makes recorded events follow Spring's transactions. */
 final class Recording implements TransactionalTable.Framework<TransactionOutcome> {
-
-    static <E> MemoryTable<E> newTable() {
-        return new TransactionalTable<>(new Recording());
-    }
 
     @Override
     public TransactionOutcome join(Runnable rolledBack) {

@@ -3,17 +3,14 @@ package dev.warren.spring;
 import dev.warren.Event;
 import dev.warren.Warren;
 import dev.warren.WarrenBuilder;
-import dev.warren.internal.spi.DisabledService;
-import dev.warren.internal.spi.RecordedEvents;
-import dev.warren.internal.spi.RecordedSagas;
-import dev.warren.messaging.PublishInterceptor;
-import dev.warren.saga.SagaDefinition;
+import dev.warren.internal.handlers.ListenerDeclaration;
+import dev.warren.internal.starter.AbstractRecordingBackend;
+import dev.warren.internal.starter.DisabledService;
+import dev.warren.internal.starter.TemplateBackend;
 import java.sql.SQLException;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -22,11 +19,9 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Records events instead of sending them, and refuses what the outbox would refuse. Thread-safe. */
-final class RecordingBackend implements Backend {
+/** Records the events and sagas of a test slice, or of an application without Warren. Thread-safe. */
+final class RecordingBackend extends AbstractRecordingBackend implements Backend {
 
-    final RecordedEvents events = new RecordedEvents(Recording::newTable);
-    final RecordedSagas sagas = new RecordedSagas(Recording::newTable);
     private final SingletonSupplier<Application> application;
 
     /**
@@ -42,6 +37,7 @@ final class RecordingBackend implements Backend {
 
     /** @param isSlice whether the context lacks the listeners and customizers that determine what may be published */
     RecordingBackend(ConfigurableListableBeanFactory beans, Environment environment, boolean isSlice) {
+        super(new Recording());
         transactions = SingletonSupplier.of(() -> findTransactions(beans));
         application = SingletonSupplier.of(() -> new Application(
                 beans,
@@ -61,7 +57,7 @@ final class RecordingBackend implements Backend {
                 : Optional.of(new ApplicationTransactions(beans, database, manager));
     }
 
-    Application application() {
+    private Application application() {
         return application.obtain();
     }
 
@@ -80,8 +76,22 @@ final class RecordingBackend implements Backend {
         // Nothing runs in the background.
     }
 
-    /** Converts an event to JSON and back. A slice does not know how, and passes it on. */
-    DisabledService.Received transmit(Object event) {
+    @Override
+    protected List<ListenerDeclaration> listeners() {
+        return application().listeners();
+    }
+
+    @Override
+    protected void inListenerTransaction(Runnable call) {
+        application().transactions().executeWithoutResult(status -> {
+            call.run();
+            status.flush();
+        });
+    }
+
+    /** A slice does not know how to convert an event, and passes it on. */
+    @Override
+    protected DisabledService.Received transmit(Object event) {
         DisabledService described = service;
         return described != null && described.declares(event)
                 ? described.transmit(event)
@@ -95,56 +105,28 @@ final class RecordingBackend implements Backend {
     }
 
     @Override
-    public void publish(Object event, Map<String, String> headers) {
-        add(event, headers, null);
-    }
-
-    @Override
     public void publishInCurrentOrNext(Object event) {
         Runnable publish = () -> publish(event, Map.of());
         transactions.obtain().ifPresentOrElse(it -> it.inCurrentOrNew(publish), publish);
     }
 
     @Override
-    public UUID publishAt(Instant due, Object event, Map<String, String> headers) {
-        return add(event, headers, due);
-    }
-
-    private UUID add(Object event, Map<String, String> headers, @Nullable Instant due) {
-        requireReady("publish " + event.getClass().getSimpleName());
+    protected void requireWritable(Object event) {
         PublishedTypes types = published;
         if (types != null) {
             types.requireWritable(event);
         }
-        return events.add(
-                new RecordedEvents.Entry(event, headers, due), application().all(PublishInterceptor.class));
     }
 
     @Override
-    public boolean cancel(UUID id) {
-        requireReady("cancel a scheduled event");
-        return events.cancel(id);
-    }
-
-    @Override
-    public <T> boolean startSaga(SagaDefinition<T> saga, T data) {
-        requireReady("start saga " + saga.name());
-        requireDeclared(saga);
-        return sagas.start(saga, data);
-    }
-
-    @Override
-    public boolean cancelSaga(SagaDefinition<?> saga, Object key, String reason, boolean preventsStart) {
-        requireReady("cancel saga " + saga.name());
-        requireDeclared(saga);
-        return sagas.cancel(saga, key, reason, preventsStart);
-    }
-
-    private void requireDeclared(SagaDefinition<?> saga) {
+    protected boolean hasSaga(String name) {
         DisabledService described = service;
-        if (described != null && !described.hasSaga(saga)) {
-            throw Backend.unknown(saga);
-        }
+        return described == null || described.hasSaga(name);
+    }
+
+    @Override
+    protected <T> List<T> beans(Class<T> type) {
+        return application().all(type);
     }
 
     List<String> checkSagas(DataSource database) throws SQLException {
@@ -167,10 +149,11 @@ final class RecordingBackend implements Backend {
         return builder;
     }
 
-    private void requireReady(String task) {
+    @Override
+    protected void requireReady(String task) {
         transactions.obtain().ifPresent(it -> it.requireCurrent(task));
         if (!started) {
-            throw Backend.notStarted();
+            throw TemplateBackend.notStarted();
         }
     }
 

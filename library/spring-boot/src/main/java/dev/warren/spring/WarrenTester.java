@@ -1,7 +1,5 @@
 package dev.warren.spring;
 
-import dev.warren.internal.handlers.ListenerDeclaration;
-import dev.warren.internal.spi.TestDelivery;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.recovery.QueueReport;
@@ -13,8 +11,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
-import org.springframework.util.ReflectionUtils;
 
 /**
  * Shows what the application published, and delivers events to its listeners, without a broker or PostgreSQL. The bean
@@ -34,11 +30,9 @@ import org.springframework.util.ReflectionUtils;
 public final class WarrenTester {
 
     private final RecordingBackend backend;
-    private final Application application;
 
     WarrenTester(RecordingBackend backend) {
         this.backend = backend;
-        this.application = backend.application();
     }
 
     /** Returns the published events, oldest first. Scheduled events are only in {@link #recorded}. */
@@ -111,8 +105,7 @@ public final class WarrenTester {
 
     /** Forgets the events and sagas that were recorded so far. */
     public void clear() {
-        backend.events.clear();
-        backend.sagas.clear();
+        backend.clear();
     }
 
     /**
@@ -132,7 +125,7 @@ public final class WarrenTester {
 
     /** Like {@link #deliver(Object)}, with the headers that {@link MessageMetadata#headers()} returns. */
     public void deliver(Object event, Map<String, String> headers) {
-        deliver(null, event, headers);
+        backend.deliver(null, event, headers);
     }
 
     /**
@@ -140,41 +133,6 @@ public final class WarrenTester {
      * required if the listeners of a class have different queues; {@code ""} selects those that have none.
      */
     public void deliverFrom(String queue, Object event, Map<String, String> headers) {
-        deliver(queue, event, headers);
-    }
-
-    private void deliver(@Nullable String queue, Object event, Map<String, String> headers) {
-        var received = backend.transmit(event);
-        Class<?> type = received.event().getClass();
-        var listeners = ListenerDeclaration.receiving(application.listeners(), type, queue);
-        if (listeners.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "This context has no @WarrenListener for %s. In a test slice, add the listener's class with @Import"
-                            .formatted(type.getName()));
-        }
-        var delivery = TestDelivery.of(received.type(), headers, application.all(ConsumeInterceptor.class));
-        MessageMetadata message = delivery.message();
-        for (ListenerDeclaration listener : listeners) {
-            // As with a broker, no listener sees what another one changed in the event.
-            Object copy = backend.transmit(event).event();
-            delivery.call(() -> {
-                if (listener.options().transactional()) {
-                    application.transactions().executeWithoutResult(status -> {
-                        call(listener, copy, message);
-                        status.flush();
-                    });
-                } else {
-                    call(listener, copy, message);
-                }
-            });
-        }
-    }
-
-    private static void call(ListenerDeclaration listener, Object event, MessageMetadata message) {
-        try {
-            listener.call(event, () -> message);
-        } catch (Exception e) {
-            ReflectionUtils.rethrowRuntimeException(e);
-        }
+        backend.deliver(queue, event, headers);
     }
 }

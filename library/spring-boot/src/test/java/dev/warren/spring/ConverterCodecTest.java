@@ -11,6 +11,7 @@ import dev.warren.WarrenBuilder;
 import dev.warren.internal.codec.ForeignMessage;
 import dev.warren.internal.codec.MessageBody;
 import dev.warren.internal.events.PlainMessages;
+import dev.warren.internal.spi.FrameworkHooks;
 import java.io.IOException;
 import java.time.Month;
 import java.time.OffsetDateTime;
@@ -57,7 +58,7 @@ class ConverterCodecTest {
 
     private WarrenBuilder service(ApplicationJson setting) {
         var service = Warren.service("meters").event(Reading.class, TYPE);
-        ApplicationJson.apply(setting, service, beans);
+        ApplicationJson.apply(setting, service.unwrap(FrameworkHooks.class), beans);
         return service.publishes(Reading.class, to -> to.exchange("readings"));
     }
 
@@ -66,7 +67,7 @@ class ConverterCodecTest {
                 new BasicProperties.Builder().contentType("application/json").build();
         var message = new ForeignMessage(
                 "readings", "", properties, body.replace('\'', '"').getBytes(UTF_8), false);
-        return ((ForeignMessage.Reader) service(setting).contract().read()).read(TYPE, message);
+        return ((ForeignMessage.Reader) service(setting).unwrap(FrameworkHooks.class).contract().read()).read(TYPE, message);
     }
 
     record Visit(String guestName, OffsetDateTime at) {}
@@ -88,9 +89,9 @@ class ConverterCodecTest {
 
     private Object readVisit(ApplicationJson setting, ForeignMessage message) {
         var service = Warren.service("meters").event(Visit.class, "meter.visited.v1");
-        ApplicationJson.apply(setting, service, beans);
+        ApplicationJson.apply(setting, service.unwrap(FrameworkHooks.class), beans);
         return ((ForeignMessage.Reader)
-                        service.publishes(Visit.class).contract().read())
+                        service.publishes(Visit.class).unwrap(FrameworkHooks.class).contract().read())
                 .read("meter.visited.v1", message);
     }
 
@@ -133,9 +134,9 @@ class ConverterCodecTest {
 
     private Bill readBill(@Nullable ApplicationJson setting, String body, boolean isFromWarren) {
         var service = Warren.service("meters").event(Bill.class, TYPE).publishes(Bill.class);
-        ApplicationJson.apply(setting, service, beans);
+        ApplicationJson.apply(setting, service.unwrap(FrameworkHooks.class), beans);
         var message = new ForeignMessage("bills", "", json().build(), bytes(body), isFromWarren);
-        return (Bill) ((ForeignMessage.Reader) service.contract().read()).read(TYPE, message);
+        return (Bill) ((ForeignMessage.Reader) service.unwrap(FrameworkHooks.class).contract().read()).read(TYPE, message);
     }
 
     @Test
@@ -202,7 +203,7 @@ class ConverterCodecTest {
     void the_converter_of_a_configurer_reads_type_arguments() throws IOException {
         addConfigurer(blankAsNull());
         var codec = new ConverterCodec(
-                new BothJacksonsCodec(true), ApplicationConverter.find(beans).orElseThrow());
+                new BothJacksonsCodec(true), ApplicationConverter.find(beans).orElseThrow(), false);
         var message = new ForeignMessage("visits", "", json().build(), bytes("{'items':[" + BLANK_VISIT + "]}"), false);
 
         assertThat(codec.read(message, new ParameterizedTypeReference<Batch<Visit>>() {}.getType()))
@@ -283,7 +284,7 @@ class ConverterCodecTest {
     void several_converters_stop_the_start_unless_that_of_the_default_factory_is_primary() {
         addFactory("other", new SimpleMessageConverter());
         addFactory("rabbitListenerContainerFactory", kebab);
-        assertThatThrownBy(service(null).consumes(Reading.class, from -> from.queue("readings"))::checkEventClasses)
+        assertThatThrownBy(service(null).consumes(Reading.class, from -> from.queue("readings")).unwrap(FrameworkHooks.class)::checkEventClasses)
                 .hasMessageContaining("@Primary");
 
         var primary = new RootBeanDefinition(MessageConverter.class, () -> kebab);
@@ -342,7 +343,7 @@ class ConverterCodecTest {
 
     private byte[] write(@Nullable ApplicationJson setting) {
         var service = service(setting);
-        service.checkEventClasses();
-        return service.contract().write().apply(TYPE, new Reading("m", 5));
+        service.unwrap(FrameworkHooks.class).checkEventClasses();
+        return service.unwrap(FrameworkHooks.class).contract().write().apply(TYPE, new Reading("m", 5));
     }
 }

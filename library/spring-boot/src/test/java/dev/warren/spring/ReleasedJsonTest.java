@@ -9,6 +9,7 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.WarrenBuilder;
 import dev.warren.internal.codec.ForeignMessage;
 import dev.warren.internal.codec.MessageBody;
+import dev.warren.internal.spi.FrameworkHooks;
 import java.time.Duration;
 import java.time.Month;
 import java.util.Date;
@@ -58,7 +59,7 @@ class ReleasedJsonTest {
     private static Object read(WarrenBuilder service, String json, boolean isFromWarren) {
         var properties =
                 new BasicProperties.Builder().contentType("application/json").build();
-        return ((ForeignMessage.Reader) service.contract().read())
+        return ((ForeignMessage.Reader) service.unwrap(FrameworkHooks.class).contract().read())
                 .read(TYPE, new ForeignMessage("bookings", "", properties, bytes(json), isFromWarren));
     }
 
@@ -66,7 +67,7 @@ class ReleasedJsonTest {
     @CsvSource({"warren.json=format-8, APRIL, false", "warren.enabled=false, MARCH, true"})
     void each_format_keeps_its_messages(String property, Month third, boolean usesTypeIds) {
         var service = describe(withoutDatabase().withPropertyValues(property));
-        var writer = (MessageBody.Writer) service.contract().write();
+        var writer = (MessageBody.Writer) service.unwrap(FrameworkHooks.class).contract().write();
 
         assertThat(writer.body(booked(Month.MARCH)).json())
                 .isEqualTo(
@@ -76,7 +77,7 @@ class ReleasedJsonTest {
         assertThat(read(service, "{'from':1803896130123,'stay':90.000000000,'month':3,'extras':[],'note':''}", false))
                 .isEqualTo(booked(third));
         assertThat(writer.frameworkHeaders() instanceof TemplateHeaders).isEqualTo(usesTypeIds);
-        assertThat(service.participant()
+        assertThat(service.unwrap(FrameworkHooks.class).participant()
                         .routes()
                         .sources()
                         .getFirst()

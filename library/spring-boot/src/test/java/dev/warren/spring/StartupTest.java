@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import dev.warren.WarrenBuilder;
+import dev.warren.internal.spi.FrameworkHooks;
 import dev.warren.spring.contracts.Billing.InvoiceSent;
 import dev.warren.spring.contracts.Billing.PaymentReceived;
 import java.util.concurrent.atomic.AtomicReference;
@@ -81,7 +82,7 @@ class StartupTest {
     void the_property_lists_the_prefixes_that_are_published(String prefixes, String names) {
         var service = describe(withoutDatabase().withPropertyValues("warren.publishes=" + prefixes));
 
-        assertThat(service.contract().types().stream().sorted().toList()).hasToString(names);
+        assertThat(service.unwrap(FrameworkHooks.class).contract().types().stream().sorted().toList()).hasToString(names);
     }
 
     @Test
@@ -98,7 +99,7 @@ class StartupTest {
     }
 
     private static byte[] json(ApplicationContextRunner application) {
-        return describe(application).contract().write().apply("invoice.sent.v1", new InvoiceSent("Ada"));
+        return describe(application).unwrap(FrameworkHooks.class).contract().write().apply("invoice.sent.v1", new InvoiceSent("Ada"));
     }
 
     private static WarrenBuilder describe(ApplicationContextRunner application) {

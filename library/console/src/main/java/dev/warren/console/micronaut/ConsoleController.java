@@ -1,7 +1,7 @@
 package dev.warren.console.micronaut;
 
-import dev.warren.console.ConsoleResponse;
-import dev.warren.console.WarrenConsole;
+import dev.warren.console.internal.Console;
+import dev.warren.console.internal.ConsoleResponse;
 import dev.warren.micronaut.WarrenTemplate;
 import io.micronaut.context.annotation.Requires;
 import io.micronaut.context.env.Environment;
@@ -31,7 +31,7 @@ import io.micronaut.security.rules.SecurityRule;
 class ConsoleController implements ApplicationEventListener<ServerStartupEvent> {
 
     private final WarrenTemplate template;
-    private final WarrenConsole console;
+    private final Console console;
     private final String mountPath;
 
     ConsoleController(WarrenTemplate template, Environment environment, ConsoleFactory factory) {
@@ -40,14 +40,14 @@ class ConsoleController implements ApplicationEventListener<ServerStartupEvent> 
                         .getProperty("micronaut.server.context-path", String.class, "")
                         .replaceFirst("^/?(?=.)", "/")
                         .replaceFirst("/+$", "")
-                + WarrenConsole.checkedPath(ConsoleFactory.property(environment, "path", "/warren"));
+                + Console.checkedPath(ConsoleFactory.property(environment, "path", "/warren"));
         console = factory.console();
     }
 
     /** Starts to build the index, and makes a wrong property fail the start instead of the first request. */
     @Override
     public void onApplicationEvent(ServerStartupEvent event) {
-        template.warren().operations();
+        Console.prepare(template.warren());
     }
 
     @Get(uris = {"/", "/{+path}"})

@@ -1,7 +1,7 @@
 package dev.warren.console.micronaut;
 
 import dev.warren.console.ConsoleServer;
-import dev.warren.console.WarrenConsole;
+import dev.warren.console.internal.Console;
 import dev.warren.micronaut.WarrenTemplate;
 import io.micronaut.context.annotation.Bean;
 import io.micronaut.context.annotation.Context;
@@ -34,16 +34,16 @@ class ConsoleFactory {
         this.spans = spans;
     }
 
-    WarrenConsole console() {
+    Console console() {
         String readOnly = property(environment, "read-only", "false");
         if (!readOnly.equals("true") && !readOnly.equals("false")) {
             throw new IllegalArgumentException(
                     "warren.console.read-only must be true or false but was \"%s\"".formatted(readOnly));
         }
-        return WarrenConsole.of(template::warren, spans.map(it -> it.source).orElse(null))
+        return Console.of(template::warren, spans.map(it -> it.source).orElse(null), System.getenv())
                 .roles(
-                        property(environment, "read-role", WarrenConsole.READ_ROLE),
-                        property(environment, "change-role", WarrenConsole.CHANGE_ROLE))
+                        property(environment, "read-role", Console.READ_ROLE),
+                        property(environment, "change-role", Console.CHANGE_ROLE))
                 .readOnly(readOnly.equals("true"));
     }
 
@@ -55,14 +55,14 @@ class ConsoleFactory {
     @Bean(preDestroy = "close")
     @Requires(condition = HasOwnPort.class)
     ConsoleServer server(@Property(name = "warren.console.port", defaultValue = "8000") int port) throws IOException {
-        return console().listen(port);
+        return new ConsoleServer(console().localHandler(), port);
     }
 
     /** Starts to build the index. */
     @Singleton
     @Requires(condition = HasOwnPort.class)
     ApplicationEventListener<StartupEvent> startup() {
-        return event -> template.warren().operations();
+        return event -> Console.prepare(template.warren());
     }
 
     public static final class HasOwnPort implements Condition {

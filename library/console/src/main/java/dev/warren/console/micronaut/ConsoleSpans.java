@@ -1,8 +1,7 @@
 package dev.warren.console.micronaut;
 
 import dev.warren.WarrenBuilder;
-import dev.warren.console.SpanSource;
-import dev.warren.console.WarrenConsole;
+import dev.warren.console.internal.SpanSource;
 import dev.warren.micronaut.WarrenCustomizer;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.context.annotation.Requires;
@@ -15,7 +14,7 @@ import jakarta.inject.Singleton;
 @Requires(classes = WarrenCustomizer.class)
 final class ConsoleSpans implements WarrenCustomizer {
 
-    final SpanSource source = WarrenConsole.recentSpans();
+    final SpanSource source = SpanSource.recent();
     private final ApplicationContext context;
 
     ConsoleSpans(ApplicationContext context) {

@@ -1,6 +1,6 @@
 package dev.warren.console.micronaut;
 
-import dev.warren.console.ConsoleRequest;
+import dev.warren.console.internal.ConsoleRequest;
 import io.micronaut.core.reflect.ClassUtils;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.security.authentication.Authentication;

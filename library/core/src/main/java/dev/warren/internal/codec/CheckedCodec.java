@@ -16,6 +16,11 @@ public interface CheckedCodec {
         return read(message.body(), type);
     }
 
+    /** Returns whether this is the application's {@code EventCodec}, whose classes and values are not checked. */
+    default boolean isCustom() {
+        return false;
+    }
+
     /** Returns whether {@link #write} uses Warren's default mapper. */
     default boolean isDefault() {
         return false;
@@ -45,11 +50,6 @@ public interface CheckedCodec {
         return Optional.empty();
     }
 
-    /** Returns the codec that the same configuration gave in data format 8. */
-    default CheckedCodec asInFormat8() {
-        return this;
-    }
-
     /** Describes the fields of an event that Serde and Jackson are known to encode differently. */
     default List<String> disputedFields(Type event, boolean isPublished) {
         return List.of();
@@ -65,7 +65,9 @@ public interface CheckedCodec {
     default void consumesExistingQueue() {}
 
     /** Returns the major version of Jackson that converts an event class. */
-    int jacksonVersion(Class<?> event);
+    default int jacksonVersion(Class<?> event) {
+        return 2;
+    }
 
     /** Returns the fields of the event class, or of a part of it, that are known not to reach its JSON. */
     default List<String> unwrittenFields(Class<?> event, Class<?> type) {
@@ -88,5 +90,7 @@ public interface CheckedCodec {
     }
 
     /** Returns why no instance of a type can be created, where the type is the event class or part of it. */
-    Optional<String> cannotCreate(Class<?> event, Class<?> type);
+    default Optional<String> cannotCreate(Class<?> event, Class<?> type) {
+        return Optional.empty();
+    }
 }

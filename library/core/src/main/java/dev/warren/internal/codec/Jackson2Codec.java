@@ -106,11 +106,6 @@ public final class Jackson2Codec implements CheckedCodec {
     }
 
     @Override
-    public int jacksonVersion(Class<?> event) {
-        return 2;
-    }
-
-    @Override
     public Optional<String> cannotCreate(Class<?> event, Class<?> type) {
         try {
             var unused = mapper.readValue("{}".getBytes(UTF_8), type);

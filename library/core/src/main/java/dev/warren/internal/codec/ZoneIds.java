@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.BeanProperty;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonSerializer;
@@ -91,11 +90,6 @@ public final class ZoneIds {
 
     /** Reads a value. A time whose zone is missing, or unknown to this JVM, keeps its offset. */
     public static <T> T read(ObjectMapper mapper, byte[] body, Class<T> type) throws IOException {
-        return type.cast(read(mapper, body, mapper.constructType(type)));
-    }
-
-    /** Like {@link #read(ObjectMapper, byte[], Class)}, for a generic type. */
-    public static Object read(ObjectMapper mapper, byte[] body, JavaType type) throws IOException {
         return withZones(mapper, mapper.readerFor(type), body).readValue(body);
     }
 

@@ -90,7 +90,7 @@ public final class TableOwner {
         if (own(all).isPresent() || !problems(all).isEmpty()) {
             return all;
         }
-        // ServiceOrigin recognizes the registrations of earlier releases by the column's default, a random UUID.
+        // Format8Check recognizes the registrations of earlier releases by the column's default, a random UUID.
         UUID id = Generators.timeBasedEpochGenerator().generate();
         String insert = "insert into /*warren.*/warren_services (name, id, is_guest) values (?, ?, ?)";
         Sql.update(transaction, insert, service.name(), id, !others(all).isEmpty());

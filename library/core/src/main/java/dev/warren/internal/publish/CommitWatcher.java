@@ -1,6 +1,5 @@
 package dev.warren.internal.publish;
 
-import dev.warren.ReportedTransaction;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.jdbc.TransactionLease;
 import dev.warren.internal.support.FailPoint;
@@ -25,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Queries the outbox to find out which published events are committed, for all transactions in one query. It polls for
- * a transaction whose commit is not {@linkplain ReportedTransaction reported}, and after a few seconds leaves its events
+ * a transaction whose commit is not {@linkplain TransactionEvents reported}, and after a few seconds leaves its events
  * to the outbox's sweep. It checks once for a committed transaction that may have rolled back some of its events.
  */
 public final class CommitWatcher implements AutoCloseable {

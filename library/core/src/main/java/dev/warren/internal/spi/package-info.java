@@ -1,4 +1,4 @@
-/** What the framework starters and the console need beyond the API. */
+/** What the starters and the console need beyond the API, and obtain with {@code unwrap}. */
 @NullMarked
 package dev.warren.internal.spi;
 

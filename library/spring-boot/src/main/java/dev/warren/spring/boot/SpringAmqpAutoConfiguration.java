@@ -42,8 +42,8 @@ import org.springframework.core.io.ResourceLoader;
 
 /**
  * Configures Spring AMQP in a Spring Boot 4 application that has none of Boot's starters for RabbitMQ. Warren needs only
- * the connection factory. The other beans are for applications written for the first release, which brought Boot's
- * starter with it: without them, a {@code @RabbitListener} would silently stop. No bean connects until it is used.
+ * the connection factory. The other beans let an application that has replaced Boot's starter with Warren's keep its
+ * own Spring AMQP code: without them, a {@code @RabbitListener} would silently stop. No bean connects until it is used.
  */
 @AutoConfiguration
 @AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)

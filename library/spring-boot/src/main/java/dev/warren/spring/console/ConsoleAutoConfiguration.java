@@ -1,8 +1,8 @@
 package dev.warren.spring.console;
 
 import dev.warren.console.ConsoleServer;
-import dev.warren.console.SpanSource;
-import dev.warren.console.WarrenConsole;
+import dev.warren.console.internal.Console;
+import dev.warren.console.internal.SpanSource;
 import dev.warren.spring.WarrenCustomizer;
 import dev.warren.spring.WarrenTemplate;
 import dev.warren.spring.console.ConsoleProperties.Enabled;
@@ -32,7 +32,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
  * it is local. If it is true or not set, Actuator can expose the console too.
  */
 @AutoConfiguration(afterName = "dev.warren.spring.WarrenAutoConfiguration")
-@ConditionalOnClass(WarrenConsole.class)
+@ConditionalOnClass(Console.class)
 @ConditionalOnBean(WarrenTemplate.class)
 @ConditionalOnProperty(name = "warren.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(ConsoleProperties.class)
@@ -48,7 +48,7 @@ class ConsoleAutoConfiguration {
             ConsoleProperties properties, WarrenTemplate template, ObjectProvider<ConsoleServer> server) {
         return event -> {
             if (server.stream().findAny().isPresent() || properties.enabled() == Enabled.TRUE) {
-                template.warren().operations();
+                Console.prepare(template.warren());
             }
         };
     }
@@ -56,7 +56,7 @@ class ConsoleAutoConfiguration {
     @Bean
     @ConditionalOnProperty(name = SPANS, havingValue = "true")
     SpanSource warrenConsoleSpans() {
-        return WarrenConsole.recentSpans();
+        return SpanSource.recent();
     }
 
     @Bean
@@ -71,7 +71,7 @@ class ConsoleAutoConfiguration {
             ConsoleProperties properties, WarrenTemplate template, ObjectProvider<SpanSource> spans)
             throws IOException {
         Integer port = properties.port();
-        return properties.console(template, spans).listen(port == null ? DEFAULT_PORT : port);
+        return new ConsoleServer(properties.console(template, spans).localHandler(), port == null ? DEFAULT_PORT : port);
     }
 
     static class NeedsOwnServer implements Condition {
@@ -98,7 +98,7 @@ class ConsoleAutoConfiguration {
                 ConsoleProperties properties, WarrenTemplate template, ObjectProvider<SpanSource> spans) {
             return new ServletRegistrationBean<>(
                     new ConsoleServlet(properties.console(template, spans)),
-                    WarrenConsole.checkedPath(properties.path()) + "/*");
+                    Console.checkedPath(properties.path()) + "/*");
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.warren.spring.console;
 
-import dev.warren.console.SpanSource;
-import dev.warren.console.WarrenConsole;
+import dev.warren.console.internal.Console;
+import dev.warren.console.internal.SpanSource;
 import dev.warren.spring.WarrenTemplate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -14,8 +14,8 @@ record ConsoleProperties(
         @Nullable Enabled enabled,
         @DefaultValue("/warren") String path,
         @Nullable Integer port,
-        @DefaultValue(WarrenConsole.READ_ROLE) String readRole,
-        @DefaultValue(WarrenConsole.CHANGE_ROLE) String changeRole,
+        @DefaultValue(Console.READ_ROLE) String readRole,
+        @DefaultValue(Console.CHANGE_ROLE) String changeRole,
         boolean readOnly,
         boolean spans) {
 
@@ -25,8 +25,8 @@ record ConsoleProperties(
         FALSE
     }
 
-    WarrenConsole console(WarrenTemplate template, ObjectProvider<SpanSource> source) {
-        return WarrenConsole.of(template::warren, source.getIfAvailable())
+    Console console(WarrenTemplate template, ObjectProvider<SpanSource> source) {
+        return Console.of(template::warren, source.getIfAvailable(), System.getenv())
                 .roles(readRole, changeRole)
                 .readOnly(readOnly);
     }

@@ -1,7 +1,7 @@
 package dev.warren.spring.console;
 
-import dev.warren.console.ConsoleResponse;
-import dev.warren.console.WarrenConsole;
+import dev.warren.console.internal.Console;
+import dev.warren.console.internal.ConsoleResponse;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -11,9 +11,9 @@ import java.util.Objects;
 /** Serves the console behind the application's filters, which include Spring Security. */
 final class ConsoleServlet extends HttpServlet {
 
-    private final transient WarrenConsole console;
+    private final transient Console console;
 
-    ConsoleServlet(WarrenConsole console) {
+    ConsoleServlet(Console console) {
         this.console = console;
     }
 

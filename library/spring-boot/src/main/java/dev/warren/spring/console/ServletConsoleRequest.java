@@ -1,6 +1,6 @@
 package dev.warren.spring.console;
 
-import dev.warren.console.ConsoleRequest;
+import dev.warren.console.internal.ConsoleRequest;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.io.InputStream;

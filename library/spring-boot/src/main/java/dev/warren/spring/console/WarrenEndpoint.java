@@ -3,8 +3,8 @@ package dev.warren.spring.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.springframework.boot.actuate.endpoint.annotation.Selector.Match.ALL_REMAINING;
 
-import dev.warren.console.ConsoleResponse;
-import dev.warren.console.WarrenConsole;
+import dev.warren.console.internal.Console;
+import dev.warren.console.internal.ConsoleResponse;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
@@ -18,13 +18,13 @@ import org.springframework.web.context.request.ServletRequestAttributes;
  * the body of a request, so all parameters are in the query.
  */
 @WebEndpoint(id = "warren")
-public final class WarrenEndpoint {
+final class WarrenEndpoint {
 
     private static final String JSON = "application/json";
 
-    private final WarrenConsole console;
+    private final Console console;
 
-    WarrenEndpoint(WarrenConsole console) {
+    WarrenEndpoint(Console console) {
         this.console = console;
     }
 

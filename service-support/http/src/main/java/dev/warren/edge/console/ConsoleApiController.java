@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.Warren;
-import dev.warren.console.ConsoleResponse;
-import dev.warren.console.WarrenConsole;
+import dev.warren.console.internal.Console;
+import dev.warren.console.internal.ConsoleResponse;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 class ConsoleApiController {
 
     private final Messaging messaging;
-    private final WarrenConsole console = WarrenConsole.of(this::warren);
+    private final Console console = Console.of(this::warren);
     private @Nullable Warren warren;
 
     ConsoleApiController(Messaging messaging) {

@@ -1,6 +1,6 @@
 package dev.warren.edge.console;
 
-import dev.warren.console.ConsoleRequest;
+import dev.warren.console.internal.ConsoleRequest;
 import dev.warren.edge.security.Caller;
 import io.micronaut.http.HttpRequest;
 import java.io.ByteArrayInputStream;

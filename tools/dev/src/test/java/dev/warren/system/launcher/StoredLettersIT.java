@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.Event;
 import dev.warren.Warren;
+import dev.warren.internal.spi.FrameworkHooks;
 import dev.warren.local.Await;
 import dev.warren.local.TestVhost;
 import dev.warren.local.WithBrokerAndDatabase;
@@ -39,9 +40,9 @@ class StoredLettersIT {
                         throw new NonRetryableException("none left");
                     }
                 });
-        assertThat(StoredLetters.in(database, service.participant())).isEmpty();
+        assertThat(StoredLetters.in(database, service.unwrap(FrameworkHooks.class).participant())).isEmpty();
         try (var warren = service.start()) {
-            var letters = StoredLetters.in(database, service.participant()).orElseThrow();
+            var letters = StoredLetters.in(database, service.unwrap(FrameworkHooks.class).participant()).orElseThrow();
             Sql.transact(database, transaction -> warren.publishAt(Instant.now(), transaction, new Ordered("pen")));
             assertThat(Await.until(
                             Duration.ofMinutes(1),

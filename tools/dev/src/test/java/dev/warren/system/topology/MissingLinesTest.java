@@ -6,6 +6,7 @@ import dev.warren.Event;
 import dev.warren.Warren;
 import dev.warren.WarrenBuilder;
 import dev.warren.internal.amqp.ServiceNeeds;
+import dev.warren.internal.spi.FrameworkHooks;
 import dev.warren.messaging.requests.Request;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,7 +49,7 @@ class MissingLinesTest {
 
     private MissingLines compare(String file, WarrenBuilder code) throws IOException {
         Files.writeString(folder.resolve("service.yml"), file);
-        return new MissingLines(DescribedService.in(folder), ServiceNeeds.of(code.participant()));
+        return new MissingLines(DescribedService.in(folder), ServiceNeeds.of(code.unwrap(FrameworkHooks.class).participant()));
     }
 
     @Test

@@ -5,8 +5,8 @@ import com.sun.net.httpserver.HttpServer;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.Event;
 import dev.warren.Warren;
-import dev.warren.console.SpanSource;
-import dev.warren.console.WarrenConsole;
+import dev.warren.console.internal.Console;
+import dev.warren.console.internal.SpanSource;
 import dev.warren.local.TestDatabase;
 import dev.warren.messaging.Retries;
 import dev.warren.system.launcher.ConsoleToken;
@@ -59,7 +59,7 @@ final class Loyalty implements AutoCloseable {
                 .publishes(PointsEarned.class)
                 .on(OrderConfirmed.class, this::award)
                 .retries(OrderConfirmed.class, Retries.times(1, Duration.ofHours(1)));
-        SpanSource spans = WarrenConsole.recentSpans();
+        SpanSource spans = SpanSource.recent();
         spans.record(service, false);
         warren = service.start();
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -69,7 +69,7 @@ final class Loyalty implements AutoCloseable {
         var environment = secretFile == null
                 ? Map.of(ConsoleToken.VARIABLE, Rig.CONSOLE_TOKEN)
                 : Map.of("MICRONAUT_SECURITY_ENABLED", "true", "EDGE_SECURITY_SECRET_FILE", secretFile.toString());
-        var console = WarrenConsole.of(() -> warren, spans, environment);
+        var console = Console.of(() -> warren, spans, environment);
         server.createContext("/warren", console.handler((user, role) -> false))
                 .getFilters()
                 .add(noteToken);

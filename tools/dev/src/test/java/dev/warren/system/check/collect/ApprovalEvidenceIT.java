@@ -13,6 +13,7 @@ import dev.warren.events.ApprovalEvent;
 import dev.warren.events.Catalogue;
 import dev.warren.internal.amqp.Definitions;
 import dev.warren.internal.consume.Recipient;
+import dev.warren.internal.spi.FrameworkHooks;
 import dev.warren.local.Await;
 import dev.warren.local.TestInfrastructure;
 import dev.warren.local.TestVhost;
@@ -105,7 +106,7 @@ class ApprovalEvidenceIT {
                 .broker(vhost.amqpUri().toString())
                 .on(Requested.class, (request, transaction) -> {})
                 .handler("audit", Requested.class, it -> it.transactional((request, transaction) -> {}));
-        LiveSystem system = system(stock.participant());
+        LiveSystem system = system(stock.unwrap(FrameworkHooks.class).participant());
         Traffic.Event earlier = request(UUID.randomUUID(), Instant.now().minusSeconds(60));
         Traffic.Event handled;
         try (var warren = stock.start()) {
@@ -125,7 +126,7 @@ class ApprovalEvidenceIT {
         assertThat(system.foreignQueues()).noneMatch(it -> it.startsWith("stock."));
 
         run("delete from inbox where message_id = '%s'"
-                .formatted(new Recipient(stock.participant(), "audit").inboxId(handled.id())));
+                .formatted(new Recipient(stock.unwrap(FrameworkHooks.class).participant(), "audit").inboxId(handled.id())));
         try (var archive = new LiveArchive(system, Limits.DEFAULT)) {
             assertThat(archive.completedByHandlers("stock", events)).containsOnly(earlier.id());
         }

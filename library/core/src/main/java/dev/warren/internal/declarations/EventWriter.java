@@ -1,0 +1,83 @@
+package dev.warren.internal.declarations;
+
+import dev.warren.internal.codec.CheckedCodec;
+import dev.warren.internal.codec.FrameworkHeaders;
+import dev.warren.internal.codec.KotlinTypes;
+import dev.warren.internal.codec.MessageBody;
+import dev.warren.internal.codec.MessageBody.Mapper;
+import dev.warren.internal.codec.MessageSource;
+import dev.warren.internal.codec.SubclassCheck;
+import dev.warren.internal.codec.Zeros;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+
+/** Writes the body of each message that a service publishes. Thread-safe. */
+public final class EventWriter implements BiFunction<String, Object, byte[]>, MessageBody.Writer {
+    private final CheckedCodec codec;
+    private final Set<Class<?>> plain;
+    private final FrameworkHeaders frameworkHeaders;
+    private final boolean marksMapper;
+    private final Map<Class<?>, Map<String, Object>> sources = new ConcurrentHashMap<>();
+    private final Map<Class<?>, SubclassCheck> subclasses = new ConcurrentHashMap<>();
+
+    /**
+     * @param plain the classes that go to an existing exchange
+     * @param marksMapper whether their messages state that a mapper which the application has set wrote them
+     */
+    public EventWriter(CheckedCodec codec, Set<Class<?>> plain, FrameworkHeaders frameworkHeaders, boolean marksMapper) {
+        this.codec = codec;
+        this.plain = plain;
+        this.frameworkHeaders = frameworkHeaders;
+        this.marksMapper = marksMapper;
+    }
+
+    @Override
+    public FrameworkHeaders frameworkHeaders() {
+        return frameworkHeaders;
+    }
+
+    @Override
+    public byte[] apply(String name, Object event) {
+        return body(event).json();
+    }
+
+    @Override
+    public MessageBody body(Object event) {
+        Class<?> type = event.getClass();
+        boolean isPlain = plain.contains(type);
+        Mapper given = isPlain && marksMapper ? Mapper.APPLICATION : Mapper.UNMARKED;
+        try {
+            var ofFramework = codec.writeWithFramework(event, isPlain);
+            byte[] json = ofFramework.isPresent() ? ofFramework.get() : codec.write(event);
+            // The consumers of an existing exchange have classes of their own.
+            if (!isPlain && !codec.isCustom()) {
+                subclasses
+                        .computeIfAbsent(type, it -> new SubclassCheck(codec, it))
+                        .requireSameClasses(event, json);
+            }
+            if (ofFramework.isPresent()) {
+                Mapper mapper = codec.usesSerde() ? Mapper.SERDE : Mapper.APPLICATION;
+                return new MessageBody(json, mapper, source(type, codec::frameworkWritesZeros));
+            }
+            Mapper mapper = codec.isDefault() ? Mapper.UNMARKED : given;
+            return new MessageBody(json, mapper, source(type, () -> Zeros.areWrittenBy(codec::write)));
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "%s cannot be written as JSON: %s"
+                            .formatted(event.getClass().getName(), Events.reason(e)),
+                    e);
+        }
+    }
+
+    private Map<String, Object> source(Class<?> event, BooleanSupplier mapperWritesZeros) {
+        return sources.computeIfAbsent(
+                event,
+                it -> MessageSource.describing(
+                        !Zeros.areOmittedIn(it) && mapperWritesZeros.getAsBoolean(),
+                        codec.isDefault() ? KotlinTypes.unwrittenNames(codec, it) : Set.of()));
+    }
+}
