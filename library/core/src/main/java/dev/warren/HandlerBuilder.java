@@ -249,12 +249,9 @@ public final class HandlerBuilder<E> {
         var outside = nonTransactional;
         HandlerDefinition.Body body;
         if (inTransaction != null && outside == null) {
-            body = call -> inTransaction.handle(event.cast(call.event()), transactions.apply(call));
+            body = new HandlerBody.Transactional<>(event, inTransaction, transactions);
         } else if (outside != null && inTransaction == null) {
-            body = call -> outside.handle(
-                    event.cast(call.event()),
-                    call.message(),
-                    transactions.apply(call).warren());
+            body = new HandlerBody.NonTransactional<>(event, outside, transactions);
         } else {
             throw invalid(type, "needs exactly one of transactional(…) and nonTransactional(…)");
         }

@@ -50,8 +50,7 @@ final class ServiceAssembly {
         DataSource database = infrastructure.database();
         MessagingConfiguration configuration = engine.configuration();
         MessagePath path = parts.path;
-        commits =
-                new CommitWatcher(database, path::relay, configuration.outbox().claimAge());
+        commits = path.commits;
         var publisher = new Publisher(
                 new EventMessages<>(
                         service.participant(), service.contract(configuration.versions()), configuration.encoding()),
@@ -65,12 +64,11 @@ final class ServiceAssembly {
                 new CallersTransaction(Schema.of(database), path.owner()::location),
                 infrastructure.clock(),
                 configuration.outbox().claimAge(),
-                path::relay);
+                path.relay);
         repeats = new RecurringEvents(
                 service.name,
                 service.repeats,
-                publisher::requirePublishable,
-                publisher::storeOccurrence,
+                publisher,
                 database,
                 infrastructure.clock());
         var targets = new Operations.Targets(parts.handlers, parts.consumers, parts.deadLetters, parts.instances);

@@ -9,7 +9,6 @@ import dev.warren.internal.handlers.Handlers;
 import dev.warren.internal.health.InstanceDeclarations;
 import dev.warren.internal.jdbc.DatabaseClock;
 import dev.warren.internal.jdbc.Schema;
-import dev.warren.internal.publish.CommitWatcher;
 import dev.warren.internal.runtime.ApplicationParts;
 import dev.warren.internal.runtime.Dependencies;
 import dev.warren.internal.runtime.Engine;
@@ -45,7 +44,6 @@ final class ServiceStarter {
 
     // Handlers use these two, which need the handlers' parts. Both are complete before anything starts.
     private final CompletableFuture<Warren> warren = new CompletableFuture<>();
-    private final CompletableFuture<CommitWatcher> commits = new CompletableFuture<>();
 
     ServiceStarter(Description service, EngineOptions options, Duration timeout) {
         this.service = service;
@@ -105,7 +103,6 @@ final class ServiceStarter {
                 handlers,
                 service.consumeInterceptors,
                 service.managesTransactions,
-                it -> commits.resultNow().relayIfCommitted(it),
                 service.sagas.consumedByHandler().keySet(),
                 it -> {
                     List<String> problems = firstCheck.in(it);
@@ -158,7 +155,6 @@ final class ServiceStarter {
     private ServiceAssembly assemble(RunningService parts) {
         var assembly = new ServiceAssembly(service, engine, parts, sagas, check);
         warren.complete(assembly.warren);
-        commits.complete(assembly.commits);
         sagas.table.watch(parts.gaps::hasGap);
         parts.unconsumedQueues.add(service.routing.watchedQueues);
         Commands<Command, StoredSaga> commands = ServiceAssembly.commands(parts.path);

@@ -5,7 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.warren.Workshop.Step;
 import dev.warren.internal.consume.HeldEventSweep;
+import dev.warren.internal.events.Message;
 import dev.warren.internal.events.Subjects;
+import dev.warren.internal.publish.Outgoing;
 import dev.warren.local.Await;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.database.Sql;
@@ -72,7 +74,18 @@ class HeldEventsIT {
     /** Returns the number of events that a sweep releases at that time. The outbox sweep sends them. */
     private int sweep(Instant now) throws SQLException {
         var released = new ArrayList<Object>();
-        new HeldEventSweep(service().participant(), workshop.database, released::addAll).runOnce(now);
+        var relay = new Outgoing(1) {
+            @Override
+            public boolean isPublishing() {
+                return true;
+            }
+
+            @Override
+            public void send(List<Message> committed) {
+                released.addAll(committed);
+            }
+        };
+        new HeldEventSweep(service().participant(), workshop.database, relay).runOnce(now);
         return released.size();
     }
 

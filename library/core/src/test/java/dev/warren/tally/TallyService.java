@@ -111,8 +111,7 @@ final class TallyService implements AutoCloseable {
                 surroundings.bindings(setup.participant(), configuration.bindingsInterval()),
                 meters,
                 new Machine.Real(setup.clock(), Tracing.none()));
-        path = new MessagePath(
-                setup.participant(), TallyEvent.CONTRACT, Optional.of(service), resources, type -> false);
+        path = new MessagePath(setup.participant(), TallyEvent.CONTRACT, Optional.of(service), resources);
         consumers = new Consumers(path, Optional.empty());
     }
 

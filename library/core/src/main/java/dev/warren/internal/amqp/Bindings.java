@@ -66,7 +66,7 @@ public final class Bindings implements Upkeep {
 
     private volatile @Nullable String gap;
     /** When all bindings were there last, as far as that was looked at; null before. */
-    private volatile @Nullable Instant allThereAt;
+    private volatile @Nullable Instant completeAt;
 
     /**
      * @param managementUris empty if missing bindings are not to be reported
@@ -200,22 +200,22 @@ public final class Bindings implements Upkeep {
         return queues;
     }
 
-    private static void check(String kind, String name, DeclareResult sight, List<DeclareResult> hidden)
+    private static void check(String kind, String name, DeclareResult result, List<DeclareResult> hidden)
             throws IOException {
-        switch (sight.outcome()) {
+        switch (result.outcome()) {
             case THERE -> {}
-            case HIDDEN -> hidden.add(sight);
+            case HIDDEN -> hidden.add(result);
             case MISSING ->
                 throw new IOException(
                         ("%s %s is missing or unavailable (%s); import the service's definitions into the broker,"
                                         + " or set messaging.topology.declare")
-                                .formatted(kind, name, sight.why()));
+                                .formatted(kind, name, result.why()));
         }
     }
 
     @Override
     public void restore(Channel channel) throws IOException, InterruptedException {
-        Instant looked = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+        Instant checked = clock.instant().truncatedTo(ChronoUnit.SECONDS);
         var missing = missing();
         declare(channel.getConnection());
         for (String queue : participant.queues().keySet()) {
@@ -235,17 +235,17 @@ public final class Bindings implements Upkeep {
             channel.queueUnbind(participant.queue(), binding.exchange(), binding.routingKey());
         }
         missing.ifPresent(lost -> {
-            tell(lost);
-            allThereAt = looked;
+            reportRepaired(lost);
+            completeAt = checked;
         });
         requireSameQueue(participant.queue());
         check.run(channel.getConnection());
     }
 
-    private void tell(Set<Binding> missing) {
+    private void reportRepaired(Set<Binding> missing) {
         if (!missing.isEmpty()) {
             repaired.addAndGet(missing.size());
-            Instant since = allThereAt;
+            Instant since = completeAt;
             log.warn(
                     "Queue {} was missing the bindings {}, which have been restored."
                             + " It may have missed events published {}. To recover them, republish the events of these"

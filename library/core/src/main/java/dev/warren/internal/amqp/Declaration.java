@@ -1,9 +1,6 @@
 package dev.warren.internal.amqp;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import dev.warren.internal.amqp.DeclareResult.Outcome;
@@ -27,7 +24,6 @@ import org.slf4j.LoggerFactory;
 public final class Declaration {
 
     private static final Logger log = LoggerFactory.getLogger(Declaration.class);
-    private static final ObjectMapper JSON = JsonMapper.builder().build();
 
     /** The exchanges, queues and bindings of one feature. */
     private record Part(List<JsonNode> exchanges, List<JsonNode> queues, List<JsonNode> bindings) {
@@ -54,11 +50,7 @@ public final class Declaration {
                         it.getValue().destination() == null && !it.getValue().journalled())
                 .map(Map.Entry::getKey)
                 .toList();
-        try {
-            divide(JSON.readTree(Definitions.of("/", participant, contract, journal)), participant);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("The generated broker definitions are not valid JSON", e);
-        }
+        divide(Definitions.tree("/", participant, contract, journal), participant);
     }
 
     private void divide(JsonNode definitions, Participant participant) {

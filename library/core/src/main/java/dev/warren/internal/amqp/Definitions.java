@@ -52,14 +52,15 @@ public final class Definitions {
     /**
      * Everything that the participants need, including a virtual host of their own and the journal.
      *
-     * @param spoken every event type that may be said; those of speakers outside {@code participants} get their exchange too
+     * @param published every event type that may be published; those of publishers outside {@code participants} get
+     *     their exchange too
      * @param personal types with personal data: kept out of the journal
      * @return JSON, indented, in a stable order
      */
-    public static String of(String vhost, List<Participant> participants, Set<String> spoken, Set<String> personal) {
+    public static String of(String vhost, List<Participant> participants, Set<String> published, Set<String> personal) {
         var definitions = new Definitions(vhost, true);
         definitions.root.putArray("vhosts").addObject().put("name", vhost);
-        return definitions.build(participants, spoken, personal);
+        return definitions.build(participants, published, personal).toPrettyString() + "\n";
     }
 
     /**
@@ -69,6 +70,10 @@ public final class Definitions {
      * @param journal whether the journal keeps the service's events; if not, only a service that reads it has the stream
      */
     public static String of(String vhost, Participant service, Contract<?> contract, boolean journal) {
+        return tree(vhost, service, contract, journal).toPrettyString() + "\n";
+    }
+
+    static ObjectNode tree(String vhost, Participant service, Contract<?> contract, boolean journal) {
         var types = contract.types().stream()
                 .filter(type -> journal || service.publishes(type))
                 .collect(Collectors.toSet());
@@ -79,7 +84,7 @@ public final class Definitions {
                 .build(List.of(service), types, unjournalled);
     }
 
-    private String build(List<Participant> participants, Set<String> spoken, Set<String> personal) {
+    private ObjectNode build(List<Participant> participants, Set<String> published, Set<String> personal) {
         List.of("users", "permissions", "exchanges", "queues", "bindings", "policies")
                 .forEach(root::putArray);
         var external = participants.stream()
@@ -87,8 +92,8 @@ public final class Definitions {
                 .filter(it -> it.getValue().destination() != null)
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
-        var internal = spoken.stream().filter(type -> !external.contains(type)).collect(Collectors.toSet());
-        speakers(participants, internal).forEach(exchange -> exchange(exchange, "topic"));
+        var internal = published.stream().filter(type -> !external.contains(type)).collect(Collectors.toSet());
+        exchanges(participants, internal).forEach(exchange -> exchange(exchange, "topic"));
         exchange(REGISTRY, "fanout");
         exchange(REQUESTS, "direct");
         exchange(REPLIES, "direct");
@@ -104,17 +109,17 @@ public final class Definitions {
             }
         }
         participants.forEach(this::add);
-        return root.toPrettyString() + "\n";
+        return root;
     }
 
-    private static Set<String> speakers(List<Participant> participants, Set<String> spoken) {
-        var speakers = new TreeSet<String>();
+    private static Set<String> exchanges(List<Participant> participants, Set<String> published) {
+        var exchanges = new TreeSet<String>();
         for (Participant participant : participants) {
-            speakers.add(participant.exchange());
-            participant.bindings().forEach(binding -> speakers.add(binding.exchange()));
+            exchanges.add(participant.exchange());
+            participant.bindings().forEach(binding -> exchanges.add(binding.exchange()));
         }
-        spoken.forEach(type -> speakers.add(Participant.exchangeOf(type)));
-        return speakers;
+        published.forEach(type -> exchanges.add(Participant.exchangeOf(type)));
+        return exchanges;
     }
 
     private void add(Participant participant) {

@@ -32,6 +32,10 @@ public record Delivery(Channel channel, Envelope envelope, BasicProperties prope
         return envelope.getDeliveryTag();
     }
 
+    public Delivery with(BasicProperties other) {
+        return new Delivery(channel, envelope, other, body);
+    }
+
     /** Acknowledges it alone. Where its channel is gone it comes again. */
     public void acknowledge() {
         try {

@@ -63,12 +63,12 @@ public final class QueueDepths implements AutoCloseable {
 
     private void run() throws InterruptedException {
         do {
-            link.current().ifPresentOrElse(this::look, ready::clear);
+            link.current().ifPresentOrElse(this::read, ready::clear);
         } while (!Waits.happens(closing, INTERVAL));
     }
 
     /** The broker closes the channel when a queue is not there: the next one is looked at on another. */
-    private void look(Connection connection) {
+    private void read(Connection connection) {
         for (String queue : queues) {
             try {
                 if (channel == null || !channel.isOpen()) {

@@ -210,7 +210,7 @@ public final class ReconnectingConnection implements AutoCloseable {
                 // A broker that accepts and drops at once would be asked without a pause.
             } catch (IOException | TimeoutException | RuntimeException | Error e) {
                 String reason = reason(e);
-                tell(reason);
+                setProblem(reason);
                 problems.occurred(
                         reason,
                         "Broker connection %s cannot be opened and will be retried: %s".formatted(name, reason));
@@ -243,7 +243,7 @@ public final class ReconnectingConnection implements AutoCloseable {
                         "lost",
                         "Broker connection %s was lost and will be reopened: %s".formatted(name, cause.getMessage()));
             }
-            tell(String.valueOf(cause.getMessage()));
+            setProblem(String.valueOf(cause.getMessage()));
             gone.complete("lost");
         });
         synchronized (this) {
@@ -284,7 +284,7 @@ public final class ReconnectingConnection implements AutoCloseable {
         unclosed = null;
     }
 
-    private synchronized void tell(String reason) {
+    private synchronized void setProblem(String reason) {
         trouble = reason;
     }
 

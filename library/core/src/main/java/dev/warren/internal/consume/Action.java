@@ -6,10 +6,9 @@ import dev.warren.internal.events.ReceivedEvent;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What the {@link Dispatcher} has decided for a delivery, and the {@link Router} performs. */
+/** What the {@link Dispatcher} has decided for a delivery, and the {@link Deliveries} performs. */
 sealed interface Action {
 
     record IgnoreReplay(Delivery delivery) implements Action {}
@@ -27,8 +26,8 @@ sealed interface Action {
     /** A copy replaces it, so that it does not reach the queue's delivery limit. */
     record Replace(Delivery delivery) implements Action {}
 
-    /** The rest is decided once the copies of earlier deliveries are stored. */
-    record AwaitCopies(Delivery delivery, Supplier<Action> next) implements Action {}
+    /** {@link Dispatcher#route} decides the rest, once the copies of earlier deliveries are stored. */
+    record Decoded(Delivery delivery, ReceivedEvent event) implements Action {}
 
     record Handle(Delivery delivery, ReceivedEvent event, Route route) implements Action {}
 

@@ -81,11 +81,7 @@ final class Breaker {
     }
 
     synchronized boolean permitsCall() {
-        boolean permitted = permits.tryAcquirePermission();
-        if (permitted) {
-            breaker.releasePermission();
-        }
-        return permitted;
+        return permits.permitsCall();
     }
 
     /** Returns null while the breaker is open and no probe is due. */

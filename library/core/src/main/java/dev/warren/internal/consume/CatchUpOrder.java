@@ -2,6 +2,7 @@ package dev.warren.internal.consume;
 
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.consume.Predecessors.Predecessor;
+import dev.warren.internal.events.Machine;
 import dev.warren.internal.journal.CatchUp;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps the order of the events that a new service reads from the journal. During the catch-up, an event waits for any
  * predecessor. Afterwards, it waits only for one that the journal had or that is newer. Thread-safe.
  */
-public final class CatchUpOrder implements CatchUp.Handler {
+public class CatchUpOrder implements CatchUp.Handler {
 
     private static final String BEGIN =
             "insert into /*warren.*/ordered_types select unnest(?::text[]), 'epoch' on conflict do nothing";
@@ -30,10 +31,10 @@ public final class CatchUpOrder implements CatchUp.Handler {
             "update /*warren.*/ordered_types set since = ? where type = ? and since = 'epoch'";
 
     /** @param getsPastEvents false for a saga, which ignores them */
-    public record OrderedHandler(Resequencer turns, String type, boolean getsPastEvents) {
+    public record OrderedHandler(Resequencer resequencer, String type, boolean getsPastEvents) {
 
         private String row() {
-            return turns.orderedType(type);
+            return resequencer.orderedType(type);
         }
     }
 
@@ -45,15 +46,15 @@ public final class CatchUpOrder implements CatchUp.Handler {
     /** The service's queues were bound before this time. */
     private final AtomicReference<@Nullable Instant> firstEntryAt = new AtomicReference<>();
 
-    public CatchUpOrder(CatchUp.Handler next, List<OrderedHandler> handlers, Clock clock) {
+    public CatchUpOrder(CatchUp.Handler next, List<OrderedHandler> handlers, Machine machine) {
         this.next = next;
         this.handlers = handlers;
-        this.clock = clock;
+        this.clock = machine.clock();
     }
 
     /** Call it before the first delivery, if the instance will catch up. */
-    public int begin(Connection transaction) throws SQLException {
-        return Sql.update(transaction, BEGIN, Sql.array("text", handlers, OrderedHandler::row));
+    protected void beginOrder(Connection transaction) throws SQLException {
+        Sql.update(transaction, BEGIN, Sql.array("text", handlers, OrderedHandler::row));
     }
 
     @Override

@@ -59,7 +59,7 @@ public class CrashCounters {
                 <= MOST_ATTEMPTS;
     }
 
-    /** It was handled or parked, and nobody died of it. */
+    /** Clears the counter of a message that was handled or parked. */
     public void clear(Connection connection, UUID message) throws SQLException {
         TransactionLease.begin(connection);
         Sql.update(connection, "delete from /*warren.*/suspects where message_id = ?", message);

@@ -5,12 +5,15 @@ import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.QueueReader;
 import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.events.EventMessages;
+import dev.warren.internal.events.ReceivedEvent;
 import dev.warren.internal.health.InstanceDeclarations;
 import dev.warren.internal.jdbc.MessagingConfiguration;
 import dev.warren.internal.journal.CatchUp;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.deadletters.Forecast;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.opentelemetry.api.trace.Span;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -20,6 +23,7 @@ import java.util.function.BooleanSupplier;
  */
 public final class Deliveries {
 
+    public final RouteTable table;
     private final ServiceContext context;
     private final Background background;
     private final MessageMeters meters;
@@ -27,13 +31,13 @@ public final class Deliveries {
     private final Outages outages;
     private final MessageCopies copies;
     private final Settlement settlement;
-    private final Router router;
+    private final Redeliveries redeliveries;
+    private final Dispatcher dispatcher;
     private QueueReader.Gate gate = QueueReader.Gate.OPEN;
 
     public Deliveries(
             ServiceContext context,
             EventMessages<?> messages,
-            UnknownTypes unknownTypes,
             MessagingConfiguration configuration,
             MeterRegistry registry,
             Background background) {
@@ -45,12 +49,57 @@ public final class Deliveries {
         copies = new MessageCopies(
                 context, outages, background, configuration.outbox().claimAge());
         settlement = new Settlement(context, background, acknowledgements, copies, meters);
-        router = new Router(
-                context,
-                messages,
-                unknownTypes,
-                settlement,
-                new Redeliveries(context, outages, background, acknowledgements));
+        redeliveries = new Redeliveries(context, outages, background, acknowledgements);
+        Participant service = context.service();
+        table = new RouteTable(service);
+        dispatcher = new Dispatcher(service, table, new PeerRouting(service), new RequiredOrder(service), messages);
+    }
+
+    /** Takes a delivery from one of the service's queues, on the connection's thread. Never blocks. */
+    public void receive(String queue, Delivery delivery) {
+        acknowledgements.expect(delivery, false);
+        perform(queue, dispatcher.decode(queue, delivery));
+    }
+
+    /** An ordinary event takes the first two cases, one after the other. */
+    private void perform(String queue, Action action) {
+        switch (action) {
+            case Action.Decoded(var delivery, var event) ->
+                redeliveries.afterCopies(delivery, () -> perform(queue, dispatcher.route(queue, delivery, event)));
+            case Action.Handle(var delivery, var event, var route) -> route.execute(incoming(route, delivery, event));
+            case Action.Forward(var delivery, var event, var destinations, var inboxId, var route) ->
+                settlement.forward(delivery, destinations, inboxId, route.map(it -> incoming(it, delivery, event)));
+            case Action.IgnoreReplay(var delivery) -> settlement.skip(delivery, meters.replaysLeftAlone);
+            case Action.SkipOtherVersion(var delivery) -> settlement.skip(delivery, meters.duplicates);
+            case Action.Fail(var delivery, var failure) -> settlement.fail(source(queue, delivery), failure);
+            case Action.PassOn(var delivery) -> settlement.passOn(source(queue, delivery));
+            case Action.Postpone(var delivery, var reason, var returning) ->
+                settlement.postpone(source(queue, delivery), reason, returning);
+            case Action.Replace(var delivery) -> {
+                Recipient recipient = table.recipient(queue, delivery);
+                redeliveries.replace(delivery, recipient, returnQueue(queue), table.isAddressed(queue, delivery));
+            }
+        }
+    }
+
+    private IncomingEvent incoming(Route route, Delivery delivery, ReceivedEvent event) {
+        Span span = context.machine().tracing().processing(route.queue(), delivery);
+        return new IncomingEvent(route, delivery, event, route.recipient().inboxId(event.id()), span, settlement);
+    }
+
+    private Settlement.Source source(String queue, Delivery delivery) {
+        Span span = context.machine().tracing().processing(queue, delivery);
+        return new Settlement.Source(table.recipient(queue, delivery), returnQueue(queue), delivery, span);
+    }
+
+    /** The queue of an earlier release may no longer be bound. */
+    private String returnQueue(String queue) {
+        Participant service = context.service();
+        return service.queues().containsKey(queue) ? queue : service.queue();
+    }
+
+    public ServiceContext context() {
+        return context;
     }
 
     /** Returns the latest attempt that ended in a retry or a dead letter. */
@@ -67,44 +116,29 @@ public final class Deliveries {
 
     /** Lets messages wait for the handlers of other instances. */
     public void shareWith(InstanceDeclarations instances) {
-        router.peers.shareWith(instances);
+        dispatcher.peers().shareWith(instances);
     }
 
     public RequiredOrder requiredOrder() {
-        return router.order;
+        return dispatcher.order();
     }
 
     /** Describes the messages that wait for the handler of another instance. */
     public Optional<String> waitingForInstance() {
-        return router.peers.waiting();
+        return dispatcher.peers().waiting();
     }
 
     public QueueReader.Gate gate() {
         return gate;
     }
 
-    public void add(String type, Route route) {
-        router.table.add(type, route);
-    }
-
-    /** @param newestTypes the type that each old version has after all upcasts */
-    public void addUpcasts(Map<String, String> newestTypes) {
-        router.table.addUpcasts(newestTypes);
-    }
-
     /** Adds the decider of a service that has no handlers. */
     public void addForAllTypes(Route route) {
-        router.table.addForAllTypes(route);
+        table.addForAllTypes(route);
     }
 
     public List<Route> routes(String type) {
-        return List.copyOf(router.table.routes(type));
-    }
-
-    /** Takes a delivery from one of the service's queues. Never blocks. */
-    public void receive(String queue, Delivery delivery) {
-        acknowledgements.expect(delivery, false);
-        router.route(queue, delivery);
+        return List.copyOf(table.routes(type));
     }
 
     /** Takes the journal's entries while the service catches up. */
@@ -113,7 +147,8 @@ public final class Deliveries {
             @Override
             public void receive(Delivery delivery) {
                 acknowledgements.expect(delivery, true);
-                router.route(context.service().queue(), delivery);
+                String queue = context.service().queue();
+                perform(queue, dispatcher.decode(queue, delivery));
             }
 
             @Override
@@ -129,7 +164,7 @@ public final class Deliveries {
     }
 
     public Trial dryRun() {
-        return new DryRun(context.transactions(), router);
+        return new DryRun(context.transactions(), dispatcher, settlement);
     }
 
     /** Returns how many messages this instance has postponed, and will return to the queue within seconds. */

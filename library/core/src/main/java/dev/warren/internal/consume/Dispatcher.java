@@ -19,21 +19,16 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * Makes every decision about a delivery, which the {@link Router} then performs. It also reports a delivery that has
+ * Makes every decision about a delivery, which {@link Deliveries} then performs. It also reports a delivery that has
  * waited long for another instance. Never blocks. Thread-safe.
  */
 record Dispatcher(
-        Participant service,
-        RouteTable table,
-        PeerRouting peers,
-        RequiredOrder order,
-        EventMessages<?> messages,
-        UnknownTypes unknownTypes) {
+        Participant service, RouteTable table, PeerRouting peers, RequiredOrder order, EventMessages<?> messages) {
     private static final Failure FOR_PEER = Failure.postponed("another instance has its handler");
 
-    Action decide(String queue, Delivery delivered) {
-        boolean isReplay = Replays.run(delivered.properties()).isPresent();
-        if (isReplay && !service.catchesUp()) {
+    /** Decodes a delivery, unless it is skipped or left to another instance. */
+    Action decode(String queue, Delivery delivered) {
+        if (Replays.run(delivered.properties()).isPresent() && !service.catchesUp()) {
             return forUnwantedReplay(queue, delivered);
         }
         Delivery delivery = messages.identified(delivered);
@@ -54,9 +49,7 @@ record Dispatcher(
         } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
             return forUnreadable(queue, delivery, isUnknown, e);
         }
-        return Redeliveries.needsCopy(delivery)
-                ? new Action.Replace(delivery)
-                : new Action.AwaitCopies(delivery, () -> forEvent(queue, delivery, event, isReplay));
+        return Redeliveries.needsCopy(delivery) ? new Action.Replace(delivery) : new Action.Decoded(delivery, event);
     }
 
     /**
@@ -85,7 +78,9 @@ record Dispatcher(
         });
     }
 
-    private Action forEvent(String queue, Delivery delivery, ReceivedEvent event, boolean isReplay) {
+    /** Finds the handlers of a decoded event. */
+    Action route(String queue, Delivery delivery, ReceivedEvent event) {
+        boolean isReplay = Replays.run(delivery.properties()).isPresent();
         var routes = receivers(queue, delivery, event.type(), isReplay);
         if (routes.isEmpty()) {
             return withoutHandler(queue, delivery, event, isReplay);
@@ -124,7 +119,7 @@ record Dispatcher(
                                 + " another release, so it would take effect twice. Consume or publish only one"
                                 + " version. Discard this copy if the other one was handled")
                         .formatted(older);
-                return new Action.Fail(delivery, new Outcome.Failed(reason, null, Retries.NONE, false));
+                return new Action.Fail(delivery, Outcome.Failed.permanent(reason));
             }
         }
         if (!order.isMissing(route.recipient(), event, delivery.properties()) || messages.isForeign(delivery)) {
@@ -134,7 +129,7 @@ record Dispatcher(
                 ("%s is ordered in %s, but its publisher has sent it without an order. Set ordered = true on the"
                                 + " publisher's class, or remove it here. A redrive handles this event in no particular order")
                         .formatted(event.type(), service.name());
-        return new Action.Fail(delivery, new Outcome.Failed(reason, null, Retries.NONE, false));
+        return new Action.Fail(delivery, Outcome.Failed.permanent(reason));
     }
 
     private boolean getsToo(Recipient handler, String older, String type) {
@@ -160,7 +155,7 @@ record Dispatcher(
             boolean needsBinding =
                     table.routes(type).stream().anyMatch(it -> it.queue().equals(queue));
             String reason = needsBinding ? problem : withRemedy(problem, queue, delivery);
-            return new Action.Fail(delivery, new Outcome.Failed(reason, null, Retries.NONE, false));
+            return new Action.Fail(delivery, Outcome.Failed.permanent(reason));
         });
     }
 
@@ -203,7 +198,7 @@ record Dispatcher(
         var returning = table.ofQueue(queue).flatMap(route -> route.returning(delivery));
         return peers.mayHandle(table.recipient(queue, delivery), delivery)
                 ? Optional.of(leaveToPeer(queue, delivery, returning))
-                : unknownTypes.postponement(delivery).map(it -> new Action.Postpone(delivery, it, returning));
+                : UnknownTypes.postponement(delivery).map(it -> new Action.Postpone(delivery, it, returning));
     }
 
     /** A retry or a redrive of a past event can reach any instance. */

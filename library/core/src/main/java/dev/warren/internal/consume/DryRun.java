@@ -1,14 +1,20 @@
 package dev.warren.internal.consume;
 
-import dev.warren.internal.consume.FailedMessages.Failure;
+import dev.warren.internal.amqp.Delivery;
+import dev.warren.internal.events.ReceivedEvent;
+import dev.warren.internal.events.Tracing;
+import dev.warren.internal.health.Declared;
 import dev.warren.internal.jdbc.Availability;
 import dev.warren.internal.jdbc.FailurePolicy;
 import dev.warren.internal.jdbc.FailurePolicy.Action;
 import dev.warren.internal.jdbc.FailurePolicy.Verdict;
 import dev.warren.internal.jdbc.FailurePolicy.Work;
+import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.deadletters.DeadLetter;
+import dev.warren.messaging.deadletters.Forecast;
+import io.opentelemetry.api.trace.Span;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -24,7 +30,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Executes dead letters in transactions that are rolled back, each on the threads of its route. */
-record DryRun(Transactions transactions, Router router) implements Trial {
+record DryRun(Transactions transactions, Dispatcher dispatcher, Settlement settlement) implements Trial {
 
     /** The one way to a rollback that every transaction manager knows. */
     private static final class RollbackException extends RuntimeException {}
@@ -32,10 +38,32 @@ record DryRun(Transactions transactions, Router router) implements Trial {
     @Override
     public boolean skips(DeadLetter letter) {
         try {
-            return router.isForPeer(letter) || !router.decode(letter).route().isTransactional();
+            return isForPeer(letter) || !decode(letter).route().isTransactional();
         } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError reportedByTheDryRun) {
             return false;
         }
+    }
+
+    /** Returns whether only another instance has the handler of a dead letter. */
+    private boolean isForPeer(DeadLetter letter) {
+        var recipient = Recipient.of(dispatcher.service(), letter.handler());
+        return dispatcher
+                .peers()
+                .handlers(Declared.Kind.HANDLER, recipient, letter.type())
+                .anyMatch(it -> recipient.name() != null || it.name().isEmpty());
+    }
+
+    /** Throws what a delivery would fail with. */
+    private IncomingEvent decode(DeadLetter letter) {
+        var delivery = dispatcher.messages().identified(Delivery.stored(letter.properties(), letter.body()));
+        ReceivedEvent event = dispatcher.messages().read(delivery.properties(), delivery.body());
+        // The stored type can be missing or an alias.
+        Route route = dispatcher
+                .table()
+                .named(Recipient.of(dispatcher.service(), letter.handler()).name(), event.type())
+                .orElseThrow(() -> new NonRetryableException(Dispatcher.noHandler(letter.handler(), event.type())));
+        Span span = Tracing.none().processing(route.queue(), delivery);
+        return new IncomingEvent(route, delivery, event, route.recipient().inboxId(event.id()), span, settlement);
     }
 
     @Override
@@ -44,7 +72,7 @@ record DryRun(Transactions transactions, Router router) implements Trial {
         var groups = new LinkedHashMap<Executor, Queue<IncomingEvent>>();
         for (DeadLetter letter : letters) {
             try {
-                IncomingEvent event = router.decode(letter);
+                IncomingEvent event = decode(letter);
                 groups.computeIfAbsent(event.route().dryRunThreads(), it -> new ArrayDeque<>())
                         .add(event);
             } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
@@ -79,7 +107,7 @@ record DryRun(Transactions transactions, Router router) implements Trial {
             if (verdict.action() == Action.FAIL) {
                 events.remove();
                 if (!(failure instanceof AcknowledgeException)) {
-                    reasons.add(Failure.reasonOf(failure));
+                    reasons.add(Outcome.Failed.reasonOf(failure));
                 }
             }
         }

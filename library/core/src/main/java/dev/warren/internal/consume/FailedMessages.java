@@ -6,13 +6,8 @@ import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.amqp.MessageSize;
 import dev.warren.internal.events.Message;
-import dev.warren.internal.events.UnreadableMessageException;
-import dev.warren.internal.jdbc.Failures;
-import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.Retries;
-import dev.warren.messaging.broker.MessageTooLargeException;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -74,10 +69,6 @@ public final class FailedMessages {
      * @param postponed whether the message was not tried at all, so that it comes back without counting as an attempt
      */
     public record Failure(@Nullable String reason, Retries retries, boolean postponed) {
-
-        public static final Failure CRASH_SUSPECT =
-                permanent("Redelivery limit exceeded; the message may be crashing its consumer");
-
         public Failure(@Nullable String reason, Retries retries) {
             this(reason, retries, false);
         }
@@ -86,36 +77,8 @@ public final class FailedMessages {
             return new Failure(reason, Retries.DEFAULT, true);
         }
 
-        /** Describes an exception that rolled back a transaction. */
-        public static String reasonOf(Throwable cause) {
-            return (cause instanceof SQLException ? "cannot be stored: " : "cannot be handled: ")
-                    + Failures.reason(cause);
-        }
-
-        public boolean permanent() {
-            return retries == Retries.NONE;
-        }
-
-        /** The same with other retries, if any can help. */
-        public Failure retried(Retries instead) {
-            return permanent() ? this : new Failure(reason, instead, postponed);
-        }
-
         public static Failure permanent(@Nullable String reason) {
             return new Failure(reason, Retries.NONE);
-        }
-
-        public static Failure passing(String reason) {
-            return new Failure(reason, Retries.DEFAULT);
-        }
-
-        /** Describes an exception of a decoder or a decider. */
-        public static Failure of(Throwable thrown) {
-            boolean hasReason = thrown instanceof UnreadableMessageException
-                    || thrown instanceof MessageTooLargeException
-                    || thrown instanceof NonRetryableException;
-            String reason = hasReason ? thrown.getMessage() : "the decider threw " + thrown;
-            return new Failure(reason, isDeadLetter(thrown, Retries.DEFAULT) ? Retries.NONE : Retries.DEFAULT);
         }
     }
 
@@ -126,10 +89,6 @@ public final class FailedMessages {
      * @param delay how long the copy must stay in the outbox; zero if it is parked
      */
     public record Copy(Message message, long attempt, boolean parked, Duration delay) {
-
-        public Copy(Message message, long attempt, boolean parked) {
-            this(message, attempt, parked, Duration.ZERO);
-        }
     }
 
     /** Returns a copy that returns to the given queue unless it is parked. */
@@ -152,10 +111,9 @@ public final class FailedMessages {
         headers.put(HANDLER, recipient.label());
         headers.putIfAbsent(FIRST_FAILED_AT, now.toString());
         headers.put(LAST_FAILED_AT, now.toString());
-        return delay.isEmpty() || headers.containsKey(REDRIVEN)
-                ? new Copy(
-                        message(participant, participant.deadQueue(), delivery, headers, now), attempts(headers), true)
-                : new Copy(message(participant, queue, delivery, headers, now), attempts(headers), false, delay.get());
+        boolean parked = delay.isEmpty() || headers.containsKey(REDRIVEN);
+        Message copy = message(participant, parked ? participant.deadQueue() : queue, delivery, headers, now);
+        return new Copy(copy, attempts(headers), parked, parked ? Duration.ZERO : delay.get());
     }
 
     /** Returns a copy for the queue of a handler that should have received the message directly. */
@@ -212,14 +170,5 @@ public final class FailedMessages {
         var entries = history instanceof List<?> before ? new ArrayList<Object>(before) : new ArrayList<>();
         entries.add(failure);
         return List.copyOf(entries.subList(Math.max(0, entries.size() - LONGEST_HISTORY), entries.size()));
-    }
-
-    /** Returns whether a failed attempt is the last, whatever retries remain, because no later one can succeed. */
-    public static boolean isDeadLetter(Throwable failure, Retries retries) {
-        return Failures.isAboutValues(failure)
-                || failure instanceof UnreadableMessageException
-                || failure instanceof MessageTooLargeException
-                || Failures.causes(failure).stream()
-                        .anyMatch(it -> it instanceof NonRetryableException || retries.excludes(it));
     }
 }

@@ -5,6 +5,7 @@ import dev.warren.internal.events.Machine;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.jdbc.Failures;
 import dev.warren.internal.publish.Outbox;
+import dev.warren.internal.publish.Outgoing;
 import dev.warren.internal.publish.WireProperties;
 import dev.warren.internal.support.ProblemLog;
 import dev.warren.messaging.Participant;
@@ -16,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,11 +45,11 @@ public final class HeldEventSweep {
 
     private final Participant service;
     private final DataSource database;
-    private final Consumer<List<Message>> relay;
+    private final Outgoing relay;
     private final ProblemLog problems = new ProblemLog(log);
     private String after = "";
 
-    public HeldEventSweep(Participant service, DataSource database, Consumer<List<Message>> relay) {
+    public HeldEventSweep(Participant service, DataSource database, Outgoing relay) {
         this.service = service;
         this.database = database;
         this.relay = relay;
@@ -99,9 +99,9 @@ public final class HeldEventSweep {
             if (Recipient.isOfAnotherService(service, held.properties())) {
                 continue;
             }
-            var turns = new Resequencer(
+            var resequencer = new Resequencer(
                     service, Recipient.of(service, held.properties()).name());
-            var since = turns.orderedTypes(types);
+            var since = resequencer.orderedTypes(types);
             var awaited = Resequencer.predecessor(held.properties(), since);
             boolean neverArrives = awaited.filter(it -> !Resequencer.mayStillArrive(it, held.properties(), since, now))
                     .isPresent();
@@ -116,7 +116,7 @@ public final class HeldEventSweep {
                 if (isAwaited
                         && !held.isPredecessorHandled()
                         && awaited.isPresent()
-                        && turns.isStuck(transaction, awaited.get(), held.properties())) {
+                        && resequencer.isStuck(transaction, awaited.get(), held.properties())) {
                     return List.<Message>of();
                 }
                 if (held.isPredecessorHandled()) {
@@ -124,12 +124,12 @@ public final class HeldEventSweep {
                     UUID skipped = Predecessors.awaited(recipient, held.properties(), UUID.fromString(held.waitsFor()));
                     new WaitingEvents(recipient).bypass(transaction, skipped, now);
                 }
-                var successors = turns.releaseBehind(transaction, List.of(held.waitsFor()));
+                var successors = resequencer.releaseBehind(transaction, List.of(held.waitsFor()));
                 new Outbox().insert(transaction, successors, now);
                 return successors;
             });
             if (!released.isEmpty()) {
-                relay.accept(released);
+                relay.send(released);
                 hasReleased = true;
             }
         }

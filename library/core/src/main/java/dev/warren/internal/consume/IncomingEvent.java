@@ -8,7 +8,6 @@ import dev.warren.internal.events.Replays;
 import dev.warren.messaging.MessageMetadata;
 import io.opentelemetry.api.trace.Span;
 import java.util.UUID;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,16 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param span lasts from its arrival until it is settled
  */
 public record IncomingEvent(
-        Route route,
-        Delivery delivery,
-        ReceivedEvent event,
-        UUID inboxId,
-        Span span,
-        BiConsumer<IncomingEvent, Outcome> settlement) {
+        Route route, Delivery delivery, ReceivedEvent event, UUID inboxId, Span span, Settlement settlement) {
 
     /** Ends the delivery. Never blocks. */
     public void settle(Outcome outcome) {
-        settlement.accept(this, outcome);
+        settlement.settle(this, outcome);
     }
 
     /** Its channel is closed, so the broker delivers the message again. */

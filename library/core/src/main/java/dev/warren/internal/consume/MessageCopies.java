@@ -60,8 +60,9 @@ final class MessageCopies {
         Instant now = context.machine().now();
         String queue = source.queue();
         Copy copy = FailedMessages.copy(source.recipient(), queue, source.delivery(), failure, now);
-        Message message =
-                copy.parked() && stackTrace != null ? withStackTrace(copy.message(), stackTrace) : copy.message();
+        Message message = copy.parked() && stackTrace != null
+                ? copy.message().withHeader(FailedMessages.STACK_TRACE, stackTrace)
+                : copy.message();
         send(source.delivery(), source.recipient(), message, copy.delay(), returning);
         // Those of the service's queue are counted with its retries.
         if (failure.postponed() && !queue.equals(context.service().queue())) {
@@ -104,15 +105,10 @@ final class MessageCopies {
             return now.plus(delay);
         });
         if (delay.isZero()) {
-            context.relay().accept(List.of(copy));
+            context.relay().send(List.of(copy));
         } else {
-            context.sweepAt().accept(due);
+            context.relay().sendAt(due);
         }
-    }
-
-    private static Message withStackTrace(Message copy, String stackTrace) {
-        var properties = Headers.with(copy.properties(), FailedMessages.STACK_TRACE, stackTrace);
-        return new Message(copy.id(), copy.exchange(), copy.routingKey(), properties, copy.body());
     }
 
     int postponed(String queue) {
@@ -132,7 +128,7 @@ final class MessageCopies {
                 .map(route -> FailedMessages.forwarded(route.recipient(), route.queue(), delivery))
                 .toList();
         List<UUID> ids = inboxId == null ? List.of() : List.of(inboxId);
-        context.relay().accept(outages.transact(delivery, transaction -> {
+        context.relay().send(outages.transact(delivery, transaction -> {
             Instant now = context.machine().now();
             if (context.inbox().insert(transaction, ids, now).size() < ids.size()) {
                 return List.<Message>of();

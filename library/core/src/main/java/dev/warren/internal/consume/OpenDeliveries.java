@@ -83,16 +83,12 @@ public final class OpenDeliveries implements MetricsCollector {
     }
 
     public int count(String queue) {
-        return channels.entrySet().stream()
-                .filter(it -> it.getKey().isOpen() && it.getValue().queue().equals(queue))
-                .mapToInt(it -> it.getValue().tags().size())
-                .sum();
+        return channelsOf(queue).mapToInt(it -> it.getValue().tags().size()).sum();
     }
 
     /** Identifies the first open delivery on each of a queue's channels. */
     public Set<Object> oldest(String queue) {
-        return channels.entrySet().stream()
-                .filter(it -> it.getKey().isOpen() && it.getValue().queue().equals(queue))
+        return channelsOf(queue)
                 .flatMap(it ->
                         Stream.ofNullable(it.getValue().tags().ceiling(0L)).map(tag -> List.of(it.getKey(), tag)))
                 .collect(Collectors.toSet());
@@ -100,10 +96,12 @@ public final class OpenDeliveries implements MetricsCollector {
 
     /** Returns the position of each open channel that has consumed a queue. */
     public List<Position> positions(String queue) {
+        return channelsOf(queue).map(it -> it.getValue().position(it.getKey())).toList();
+    }
+
+    private Stream<Map.Entry<Channel, Consumers>> channelsOf(String queue) {
         return channels.entrySet().stream()
-                .filter(it -> it.getKey().isOpen() && it.getValue().queue().equals(queue))
-                .map(it -> it.getValue().position(it.getKey()))
-                .toList();
+                .filter(it -> it.getKey().isOpen() && it.getValue().queue().equals(queue));
     }
 
     /** Returns how many acknowledgements have been sent for a queue so far. One may cover several messages. */

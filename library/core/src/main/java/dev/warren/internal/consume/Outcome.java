@@ -2,13 +2,16 @@ package dev.warren.internal.consume;
 
 import dev.warren.internal.consume.FailedMessages.Failure;
 import dev.warren.internal.events.UnreadableMessageException;
+import dev.warren.internal.jdbc.Failures;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.Retries;
+import dev.warren.messaging.broker.MessageTooLargeException;
+import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
 /** What became of an event. Its route reports this after its transaction has ended. */
 public sealed interface Outcome {
-    Outcome CRASH_SUSPECT = new Failed(String.valueOf(Failure.CRASH_SUSPECT.reason()), null, Retries.NONE, false);
+    Outcome CRASH_SUSPECT = Failed.permanent("Redelivery limit exceeded; the message may be crashing its consumer");
 
     /** Nothing remains to be stored. */
     enum Done implements Outcome {
@@ -33,29 +36,44 @@ public sealed interface Outcome {
     record Failed(String reason, @Nullable Throwable cause, Retries retries, boolean mayHaveCommitted)
             implements Outcome {
 
+        static Failed permanent(String reason) {
+            return new Failed(reason, null, Retries.NONE, false);
+        }
+
         /** For an exception that ended a transaction. */
         public static Failed inTransaction(Throwable cause, Retries retries, boolean mayHaveCommitted) {
-            return new Failed(Failure.reasonOf(cause), cause, retries, mayHaveCommitted);
+            return new Failed(reasonOf(cause), cause, retries, mayHaveCommitted);
+        }
+
+        public static String reasonOf(Throwable cause) {
+            return (cause instanceof SQLException ? "cannot be stored: " : "cannot be handled: ")
+                    + Failures.reason(cause);
         }
 
         /** For an exception from code that has no side effects, such as a decoder or a decider. */
         public static Failed thrown(Throwable cause, Retries retries) {
-            return new Failed(String.valueOf(Failure.of(cause).reason()), cause, retries, false);
+            String reason = rejectsMessage(cause) || cause instanceof NonRetryableException
+                    ? String.valueOf(cause.getMessage())
+                    : "the decider threw " + cause;
+            return new Failed(reason, cause, retries, false);
         }
 
         /** A failure is retried unless no later attempt can succeed, or the retries exclude it. */
         public Failure classified() {
-            if (cause == null) {
-                return new Failure(reason, retries);
-            }
-            return isCausedByMessage()
-                    ? Failure.permanent(reason)
-                    : Failure.passing(reason).retried(retries);
+            return new Failure(reason, isCausedByMessage() ? Retries.NONE : retries);
         }
 
         /** Returns whether the exception is of a kind that is never retried. */
         public boolean isCausedByMessage() {
-            return cause != null && FailedMessages.isDeadLetter(cause, retries);
+            return cause != null
+                    && (Failures.isAboutValues(cause)
+                            || rejectsMessage(cause)
+                            || Failures.causes(cause).stream()
+                                    .anyMatch(it -> it instanceof NonRetryableException || retries.excludes(it)));
+        }
+
+        private static boolean rejectsMessage(Throwable cause) {
+            return cause instanceof UnreadableMessageException || cause instanceof MessageTooLargeException;
         }
 
         /** Null where the reason says it all. */

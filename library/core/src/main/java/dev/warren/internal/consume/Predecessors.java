@@ -57,20 +57,13 @@ public final class Predecessors {
         String before = Sql.select(transaction, lock, row -> row.text("predecessors"), subject, now)
                 .getFirst();
         var last = new Predecessor(message.routingKey(), message.id());
-        String after = Stream.concat(read(before).filter(it -> !it.type().equals(last.type())), Stream.of(last))
-                .map(Predecessor::toString)
-                .collect(Collectors.joining(" "));
+        String after = withLast(read(before), last);
         Sql.update(
                 transaction,
                 "update /*warren.*/ordered_subjects set predecessors = ? where subject = ?",
                 after,
                 subject);
-        return new Message(
-                message.id(),
-                message.exchange(),
-                message.routingKey(),
-                Headers.with(message.properties(), HEADER, before),
-                message.body());
+        return message.withHeader(HEADER, before);
     }
 
     /** Whether the event has a place in an order, if only the first. */
@@ -80,21 +73,18 @@ public final class Predecessors {
 
     /** Returns the ids of the events that a message names as its predecessors. */
     public static List<UUID> ids(BasicProperties properties) {
-        return read(String.valueOf(Headers.text(properties, HEADER)))
-                .map(Predecessor::id)
-                .toList();
+        return read(properties).map(Predecessor::id).toList();
     }
 
     /** Returns the properties of an event that is to wait for another predecessor. */
     static BasicProperties replaceLast(BasicProperties properties, Predecessor last) {
-        var others = read(String.valueOf(Headers.text(properties, HEADER)))
-                .filter(it -> !it.type().equals(last.type()));
-        return Headers.with(
-                properties,
-                HEADER,
-                Stream.concat(others, Stream.of(last))
-                        .map(Predecessor::toString)
-                        .collect(Collectors.joining(" ")));
+        return Headers.with(properties, HEADER, withLast(read(properties), last));
+    }
+
+    private static String withLast(Stream<Predecessor> earlier, Predecessor last) {
+        return Stream.concat(earlier.filter(it -> !it.type().equals(last.type())), Stream.of(last))
+                .map(Predecessor::toString)
+                .collect(Collectors.joining(" "));
     }
 
     public static boolean isId(String text) {
@@ -102,16 +92,15 @@ public final class Predecessors {
     }
 
     static Optional<Predecessor> last(BasicProperties properties) {
-        return read(String.valueOf(Headers.text(properties, HEADER))).reduce((older, newer) -> newer);
-    }
-
-    /** The last of one of these types; it has waited for all before it. */
-    static Optional<Predecessor> last(BasicProperties properties, Set<String> types) {
-        return ofTypes(properties, types).reduce((older, newer) -> newer);
+        return read(properties).reduce((older, newer) -> newer);
     }
 
     static Stream<Predecessor> ofTypes(BasicProperties properties, Set<String> types) {
-        return read(String.valueOf(Headers.text(properties, HEADER))).filter(it -> types.contains(it.type()));
+        return read(properties).filter(it -> types.contains(it.type()));
+    }
+
+    private static Stream<Predecessor> read(BasicProperties properties) {
+        return read(String.valueOf(Headers.text(properties, HEADER)));
     }
 
     private static Stream<Predecessor> read(String header) {

@@ -47,6 +47,15 @@ public final class ProbingBreaker {
         return breaker.tryAcquirePermission();
     }
 
+    /** Returns whether a call would be permitted now. */
+    public boolean permitsCall() {
+        boolean permitted = tryAcquirePermission();
+        if (permitted) {
+            breaker.releasePermission();
+        }
+        return permitted;
+    }
+
     /** Ends the current interval of an open breaker. */
     synchronized void probeNow() {
         probeAt = Instant.MIN;

@@ -2,13 +2,12 @@ package dev.warren.internal.consume;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.amqp.Headers;
+import dev.warren.internal.events.EventIds;
 import dev.warren.internal.jdbc.Guests;
 import dev.warren.internal.support.Routes;
 import dev.warren.messaging.Participant;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +52,8 @@ public record Recipient(Participant service, @Nullable String name) {
         if (usesMessageIds()) {
             return message;
         }
-        var hash = ByteBuffer.wrap(sha256().digest((label() + " " + message).getBytes(StandardCharsets.UTF_8)));
+        byte[] text = (label() + " " + message).getBytes(StandardCharsets.UTF_8);
+        var hash = ByteBuffer.wrap(EventIds.sha256().digest(text));
         return new UUID(hash.getLong(), hash.getLong());
     }
 
@@ -70,7 +70,7 @@ public record Recipient(Participant service, @Nullable String name) {
 
     /** Distinguishes the dead letters of one message id: by body, and by handler. */
     public byte[] bodyHash(byte[] body) {
-        var digest = sha256();
+        var digest = EventIds.sha256();
         if (!usesMessageIds()) {
             digest.update((label() + " ").getBytes(StandardCharsets.UTF_8));
         }
@@ -90,13 +90,5 @@ public record Recipient(Participant service, @Nullable String name) {
     /** Returns the properties with this recipient in their {@link #HEADER}. */
     public BasicProperties address(BasicProperties properties) {
         return Headers.with(properties, HEADER, label());
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available in this JVM", e);
-        }
     }
 }

@@ -11,7 +11,6 @@ import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.regex.Pattern;
 
 /**
  * Replaces a message that has repeatedly returned to its queue with a copy, whose delivery count starts at zero. Without
@@ -23,8 +22,6 @@ final class Redeliveries {
 
     /** The header that names the outbox row of a copy. */
     private static final String OUTBOX_ID = "warren-outbox-id";
-
-    private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
     private record Replacement(Delivery delivery, Message copy) {}
 
@@ -60,8 +57,7 @@ final class Redeliveries {
             headers.remove(Recipient.HEADER);
         }
         var properties = copy.properties().builder().headers(headers).build();
-        waiting.add(new Replacement(
-                delivery, new Message(copy.id(), copy.exchange(), copy.routingKey(), properties, copy.body())));
+        waiting.add(new Replacement(delivery, copy.with(properties)));
         submit(delivery, () -> storeWaiting(delivery));
     }
 
@@ -76,7 +72,7 @@ final class Redeliveries {
         }
         submit(delivery, () -> {
             // The sweep would be too late: after each crash, the row would add another message that crashes.
-            if (row != null && ID.matcher(row).matches()) {
+            if (row != null && Predecessors.isId(row)) {
                 outages.transact(delivery, transaction -> {
                     context.outbox().delete(transaction, List.of(UUID.fromString(row)));
                     return row;
@@ -109,7 +105,7 @@ final class Redeliveries {
             });
             batch.forEach(it -> acknowledgements.finish(it.delivery()));
             acknowledgements.send();
-            context.relay().accept(copies);
+            context.relay().send(copies);
         }
     }
 }

@@ -9,6 +9,7 @@ import dev.warren.internal.health.InstanceDeclarations;
 import dev.warren.internal.jdbc.Guests;
 import dev.warren.internal.jdbc.Pipeline;
 import dev.warren.internal.jdbc.TransactionLease;
+import dev.warren.internal.publish.Outbox;
 import dev.warren.internal.publish.WireProperties;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Sql;
@@ -247,8 +248,11 @@ public record Resequencer(Participant participant, @Nullable String handler) {
         return ready;
     }
 
+    /** Returns the last predecessor of an ordered type, which has waited for all before it. */
     static Optional<Predecessor> predecessor(BasicProperties properties, Map<String, Instant> since) {
-        return Predecessors.last(properties, since.keySet()).filter(it -> since.containsKey(properties.getType()));
+        return Predecessors.ofTypes(properties, since.keySet())
+                .reduce((older, newer) -> newer)
+                .filter(it -> since.containsKey(properties.getType()));
     }
 
     boolean isStuck(Connection transaction, Predecessor event, BasicProperties successor) throws SQLException {
@@ -339,6 +343,13 @@ public record Resequencer(Participant participant, @Nullable String handler) {
         return releaseBehind(transaction, awaited);
     }
 
+    /** Like {@link #release}, and stores them in the outbox. The caller sends them after the commit. */
+    public List<Message> releaseToOutbox(Connection transaction, List<UUID> handled, Instant now) throws SQLException {
+        List<Message> successors = handled.isEmpty() ? List.of() : release(transaction, handled);
+        new Outbox().insert(transaction, successors, now);
+        return successors;
+    }
+
     /** Locks inbox ids until the commit. Call it once for all that the transaction will hold for or release. */
     public static void lock(Connection transaction, Collection<?> ids) throws SQLException {
         Sql.select(
@@ -388,18 +399,24 @@ public record Resequencer(Participant participant, @Nullable String handler) {
     /** Otherwise the rest of an old line would take the released events for missing ones, and overtake them. */
     private static void restartWaitsBehind(Connection transaction, List<Released> released) throws SQLException {
         Instant now = released.getFirst().at();
-        var next = Sql.select(
+        for (var event : heldBehind(transaction, released.stream().map(Released::id).toList())) {
+            replaceHeld(transaction, event.getKey(), withPredecessorSeen(event.getValue(), now));
+        }
+    }
+
+    /** Returns the events that are held for these inbox ids, by their own. */
+    static List<Map.Entry<String, BasicProperties>> heldBehind(Connection transaction, List<String> awaited)
+            throws SQLException {
+        return Sql.select(
                 transaction,
                 "select message_id, properties from /*warren.*/held_events where waits_for = any(?)",
                 row -> Map.entry(row.text("message_id"), WireProperties.read(row.bytes("properties"))),
-                Sql.array("text", released, Released::id));
-        for (var event : next) {
-            Sql.update(
-                    transaction,
-                    "update /*warren.*/held_events set properties = ? where message_id = ?",
-                    WireProperties.write(withPredecessorSeen(event.getValue(), now)),
-                    event.getKey());
-        }
+                Sql.array("text", awaited, it -> it));
+    }
+
+    static void replaceHeld(Connection transaction, String id, BasicProperties properties) throws SQLException {
+        String update = "update /*warren.*/held_events set properties = ? where message_id = ?";
+        Sql.update(transaction, update, WireProperties.write(properties), id);
     }
 
     static BasicProperties withPredecessorSeen(BasicProperties properties, Instant now) {

@@ -1,9 +1,8 @@
 package dev.warren.internal.consume;
 
+import dev.warren.internal.events.EventIds;
 import dev.warren.messaging.database.Sql;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -40,14 +39,7 @@ public record ReturningMessage(
         Instant published = publishedAt == null || publishedAt.isBefore(Instant.EPOCH)
                 ? Instant.EPOCH
                 : publishedAt.isAfter(now) ? now : publishedAt;
-        Sql.defer(transaction, STORE, inboxId, hash(), published, returnsAt);
-    }
-
-    private byte[] hash() {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(scope.getBytes(StandardCharsets.UTF_8));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available in this JVM", e);
-        }
+        byte[] hash = EventIds.sha256().digest(scope.getBytes(StandardCharsets.UTF_8));
+        Sql.defer(transaction, STORE, inboxId, hash, published, returnsAt);
     }
 }

@@ -3,16 +3,10 @@ package dev.warren.internal.consume;
 import dev.warren.internal.amqp.Delivery;
 import java.sql.Connection;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Executor;
 
 /** A handler, a saga or the decider, as the receiver of events. It only executes them and reports an {@link Outcome}. */
 public interface Route {
-
-    /** Creates the route of a saga, whose events the service's decider executes. */
-    interface Sagas {
-        Route of(Recipient saga, String queue);
-    }
 
     Recipient recipient();
 
@@ -25,11 +19,6 @@ public interface Route {
     /** Whether an acknowledgement may wait for those of later events. */
     default boolean acknowledgesLazily() {
         return false;
-    }
-
-    /** Returns a route that applies the events of these types in order. Only a saga's route needs to be told. */
-    default Route inOrder(Set<String> types) {
-        return this;
     }
 
     /** Returns what to store if an event is to return later, or empty if no deadline waits for it. */

@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Finds routes by type, name and queue. Thread-safe once all routes are added. */
-final class RouteTable {
+public final class RouteTable {
     private final Participant service;
     private final Map<String, List<Route>> routesByType = new HashMap<>();
     private final Map<String, Route> namedByQueue = new HashMap<>();
@@ -25,14 +25,15 @@ final class RouteTable {
         this.service = service;
     }
 
-    void add(String type, Route route) {
+    public void add(String type, Route route) {
         routesByType.computeIfAbsent(type, it -> new ArrayList<>()).add(route);
         if (route.recipient().name() != null) {
             namedByQueue.put(route.queue(), route);
         }
     }
 
-    void addUpcasts(Map<String, String> newestTypes) {
+    /** @param newestTypes the type that each old version has after all upcasts */
+    public void addUpcasts(Map<String, String> newestTypes) {
         upcasts.putAll(newestTypes);
     }
 

@@ -1,20 +1,12 @@
 package dev.warren.internal.consume;
 
 import dev.warren.internal.events.Machine;
-import dev.warren.internal.events.Message;
 import dev.warren.internal.publish.Outbox;
+import dev.warren.internal.publish.Outgoing;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Transactions;
-import java.time.Instant;
-import java.util.List;
-import java.util.function.Consumer;
 
-/**
- * What consuming needs from the rest of a service.
- *
- * @param relay takes messages that are committed to the outbox; never blocks
- * @param sweepAt takes the time at which a committed message is due; never blocks
- */
+/** What consuming needs from the rest of a service. */
 public record ServiceContext(
         Participant service,
         Transactions transactions,
@@ -22,5 +14,4 @@ public record ServiceContext(
         Outbox outbox,
         CrashCounters suspects,
         Machine machine,
-        Consumer<List<Message>> relay,
-        Consumer<Instant> sweepAt) {}
+        Outgoing relay) {}

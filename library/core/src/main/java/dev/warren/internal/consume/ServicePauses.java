@@ -74,6 +74,16 @@ public final class ServicePauses {
         readAt = System.nanoTime();
     }
 
+    /** Like {@link #refresh}, for the reading that precedes the first delivery. */
+    public void readAtStart() throws SQLException {
+        try {
+            refresh();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new SQLException("The start was interrupted", e);
+        }
+    }
+
     /** Reads the pauses in the caller's transaction, and returns the paused handlers for the caller to apply. */
     public Set<String> read(Connection transaction) throws SQLException {
         return store(Sql.select(transaction, SELECT, ServicePauses::pause, service));

@@ -7,6 +7,7 @@ import dev.warren.internal.consume.FailedMessages.Failure;
 import dev.warren.internal.consume.Outages.AbandonedException;
 import dev.warren.internal.events.Correlation;
 import dev.warren.internal.events.Tracing;
+import io.micrometer.core.instrument.Counter;
 import io.opentelemetry.api.trace.Span;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +23,7 @@ import org.slf4j.MDC;
  * Ends each delivery. It commits the retry, the dead letter or the forwarded copies that a delivery needs, and then
  * acknowledges and counts it. No method blocks. Thread-safe.
  */
-final class Settlement {
+public final class Settlement {
     private static final Logger log = LoggerFactory.getLogger(Deliveries.class);
     private static final String OUTCOME = "warren.outcome";
 
@@ -116,14 +117,9 @@ final class Settlement {
         event.span().end();
     }
 
-    /** Acknowledges history that a service which does not catch up has no use for. */
-    void ignoreReplay(Delivery delivery) {
-        meters.replaysLeftAlone.increment();
-        acknowledgements.finish(delivery);
-    }
-
-    void skipDuplicate(Delivery delivery) {
-        meters.duplicates.increment();
+    /** Acknowledges a delivery for which the service has no use. */
+    void skip(Delivery delivery, Counter skipped) {
+        skipped.increment();
         acknowledgements.finish(delivery);
     }
 

@@ -5,19 +5,18 @@ import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.consume.FailedMessages.Failure;
 import dev.warren.messaging.Participant;
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a message that this instance cannot handle is left for another one. During a rolling release, old and
  * new instances share the queues, and the new release binds them to types that the old one does not know.
- *
- * @param consumedByPeer whether a live instance of this service reports that it consumes a type
  */
-public record UnknownTypes(Participant participant, Predicate<String> consumedByPeer) {
+public final class UnknownTypes {
 
     /** About a minute, which is enough for a new instance's heartbeat to arrive. */
     private static final int POSTPONEMENTS_WITHOUT_PEER = 15;
+
+    private UnknownTypes() {}
 
     /** The type that a message states, or null. */
     public static @Nullable String typeOf(Delivery delivery) {
@@ -26,7 +25,7 @@ public record UnknownTypes(Participant participant, Predicate<String> consumedBy
     }
 
     /** Returns the reason to postpone a message that has no consumer here, or empty if it is to be a dead letter. */
-    public Optional<Failure> postponement(Delivery delivery) {
+    static Optional<Failure> postponement(Delivery delivery) {
         String type = typeOf(delivery);
         if (type == null) {
             return Optional.empty();
@@ -35,7 +34,7 @@ public record UnknownTypes(Participant participant, Predicate<String> consumedBy
         boolean mayHaveConsumer = wasRoutedByBinding(delivery, type)
                 && !headers.containsKey(FailedMessages.REDRIVEN)
                 && FailedMessages.postponements(headers) < POSTPONEMENTS_WITHOUT_PEER;
-        return mayHaveConsumer || (!participant.consumes().contains(type) && consumedByPeer.test(type))
+        return mayHaveConsumer
                 ? Optional.of(Failure.postponed("this instance has no handler for the message type;"
                         + " the message is postponed so that a newer release can handle it"))
                 : Optional.empty();

@@ -4,14 +4,12 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.consume.Predecessors.Predecessor;
 import dev.warren.internal.jdbc.AgedRows;
-import dev.warren.internal.publish.WireProperties;
 import dev.warren.messaging.database.Sql;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 
 /**
@@ -63,12 +61,7 @@ public record WaitingEvents(Recipient recipient) {
         String awaited = recipient.inboxId(skipped).toString();
         Resequencer.lock(transaction, List.of(awaited));
         Sql.update(transaction, COMPLETE_SKIP, now, awaited);
-        var successors = Sql.select(
-                transaction,
-                "select message_id, properties from /*warren.*/held_events where waits_for = ?",
-                row -> Map.entry(row.text("message_id"), WireProperties.read(row.bytes("properties"))),
-                awaited);
-        for (var successor : successors) {
+        for (var successor : Resequencer.heldBehind(transaction, List.of(awaited))) {
             for (Predecessor earlier : Sql.select(
                     transaction,
                     LAST_BEFORE,
@@ -76,13 +69,8 @@ public record WaitingEvents(Recipient recipient) {
                     awaited,
                     scope(successor.getValue()),
                     skipped)) {
-                var properties =
-                        Resequencer.withPredecessorSeen(Predecessors.replaceLast(successor.getValue(), earlier), now);
-                Sql.update(
-                        transaction,
-                        "update /*warren.*/held_events set properties = ? where message_id = ?",
-                        WireProperties.write(properties),
-                        successor.getKey());
+                var properties = Predecessors.replaceLast(successor.getValue(), earlier);
+                Resequencer.replaceHeld(transaction, successor.getKey(), Resequencer.withPredecessorSeen(properties, now));
             }
         }
     }

@@ -1,6 +1,5 @@
 package dev.warren.internal.decider;
 
-import dev.warren.internal.consume.FailedMessages.Failure;
 import dev.warren.internal.consume.Outcome;
 import dev.warren.internal.events.Machine;
 import dev.warren.internal.events.Tracing;
@@ -27,7 +26,7 @@ final class BatchExecution<I, S> {
 
     private final ProblemLog problems = new ProblemLog(log);
     private final BatchTransaction<?, S, I, ?> transaction;
-    private final InputQueue<I, S> intake;
+    private final InputQueue<I, S> inputQueue;
     private final DeadlineWatch<S, I> watch;
     private final Deadlines<I, S> deadlines;
     private final Outcomes<I, S> outcomes;
@@ -37,9 +36,9 @@ final class BatchExecution<I, S> {
     private final Backoff backoff = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(2));
 
     BatchExecution(
-            BatchTransaction<?, S, I, ?> transaction, InputQueue<I, S> intake, int batchSize, CountDownLatch stopping) {
+            BatchTransaction<?, S, I, ?> transaction, InputQueue<I, S> inputQueue, int batchSize, CountDownLatch stopping) {
         this.transaction = transaction;
-        this.intake = intake;
+        this.inputQueue = inputQueue;
         this.watch = transaction.watch();
         this.deadlines = transaction.deadlines();
         this.outcomes = transaction.outcomes();
@@ -49,8 +48,8 @@ final class BatchExecution<I, S> {
     }
 
     /**
-     * Sees to it that a batch is finished whatever it meets: as a whole if that goes, otherwise one by one, until every arrival is handled, parked
-     * or refused. Waits for the database as long as that takes.
+     * Commits a batch as a whole, or else input by input, until each is handled, parked or refused. It waits for the
+     * database for as long as that takes.
      */
     void finish(List<BatchInput<I, S>> batch) throws InterruptedException {
         if (!watch.expectsDeadlines()) {
@@ -67,8 +66,8 @@ final class BatchExecution<I, S> {
         }
     }
 
-    private void finishTogether(List<BatchInput<I, S>> arrivals, boolean due) throws InterruptedException {
-        var batch = arrivals;
+    private void finishTogether(List<BatchInput<I, S>> items, boolean due) throws InterruptedException {
+        var batch = items;
         var policy = policy(Work.DECIDER_BATCH);
         while (true) {
             try {
@@ -87,7 +86,7 @@ final class BatchExecution<I, S> {
                 if (isOutage || verdict.kind().isConnectionGone() || verdict.kind() == Kind.UNEXPLAINED) {
                     // The commit may have succeeded, and no inbox keeps a command from being applied twice.
                     batch = batch.stream()
-                            .filter(arrival -> !isRefused(arrival, e) && !InputQueue.isStale(arrival))
+                            .filter(item -> !isRefused(item, e) && !InputQueue.isStale(item))
                             .toList();
                 }
                 if (verdict.kind() == Kind.CONFLICT || verdict.kind() == Kind.DUPLICATE_KEY) {
@@ -108,10 +107,10 @@ final class BatchExecution<I, S> {
         }
     }
 
-    /** So that no arrival is blamed for its neighbour, nor for a deadline. */
-    private void finishOneByOne(List<BatchInput<I, S>> arrivals) throws InterruptedException {
-        for (var arrival : arrivals) {
-            finishAlone(arrival);
+    /** So that no input is blamed for the failure of another one, or of a deadline. */
+    private void finishOneByOne(List<BatchInput<I, S>> items) throws InterruptedException {
+        for (var item : items) {
+            finishAlone(item);
         }
     }
 
@@ -131,18 +130,18 @@ final class BatchExecution<I, S> {
         }
     }
 
-    private void finishAlone(BatchInput<I, S> arrival) throws InterruptedException {
+    private void finishAlone(BatchInput<I, S> item) throws InterruptedException {
         boolean isCounted = false;
-        var policy = policy(arrival instanceof BatchInput.Result ? Work.EFFECT_RESULT : Work.DECIDER_INPUT);
+        var policy = policy(item instanceof BatchInput.Result ? Work.EFFECT_RESULT : Work.DECIDER_INPUT);
         while (true) {
             try {
-                if (!isCounted && !transaction.mayBeTried(arrival, machine.now())) {
-                    ((BatchInput.Event<I, S>) arrival).incoming().settle(Outcome.CRASH_SUSPECT);
+                if (!isCounted && !transaction.mayBeTried(item, machine.now())) {
+                    ((BatchInput.Event<I, S>) item).incoming().settle(Outcome.CRASH_SUSPECT);
                     return;
                 }
                 isCounted = true;
-                transaction.commit(List.of(arrival), 0, machine.now());
-                transaction.clear(arrival);
+                transaction.commit(List.of(item), 0, machine.now());
+                transaction.clear(item);
                 recovered();
                 return;
             } catch (SQLException | RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
@@ -150,11 +149,11 @@ final class BatchExecution<I, S> {
                 if (verdict.action() == Action.OUTAGE) {
                     pauseForOutage(verdict.cause());
                 }
-                if (verdict.kind().mayBeOutage() && isRefused(arrival, e)) {
+                if (verdict.kind().mayBeOutage() && isRefused(item, e)) {
                     return;
                 }
                 if (verdict.action() == Action.FAIL) {
-                    giveUp(arrival, e);
+                    giveUp(item, e);
                     return;
                 }
                 if (verdict.kind() == Kind.CONFLICT) {
@@ -170,8 +169,8 @@ final class BatchExecution<I, S> {
     }
 
     /** Ends an arrival that fails even alone. */
-    private void giveUp(BatchInput<I, S> arrival, Throwable cause) {
-        switch (arrival) {
+    private void giveUp(BatchInput<I, S> item, Throwable cause) {
+        switch (item) {
             case BatchInput.Event<I, S> event -> {
                 // After a timeout nothing is committed, and the inbox row may be what is locked.
                 boolean mayHaveCommitted = FailurePolicy.kindOf(cause) != Kind.TIMEOUT;
@@ -182,7 +181,7 @@ final class BatchExecution<I, S> {
             case BatchInput.Command<I, S> command ->
                 outcomes.fail(
                         command,
-                        cause instanceof Exception e ? e : new IllegalStateException(Failure.reasonOf(cause), cause));
+                        cause instanceof Exception e ? e : new IllegalStateException(Outcome.Failed.reasonOf(cause), cause));
             case BatchInput.Result<I, S> result -> report(result, cause);
             case BatchInput.Due<I, S> due -> {
                 report(due, cause);
@@ -191,9 +190,9 @@ final class BatchExecution<I, S> {
         }
     }
 
-    private static void report(BatchInput<?, ?> arrival, Throwable cause) {
-        log.error("Input {} {}. {}", arrival.name(), Failure.reasonOf(cause), Outcomes.consequenceOfFailure(arrival));
-        Tracing.fail(arrival.span(), cause.getClass().getSimpleName());
+    private static void report(BatchInput<?, ?> item, Throwable cause) {
+        log.error("Input {} {}. {}", item.name(), Outcome.Failed.reasonOf(cause), Outcomes.consequenceOfFailure(item));
+        Tracing.fail(item.span(), cause.getClass().getSimpleName());
     }
 
     private int room(List<BatchInput<I, S>> batch) {
@@ -203,24 +202,24 @@ final class BatchExecution<I, S> {
 
     private void pauseForOutage(Throwable cause) throws InterruptedException {
         String diagnosis = Failures.describeOutage(cause);
-        if (intake.trouble() == null) {
+        if (inputQueue.problem() == null) {
             log.warn(
                     "Consuming is paused and commands are rejected until the database recovers: {}. Messages stay"
                             + " queued, and consuming resumes automatically",
                     diagnosis);
         }
-        intake.closeForOutage(diagnosis, cause);
-        intake.forgetStale();
+        inputQueue.closeForOutage(diagnosis, cause);
+        inputQueue.forgetStale();
         watch.suspend();
         pause();
     }
 
-    private boolean isRefused(BatchInput<I, S> arrival, Throwable cause) {
-        if (arrival instanceof BatchInput.Command<I, S> command) {
-            String reason = intake.trouble() == null
+    private boolean isRefused(BatchInput<I, S> item, Throwable cause) {
+        if (item instanceof BatchInput.Command<I, S> command) {
+            String reason = inputQueue.problem() == null
                     ? "the database did not complete the transaction"
                     : "the database is unavailable";
-            intake.refuse(command, reason, cause);
+            inputQueue.refuse(command, reason, cause);
             return true;
         }
         return false;
@@ -234,9 +233,9 @@ final class BatchExecution<I, S> {
 
     private void recovered() {
         backoff.reset();
-        if (intake.trouble() != null) {
+        if (inputQueue.problem() != null) {
             log.info("The database is available again; consuming resumes and commands are accepted");
-            intake.open();
+            inputQueue.open();
         }
     }
 }

@@ -27,7 +27,7 @@ sealed interface BatchInput<I, S> {
     /** What log lines call it. */
     default String name() {
         return this instanceof Event<I, S> event
-                ? event.heard().type()
+                ? event.received().type()
                 : input().getClass().getSimpleName();
     }
 
@@ -53,7 +53,7 @@ sealed interface BatchInput<I, S> {
             return incoming.span();
         }
 
-        ReceivedEvent heard() {
+        ReceivedEvent received() {
             return incoming.event();
         }
 

@@ -4,7 +4,6 @@ import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.consume.Background;
 import dev.warren.internal.consume.Deliveries;
 import dev.warren.internal.consume.Recipient;
-import dev.warren.internal.consume.UnknownTypes;
 import dev.warren.internal.decider.ServiceRuntime.Service;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.Machine;
@@ -19,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
@@ -48,18 +48,17 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
         sweep = new OutboxSweep(
                 database.transactions(), database.outbox(), surroundings.outgoing(), configuration.outbox());
         deliveries = new Deliveries(
-                database.contextOf(participant, machine, sweep),
+                database.contextOf(participant, machine, surroundings.outgoing()),
                 new EventMessages<>(participant, service.contract()),
-                new UnknownTypes(participant, type -> false),
                 configuration,
                 surroundings.meters(),
                 new InRounds());
         decider = new DeciderLoop<>(service, configuration, surroundings, sweep, deliveries.meters());
-        deliveries.addForAllTypes(decider.route(new Recipient(participant, null), queue));
+        deliveries.addForAllTypes(decider.route(new Recipient(participant, null), queue, Set.of()));
     }
 
     public Commands<I, S> commands() {
-        return decider.intake;
+        return decider.inputQueue;
     }
 
     /** Takes a delivery for one of the next rounds; never blocks. */
@@ -76,7 +75,7 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
 
     /** Takes commands from now on; the database must be prepared. */
     public void open() {
-        decider.intake.open();
+        decider.inputQueue.open();
     }
 
     /**

@@ -9,7 +9,7 @@ import dev.warren.internal.events.Machine;
 import dev.warren.internal.events.Tracing;
 import dev.warren.internal.jdbc.Failures;
 import dev.warren.internal.jdbc.TransactionLease;
-import dev.warren.internal.publish.OutboxSweep;
+import dev.warren.internal.publish.Outgoing;
 import dev.warren.internal.support.FailPoint;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanKind;
@@ -35,7 +35,7 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
         EventMessages<?> messages,
         Database database,
         Machine machine,
-        OutboxSweep outbox,
+        Outgoing relay,
         Deadlines<I, S> deadlines,
         Optional<EffectRunner<I, F>> effects,
         Outcomes<I, S> outcomes,
@@ -70,10 +70,10 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
         // First, or a retry in this batch would be in the inbox and release its deadline although it fails again.
         List<BatchInput<I, S>> due = room > 0 ? deadlines.find(transaction, now, room) : List.of();
         var fresh = database.inbox().deferInsert(transaction, inboxIds(batch), now);
-        var arrivals =
+        var items =
                 new ArrayList<>(states.isPipelined() ? batch : withoutDuplicates(batch, fresh.get(), duplicate -> {}));
-        arrivals.addAll(due);
-        var inputs = arrivals.stream().map(BatchInput::input).toList();
+        items.addAll(due);
+        var inputs = items.stream().map(BatchInput::input).toList();
         // Otherwise a new inbox row has started the lease. Asking would cost a pipelined batch a round trip.
         if (!inputs.isEmpty() && (states.isPipelined() || fresh.get().isEmpty())) {
             TransactionLease.begin(transaction);
@@ -105,8 +105,8 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
 
     private List<UUID> inboxIds(List<BatchInput<I, S>> batch) {
         var ids = new ArrayList<UUID>();
-        for (var arrival : batch) {
-            if (arrival instanceof BatchInput.Event<I, S> event) {
+        for (var item : batch) {
+            if (item instanceof BatchInput.Event<I, S> event) {
                 ids.add(event.inboxId());
             }
         }
@@ -117,11 +117,11 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
     private List<BatchInput<I, S>> withoutDuplicates(
             List<BatchInput<I, S>> batch, Set<UUID> fresh, Consumer<IncomingEvent> duplicates) {
         var others = new ArrayList<BatchInput<I, S>>();
-        for (var arrival : batch) {
-            if (arrival instanceof BatchInput.Event<I, S> event && !fresh.contains(event.inboxId())) {
+        for (var item : batch) {
+            if (item instanceof BatchInput.Event<I, S> event && !fresh.contains(event.inboxId())) {
                 duplicates.accept(event.incoming());
             } else {
-                others.add(arrival);
+                others.add(item);
             }
         }
         return others;
@@ -131,7 +131,7 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
     private void handOver(Fold<K, S, I, F> fold, List<BatchInput<I, S>> batch) {
         try {
             if (!fold.out.isEmpty()) {
-                outbox.relay(fold.out);
+                relay.send(fold.out);
             }
             effects.ifPresent(runner -> fold.effects.forEach(runner::start));
             Instant committed = machine.now();
@@ -156,13 +156,13 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
         String queue = service.participant().queue();
         Span span = Span.getInvalid();
         int delivered = 0;
-        for (var arrival : batch) {
-            delivered += arrival.delivered().isPresent() ? 1 : 0;
-            if (arrival.span().isRecording()) {
+        for (var item : batch) {
+            delivered += item.delivered().isPresent() ? 1 : 0;
+            if (item.span().isRecording()) {
                 span = span.isRecording()
                         ? span
-                        : machine.tracing().begin(SpanKind.INTERNAL, "commit " + queue, arrival.trace());
-                span.addLink(arrival.trace());
+                        : machine.tracing().begin(SpanKind.INTERNAL, "commit " + queue, item.trace());
+                span.addLink(item.trace());
             }
         }
         span.setAttribute("messaging.destination.name", queue);
@@ -170,19 +170,19 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
         return span;
     }
 
-    static boolean isSuspect(BatchInput<?, ?> arrival) {
-        return arrival.delivered().filter(CrashCounters::isSuspect).isPresent();
+    static boolean isSuspect(BatchInput<?, ?> item) {
+        return item.delivered().filter(CrashCounters::isSuspect).isPresent();
     }
 
     /** Counts an attempt for an event that came back very often, and returns false if it has had enough of them. */
-    boolean mayBeTried(BatchInput<I, S> arrival, Instant now) throws SQLException {
-        return !(arrival instanceof BatchInput.Event<I, S> event && isSuspect(event))
+    boolean mayBeTried(BatchInput<I, S> item, Instant now) throws SQLException {
+        return !(item instanceof BatchInput.Event<I, S> event && isSuspect(event))
                 || database.run(connection -> database.suspects().mayBeTried(connection, event.inboxId(), now));
     }
 
     /** Clears the crash counter of an event that was decided. */
-    void clear(BatchInput<I, S> arrival) {
-        if (arrival instanceof BatchInput.Event<I, S> event && isSuspect(event)) {
+    void clear(BatchInput<I, S> item) {
+        if (item instanceof BatchInput.Event<I, S> event && isSuspect(event)) {
             try {
                 database.run(connection -> {
                     database.suspects().clear(connection, event.inboxId());

@@ -7,7 +7,7 @@ import dev.warren.internal.events.Machine;
 import dev.warren.internal.jdbc.Availability;
 import dev.warren.internal.publish.LastPublish;
 import dev.warren.internal.publish.Outbox;
-import dev.warren.internal.publish.OutboxSweep;
+import dev.warren.internal.publish.Outgoing;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.States;
 import dev.warren.messaging.database.Sql;
@@ -31,8 +31,7 @@ public record Database(
         return states.isPipelined() ? Availability.callPipelined(transactions, work) : run(work);
     }
 
-    public ServiceContext contextOf(Participant service, Machine machine, OutboxSweep sweep) {
-        return new ServiceContext(
-                service, transactions, inbox, outbox, suspects, machine, sweep::relay, sweep::claimAt);
+    public ServiceContext contextOf(Participant service, Machine machine, Outgoing relay) {
+        return new ServiceContext(service, transactions, inbox, outbox, suspects, machine, relay);
     }
 }

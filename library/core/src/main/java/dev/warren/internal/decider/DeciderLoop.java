@@ -10,6 +10,7 @@ import dev.warren.internal.health.ProgressMonitor;
 import dev.warren.internal.health.Unfinished.Kind;
 import dev.warren.internal.jdbc.MessagingConfiguration;
 import dev.warren.internal.publish.OutboxSweep;
+import dev.warren.internal.publish.Outgoing;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.database.Transactions;
 import java.time.Duration;
@@ -55,7 +56,7 @@ public final class DeciderLoop<K extends Comparable<K>, S, I, F> {
     private final CountDownLatch stopping = new CountDownLatch(1);
     private final Queue<Runnable> dryRuns = new ConcurrentLinkedQueue<>();
     private final Executor betweenBatches = dryRuns::add;
-    final InputQueue<I, S> intake;
+    final InputQueue<I, S> inputQueue;
     final DeadlineWatch<S, I> deadlines;
     public final Optional<EffectRunner<I, F>> effects;
 
@@ -71,29 +72,31 @@ public final class DeciderLoop<K extends Comparable<K>, S, I, F> {
             MessageMeters meters) {
         machine = surroundings.machine();
         batchSize = configuration.batchSize();
+        Outgoing relay = surroundings.outgoing();
         var messages = new EventMessages<>(
                 service.participant(),
                 service.contract().publishing(configuration.versions()),
                 configuration.encoding());
         var outcomes = new Outcomes<I, S>(meters, machine.answerThreads());
-        deadlines = new DeadlineWatch<>(surroundings.database(), service.states(), surroundings.outgoing(), outbox);
-        intake = new InputQueue<>(surroundings.outgoing(), outbox, outcomes, machine, batchSize);
+        deadlines = new DeadlineWatch<>(surroundings.database(), service.states(), relay, outbox);
+        inputQueue = new InputQueue<>(relay, outbox, outcomes, machine, batchSize);
         effects = service.effects()
                 .map(performer -> new EffectRunner<>(
                         performer,
                         configuration,
                         machine,
                         surroundings.meters(),
-                        (result, trace) -> intake.add(new BatchInput.Result<>(
+                        (result, trace) -> inputQueue.add(new BatchInput.Result<>(
                                 result, machine.tracing().deciding(result, trace)))));
         due = new Deadlines<>(service.states(), configuration.deadlineInterval(), machine.tracing());
         transaction = new BatchTransaction<>(
-                service, messages, surroundings.database(), machine, outbox, due, effects, outcomes, deadlines);
-        execution = new BatchExecution<>(transaction, intake, batchSize, stopping);
+                service, messages, surroundings.database(), machine, relay, due, effects, outcomes, deadlines);
+        execution = new BatchExecution<>(transaction, inputQueue, batchSize, stopping);
     }
 
-    public Route route(Recipient recipient, String queue) {
-        return new DeciderRoute<>(recipient, queue, transaction, intake, betweenBatches, Set.of());
+    /** @param orderedTypes the events that a saga applies in order */
+    public Route route(Recipient recipient, String queue, Set<String> orderedTypes) {
+        return new DeciderRoute<>(recipient, queue, transaction, inputQueue, betweenBatches, orderedTypes);
     }
 
     /** Keeps the deadlines behind the waiting messages, and reports those that wait for long. Call it before {@link #run}. */
@@ -105,17 +108,17 @@ public final class DeciderLoop<K extends Comparable<K>, S, I, F> {
     }
 
     public Commands<I, S> commands() {
-        return intake;
+        return inputQueue;
     }
 
     /** Extends the deadlines by the service's downtime, and then accepts commands. The tables must exist. */
     public void open(DataSource database) {
         deadlines.countDowntime(Database.of(Transactions.of(database)), machine.now());
-        intake.open();
+        inputQueue.open();
     }
 
     public @Nullable String databaseProblem() {
-        return intake.trouble();
+        return inputQueue.problem();
     }
 
     public long overdueDeadlines() {
@@ -138,17 +141,17 @@ public final class DeciderLoop<K extends Comparable<K>, S, I, F> {
     /** Runs until it is stopped and has finished what it took. */
     public void run() throws InterruptedException {
         // Through the intake, so that a deadline does not overtake the results and commands that wait there.
-        barrier.ifPresent(it -> it.start((handler, time) -> intake.addAction(() -> due.handledUntil(handler, time))));
+        barrier.ifPresent(it -> it.start((handler, time) -> inputQueue.addAction(() -> due.handledUntil(handler, time))));
         try {
             giveBackUnfinished();
-            while (stopping.getCount() > 0 || !intake.isEmpty()) {
+            while (stopping.getCount() > 0 || !inputQueue.isEmpty()) {
                 round(TICK);
                 Optional.ofNullable(dryRuns.poll()).ifPresent(Runnable::run);
             }
         } finally {
             // Otherwise the loop is started again.
             if (isStopped()) {
-                intake.close("the service is stopping", null);
+                inputQueue.close("the service is stopping", null);
             }
         }
     }
@@ -159,14 +162,14 @@ public final class DeciderLoop<K extends Comparable<K>, S, I, F> {
 
     private void giveBackUnfinished() {
         if (!unfinished.isEmpty()) {
-            intake.giveBack(unfinished);
+            inputQueue.giveBack(unfinished);
             unfinished = List.of();
         }
     }
 
     /** Takes no more commands, waits for running effects, and then has the loop finish what has arrived. */
     public void stop(Duration effectsLimit) throws InterruptedException {
-        intake.stop();
+        inputQueue.stop();
         barrier.ifPresent(DeadlineBarrier::stop);
         if (effects.isPresent()) {
             effects.get().close(effectsLimit);
@@ -183,7 +186,7 @@ public final class DeciderLoop<K extends Comparable<K>, S, I, F> {
     void round(Duration wait) throws InterruptedException {
         boolean takesDeliveries = takesDeliveries();
         due.deliveriesHeldBack(!takesDeliveries);
-        var batch = intake.take(batchSize, wait, takesDeliveries);
+        var batch = inputQueue.take(batchSize, wait, takesDeliveries);
         unfinished = batch;
         Instant begun = machine.clock().instant();
         try {

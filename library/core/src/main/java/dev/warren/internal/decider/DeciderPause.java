@@ -74,12 +74,7 @@ public final class DeciderPause {
 
     /** Reads the pause before the first delivery, and then with each poll of the deadlines, which saves a transaction. */
     public void start() throws SQLException {
-        try {
-            pauses.refresh();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new SQLException("The start was interrupted", e);
-        }
+        pauses.readAtStart();
         deadlines.readPauseWith(transaction -> {
             apply(pauses.read(transaction));
             return isPaused;

@@ -32,15 +32,10 @@ record DeciderRoute<I, S>(
         Recipient recipient,
         String queue,
         BatchTransaction<?, S, I, ?> transaction,
-        InputQueue<I, S> intake,
+        InputQueue<I, S> inputQueue,
         Executor dryRunThreads,
         Set<String> orderedTypes)
         implements Route {
-
-    @Override
-    public Route inOrder(Set<String> types) {
-        return new DeciderRoute<>(recipient, queue, transaction, intake, dryRunThreads, types);
-    }
 
     @Override
     public void execute(IncomingEvent event) {
@@ -51,26 +46,26 @@ record DeciderRoute<I, S>(
                 && transaction.service().decider() instanceof InterceptedInputs it
                 && it.isIntercepted(recipient.name(), event.event().event())) {
             Thread.startVirtualThread(
-                    () -> convert(event, event.metadata(), event::settle).ifPresent(intake::add));
+                    () -> convert(event, event.metadata(), event::settle).ifPresent(inputQueue::add));
         } else {
-            convert(event, null, event::settle).ifPresent(intake::add);
+            convert(event, null, event::settle).ifPresent(inputQueue::add);
         }
     }
 
     private Optional<BatchInput<I, S>> convert(
             IncomingEvent incoming, @Nullable MessageMetadata intercepted, Consumer<Outcome.Failed> failed) {
-        ReceivedEvent heard = incoming.event();
+        ReceivedEvent received = incoming.event();
         try {
             Object event = recipient.name() == null
-                    ? heard.event()
+                    ? received.event()
                     : new SagaEvent(
-                            recipient.name(), heard.event(), cause(incoming), intercepted, SagaOrigin.of(incoming));
+                            recipient.name(), received.event(), cause(incoming), intercepted, SagaOrigin.of(incoming));
             var headers = ApplicationHeaders.of(incoming.delivery().properties());
-            I input = transaction.service().decider().toInput(event, heard.sequence(), headers);
+            I input = transaction.service().decider().toInput(event, received.sequence(), headers);
             return Optional.of(new BatchInput.Event<>(
                     incoming,
                     Objects.requireNonNull(input, "Decider.toInput returned null"),
-                    orderedTypes.contains(heard.type())
+                    orderedTypes.contains(received.type())
                             && Predecessors.areNamed(incoming.delivery().properties())));
         } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
             // Thrown on, it would close the channel, and the message would come again for ever.
@@ -114,12 +109,12 @@ record DeciderRoute<I, S>(
     @Override
     public Optional<String> dryRun(IncomingEvent event, Connection connection) throws SQLException {
         var outcomes = new ArrayList<Outcome>();
-        var arrival = convert(event, null, outcomes::add);
-        if (arrival.isPresent()) {
+        var item = convert(event, null, outcomes::add);
+        if (item.isPresent()) {
             transaction
                     .store(
                             connection,
-                            List.of(new BatchInput.Event<>(event, arrival.get().input())),
+                            List.of(new BatchInput.Event<>(event, item.get().input())),
                             0,
                             transaction.machine().now())
                     .settlements

@@ -29,11 +29,11 @@ public final class Dependency {
 
     private final ProbingBreaker permits;
     private final CircuitBreaker breaker;
-    private final Supplier<Optional<String>> trouble;
+    private final Supplier<Optional<String>> problem;
     private volatile boolean answeredLast = true;
 
-    Dependency(String name, Duration probeInterval, Clock clock, Supplier<Optional<String>> trouble) {
-        this.trouble = trouble;
+    Dependency(String name, Duration probeInterval, Clock clock, Supplier<Optional<String>> problem) {
+        this.problem = problem;
         permits = new ProbingBreaker(
                 name,
                 CircuitBreakerConfig.custom()
@@ -44,7 +44,7 @@ public final class Dependency {
                 probeInterval,
                 clock);
         breaker = permits.breaker();
-        breaker.getEventPublisher().onStateTransition(Dependency::tell);
+        breaker.getEventPublisher().onStateTransition(Dependency::logTransition);
     }
 
     public String name() {
@@ -60,7 +60,7 @@ public final class Dependency {
         if (!isUp()) {
             return "down: calls are suspended and messages stay queued until an automatic probe succeeds";
         }
-        return trouble.get()
+        return problem.get()
                 .map("failing: "::concat)
                 .orElse(answeredLast ? "up" : "failing: the last call got no response");
     }
@@ -82,14 +82,10 @@ public final class Dependency {
     }
 
     boolean awaitsProbe() {
-        boolean due = !isUp() && mayBeCalled();
-        if (due) {
-            notCalled();
-        }
-        return due;
+        return !isUp() && permits.permitsCall();
     }
 
-    private static void tell(CircuitBreakerOnStateTransitionEvent change) {
+    private static void logTransition(CircuitBreakerOnStateTransitionEvent change) {
         switch (change.getStateTransition()) {
             case CLOSED_TO_OPEN ->
                 log.warn(

@@ -10,6 +10,7 @@ import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.EventScope;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.events.ReceivedEvent;
+import dev.warren.internal.events.Replays;
 import dev.warren.internal.events.Traces;
 import dev.warren.internal.events.VersionsHeader;
 import dev.warren.messaging.Decider;
@@ -42,26 +43,26 @@ import org.jspecify.annotations.Nullable;
 final class Fold<K extends Comparable<K>, S, I, F> {
 
     /**
-     * What became of an arrival, to be told once the batch is committed.
+     * What became of an input, to be reported once the batch is committed.
      *
      * @param failure why it was not handled, or null
      */
     record Result<I, S>(
-            BatchInput<I, S> arrival,
+            BatchInput<I, S> item,
             @Nullable S state,
             @Nullable RuntimeException failure,
-            List<Message> said) {
+            List<Message> published) {
 
-        List<String> saidTypes() {
-            return said.stream().map(message -> message.properties().getType()).toList();
+        List<String> publishedTypes() {
+            return published.stream().map(message -> message.properties().getType()).toList();
         }
 
-        /** The business process that the arrival or its outcome belongs to, or null. */
+        /** The business process that the input or its outcome belongs to, or null. */
         @Nullable
         String correlation() {
-            return arrival.delivered()
+            return item.delivered()
                     .map(delivery -> Correlation.shown(delivery.properties()))
-                    .or(() -> said.stream()
+                    .or(() -> published.stream()
                             .map(message -> message.properties().getCorrelationId())
                             .filter(Objects::nonNull)
                             .findFirst())
@@ -91,7 +92,7 @@ final class Fold<K extends Comparable<K>, S, I, F> {
     final List<Asked<F>> effects = new ArrayList<>();
     final List<Result<I, S>> outcomes = new ArrayList<>();
     final List<Occurrence<K>> occurrences = new ArrayList<>();
-    /** Whose personal data ends with what was said and heard. */
+    /** Whose personal data ends with the published and consumed events. */
     final Map<UUID, Instant> erased = new HashMap<>();
 
     private @Nullable List<Change<S>> changes;
@@ -120,120 +121,122 @@ final class Fold<K extends Comparable<K>, S, I, F> {
      * A second copy of an event is a duplicate only if the first was handled. The first may have come on a channel that
      * is closed, so nothing would retry it.
      */
-    void add(BatchInput<I, S> arrival) {
-        if (arrival instanceof BatchInput.Event<I, S> event && handled.contains(event.inboxId())) {
+    void add(BatchInput<I, S> item) {
+        if (item instanceof BatchInput.Event<I, S> event && handled.contains(event.inboxId())) {
             addDuplicate(event.incoming());
             return;
         }
         try {
-            I input = arrival.input();
+            I input = item.input();
             K key = decider.key(input);
             S state = states.get(key);
-            boolean isReplay = arrival.replay().isPresent();
+            boolean isReplay = item.replay().isPresent();
             switch (isReplay ? decider.decideOnReplay(state, input, now) : decider.decide(state, input, now)) {
                 case Decided<S, F> decided
                 when isReplay && !decided.effects().isEmpty() -> {
                     // Without the effect its state would wait for it, and ask again by its deadline.
-                    settle(arrival, Outcome.Done.REPLAY_IGNORED);
+                    settle(item, Outcome.Done.REPLAY_IGNORED);
                 }
                 case Decided<S, F> decided -> {
-                    become(key, decided, arrival);
+                    apply(key, decided, item);
                     if (decided.published().isEmpty() && Objects.equals(decided.state(), state)) {
-                        markIgnored(arrival);
+                        markIgnored(item);
                     }
                 }
                 case Ignored<S, F> nothing -> {
-                    markIgnored(arrival);
-                    received(key, arrival);
-                    outcomes.add(new Result<>(arrival, state, null, List.of()));
-                    settle(arrival, Outcome.Done.HANDLED);
+                    markIgnored(item);
+                    recordReceived(key, item);
+                    outcomes.add(new Result<>(item, state, null, List.of()));
+                    settle(item, Outcome.Done.HANDLED);
                 }
                 case Contradiction<S, F> contradiction -> {
                     var reason = new NonRetryableException(contradiction.reason());
                     // A rejection is a decision, so Warren's own frames would explain nothing.
                     reason.setStackTrace(new StackTraceElement[0]);
-                    failed(arrival, reason);
+                    failed(item, reason);
                 }
             }
         } catch (RuntimeException e) {
-            failed(arrival, e);
+            failed(item, e);
         } catch (StackOverflowError | LinkageError | AssertionError e) {
             // The input's fault like any exception: it must not stop the one thread that decides.
-            failed(arrival, new IllegalStateException(e));
+            failed(item, new IllegalStateException(e));
         }
     }
 
-    private void markIgnored(BatchInput<I, S> arrival) {
-        if (arrival instanceof BatchInput.Event<I, S> event) {
+    private void markIgnored(BatchInput<I, S> item) {
+        if (item instanceof BatchInput.Event<I, S> event) {
             ignored.add(event.inboxId());
         }
     }
 
-    private void become(K key, Decided<S, F> decided, BatchInput<I, S> arrival) {
-        SpanContext trace = arrival.trace();
-        // First of all: what cannot be said must not have changed anything.
+    private void apply(K key, Decided<S, F> decided, BatchInput<I, S> item) {
+        SpanContext trace = item.trace();
+        // First, so that an event that cannot be written leaves everything unchanged.
         var events = decided.published();
         var written = VersionsHeader.addToAll(events.stream()
-                .map(said -> write(key, decided.state(), said, arrival))
+                .map(published -> write(key, decided.state(), published, item))
                 .toList());
-        received(key, arrival);
+        recordReceived(key, item);
         for (int i = 0; i < written.size(); i++) {
-            PublishedEvent said = events.get(i);
+            PublishedEvent published = events.get(i);
             Message message = written.get(i);
             String type = message.properties().getType();
             occurrences.add(new Occurrence<>(
-                    key, Direction.SAID, message.id(), type, said.sequence(), said.at(), now, trace.getTraceId()));
-            messages.erasedIds(type, said.event()).forEach(it -> erased.put(it, now));
+                    key, Direction.SAID, message.id(), type, published.sequence(), published.at(), now, trace.getTraceId()));
+            messages.erasedIds(type, published.event()).forEach(it -> erased.put(it, now));
         }
         states.put(key, decided.state());
         steps.put(key, trace);
         out.addAll(written);
         decided.effects().forEach(effect -> effects.add(new Asked<>(effect, trace)));
-        outcomes.add(new Result<>(arrival, decided.state(), null, written));
-        settle(arrival, Outcome.Done.HANDLED);
+        outcomes.add(new Result<>(item, decided.state(), null, written));
+        settle(item, Outcome.Done.HANDLED);
     }
 
-    private Message write(K key, S state, PublishedEvent said, BatchInput<I, S> arrival) {
+    private Message write(K key, S state, PublishedEvent published, BatchInput<I, S> item) {
         String scope = key instanceof EventScope it ? it.scope() : "";
         var plain = Correlation.inherit(
-                messages.writeInScope(scope, said, causation(arrival), arrival.trace()),
-                arrival.delivered().orElse(null));
-        plain = CommandKeys.inherit(plain, arrival.delivered().orElse(null));
-        var written = state instanceof Envelopes it ? it.address(said.sequence(), plain) : plain;
-        var message = arrival.replay().map(written::replayed).orElse(written);
+                messages.writeInScope(scope, published, causation(item), item.trace()),
+                item.delivered().orElse(null));
+        plain = CommandKeys.inherit(plain, item.delivered().orElse(null));
+        var written = state instanceof Envelopes it ? it.address(published.sequence(), plain) : plain;
+        var message = item.replay()
+                .map(run -> written.with(Replays.marked(written.properties(), run)))
+                .orElse(written);
         MessageSize.check(message.properties(), message.body());
         return message;
     }
 
-    private static @Nullable UUID causation(BatchInput<?, ?> arrival) {
-        return arrival instanceof BatchInput.Event<?, ?> event ? event.heard().id() : null;
+    private static @Nullable UUID causation(BatchInput<?, ?> item) {
+        return item instanceof BatchInput.Event<?, ?> event ? event.received().id() : null;
     }
 
-    private void received(K key, BatchInput<I, S> arrival) {
-        if (arrival instanceof BatchInput.Event<I, S> event) {
-            ReceivedEvent heard = event.heard();
+    private void recordReceived(K key, BatchInput<I, S> item) {
+        if (item instanceof BatchInput.Event<I, S> event) {
+            ReceivedEvent received = event.received();
             String trace = event.trace().getTraceId();
             occurrences.add(new Occurrence<>(
-                    key, Direction.RECEIVED, heard.id(), heard.type(), heard.sequence(), heard.at(), now, trace));
-            messages.erasedIds(heard.type(), heard.event())
+                    key, Direction.RECEIVED, received.id(), received.type(), received.sequence(), received.at(), now, trace));
+            messages.erasedIds(received.type(), received.event())
                     .forEach(it -> erased.merge(
-                            it, Objects.requireNonNullElse(heard.at(), now), BinaryOperator.maxBy(Instant::compareTo)));
+                            it, Objects.requireNonNullElse(received.at(), now), BinaryOperator.maxBy(Instant::compareTo)));
         }
     }
 
-    private void failed(BatchInput<I, S> arrival, RuntimeException failure) {
-        outcomes.add(new Result<>(arrival, null, failure, List.of()));
-        if (arrival instanceof BatchInput.Event<I, S>) {
+    private void failed(BatchInput<I, S> item, RuntimeException failure) {
+        outcomes.add(new Result<>(item, null, failure, List.of()));
+        if (item instanceof BatchInput.Event<I, S>) {
             settle(
-                    arrival,
+                    item,
                     failure instanceof PostponedException
                             ? new Outcome.Postponed(String.valueOf(failure.getMessage()))
-                            : Outcome.Failed.thrown(failure, decider.retries(arrival.input())));
+                            : Outcome.Failed.thrown(failure, decider.retries(item.input())));
         }
     }
 
-    private void settle(BatchInput<I, S> arrival, Outcome outcome) {
-        if (arrival instanceof BatchInput.Event<I, S> event) {
+    private void settle(BatchInput<I, S> item, Outcome outcome) {
+        if (item instanceof BatchInput.Event<I, S> event) {
             settlements.add(Map.entry(event.incoming(), outcome));
             if (outcome == Outcome.Done.HANDLED) {
                 handled.add(event.inboxId());
@@ -245,14 +248,14 @@ final class Fold<K extends Comparable<K>, S, I, F> {
     }
 
     boolean hasDeadlines() {
-        return outcomes.stream().anyMatch(outcome -> outcome.arrival() instanceof BatchInput.Due<I, S>);
+        return outcomes.stream().anyMatch(outcome -> outcome.item() instanceof BatchInput.Due<I, S>);
     }
 
     /** Deadlines that could not be decided and will be found again. */
     List<I> failedDeadlines() {
         var failed = new ArrayList<I>();
         for (var outcome : outcomes) {
-            if (outcome.failure() != null && outcome.arrival() instanceof BatchInput.Due<I, S> due) {
+            if (outcome.failure() != null && outcome.item() instanceof BatchInput.Due<I, S> due) {
                 failed.add(due.input());
             }
         }

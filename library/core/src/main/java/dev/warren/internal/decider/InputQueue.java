@@ -109,7 +109,7 @@ final class InputQueue<I, S> implements Commands<I, S> {
     }
 
     @Nullable
-    String trouble() {
+    String problem() {
         String reason = closed;
         String details = diagnosis;
         return reason == null || details == null ? reason : details;
@@ -129,8 +129,8 @@ final class InputQueue<I, S> implements Commands<I, S> {
     /** Refuses the commands that wait and those that will come. */
     void close(String reason, @Nullable Throwable cause) {
         closed = reason;
-        for (var arrival : List.copyOf(waiting)) {
-            if (arrival instanceof BatchInput.Command<I, S> command && waiting.remove(command)) {
+        for (var item : List.copyOf(waiting)) {
+            if (item instanceof BatchInput.Command<I, S> command && waiting.remove(command)) {
                 refuse(command, cause);
             }
         }
@@ -141,8 +141,8 @@ final class InputQueue<I, S> implements Commands<I, S> {
         stopping = true;
     }
 
-    void add(BatchInput<I, S> arrival) {
-        waiting.add(arrival);
+    void add(BatchInput<I, S> item) {
+        waiting.add(item);
     }
 
     /** Runs an action on the writing thread when the inputs that wait now are taken. Never blocks. */
@@ -153,8 +153,8 @@ final class InputQueue<I, S> implements Commands<I, S> {
 
     private record Action(Runnable action) {}
 
-    private static boolean runIfAction(BatchInput<?, ?> arrival) {
-        if (arrival.input() instanceof Action(var action)) {
+    private static boolean runIfAction(BatchInput<?, ?> item) {
+        if (item.input() instanceof Action(var action)) {
             action.run();
             return true;
         }
@@ -167,8 +167,8 @@ final class InputQueue<I, S> implements Commands<I, S> {
         heldBack.removeIf(InputQueue::isStale);
     }
 
-    static boolean isStale(BatchInput<?, ?> arrival) {
-        return arrival.delivered()
+    static boolean isStale(BatchInput<?, ?> item) {
+        return item.delivered()
                 .filter(delivery -> !delivery.channel().isOpen())
                 .isPresent();
     }
@@ -208,14 +208,14 @@ final class InputQueue<I, S> implements Commands<I, S> {
         if (!heldBack.isEmpty() && isStale(heldBack.peek())) {
             heldBack.removeIf(InputQueue::isStale);
         }
-        batch.removeIf(arrival -> arrival.delivered().isPresent() && heldBack.add(arrival));
+        batch.removeIf(item -> item.delivered().isPresent() && heldBack.add(item));
     }
 
     /** Closes the channels of a batch that is not finished: the broker delivers it again. */
     void giveBack(List<BatchInput<I, S>> batch) {
-        for (var arrival : batch) {
-            arrival.delivered().map(Delivery::channel).filter(Channel::isOpen).ifPresent(ReconnectingConnection::abort);
-            if (arrival instanceof BatchInput.Command<I, S> command) {
+        for (var item : batch) {
+            item.delivered().map(Delivery::channel).filter(Channel::isOpen).ifPresent(ReconnectingConnection::abort);
+            if (item instanceof BatchInput.Command<I, S> command) {
                 refuse(command, null);
             }
         }

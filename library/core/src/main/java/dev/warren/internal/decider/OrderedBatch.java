@@ -48,18 +48,18 @@ final class OrderedBatch<I, S> {
         this.now = now;
     }
 
-    static boolean isOrdered(BatchInput<?, ?> arrival) {
-        return arrival instanceof BatchInput.Event<?, ?> event && event.isOrdered();
+    static boolean isOrdered(BatchInput<?, ?> item) {
+        return item instanceof BatchInput.Event<?, ?> event && event.isOrdered();
     }
 
-    void addAll(Participant service, List<BatchInput<I, S>> arrivals) throws SQLException {
+    void addAll(Participant service, List<BatchInput<I, S>> items) throws SQLException {
         var byHandler = new HashMap<String, Map<UUID, BasicProperties>>();
-        for (var arrival : arrivals) {
-            if (arrival instanceof BatchInput.Event<I, S> event && event.isOrdered()) {
+        for (var item : items) {
+            if (item instanceof BatchInput.Event<I, S> event && event.isOrdered()) {
                 byInboxId.putIfAbsent(event.inboxId(), event);
                 byHandler
                         .computeIfAbsent(recipient(event).name(), it -> new HashMap<>())
-                        .put(event.heard().id(), event.incoming().delivery().properties());
+                        .put(event.received().id(), event.incoming().delivery().properties());
             }
         }
         for (var events : byHandler.entrySet()) {
@@ -69,8 +69,8 @@ final class OrderedBatch<I, S> {
                     .forEach(it -> ready.add(recipient.inboxId(it)));
         }
         lock();
-        for (var arrival : arrivals) {
-            add(arrival);
+        for (var item : items) {
+            add(item);
         }
         // A second copy of an event can succeed where the first has failed.
         removedFromInbox.removeAll(fold.unhandled);
@@ -95,9 +95,9 @@ final class OrderedBatch<I, S> {
         Resequencer.lock(transaction, ids);
     }
 
-    private void add(BatchInput<I, S> arrival) throws SQLException {
-        if (!(arrival instanceof BatchInput.Event<I, S> event && event.isOrdered())) {
-            fold.add(arrival);
+    private void add(BatchInput<I, S> item) throws SQLException {
+        if (!(item instanceof BatchInput.Event<I, S> event && event.isOrdered())) {
+            fold.add(item);
             return;
         }
         if (!added.add(event)) {
@@ -124,11 +124,11 @@ final class OrderedBatch<I, S> {
         if (orderedTypes == null) {
             orderedTypes = Resequencer.types(transaction);
         }
-        var turns = new Resequencer(recipient(event).service(), recipient(event).name());
+        var resequencer = new Resequencer(recipient(event).service(), recipient(event).name());
         Predicate<UUID> isPending = id -> byInboxId.containsKey(id)
                 && !fold.isHandled(id)
                 && !predecessors(event).contains(id);
-        if (!turns.holdLocked(transaction, event.heard().id(), incoming.delivery(), orderedTypes, isPending, now)) {
+        if (!resequencer.holdLocked(transaction, event.received().id(), incoming.delivery(), orderedTypes, isPending, now)) {
             return false;
         }
         fold.addHeld(event);

@@ -16,7 +16,7 @@ final class Outcomes<I, S> {
 
     private static final Logger log = LoggerFactory.getLogger(BatchLoop.class);
 
-    private static final AttributeKey<List<String>> SAID = AttributeKey.stringArrayKey("warren.said");
+    private static final AttributeKey<List<String>> PUBLISHED = AttributeKey.stringArrayKey("warren.said");
 
     private final Executor threads;
     private final ReusedSequences sequences = new ReusedSequences();
@@ -36,14 +36,14 @@ final class Outcomes<I, S> {
         for (var outcome : fold.outcomes) {
             log(outcome);
             trace(outcome);
-            if (outcome.failure() == null && outcome.arrival() instanceof BatchInput.Event<I, S> event) {
+            if (outcome.failure() == null && outcome.item() instanceof BatchInput.Event<I, S> event) {
                 sequences.handled(event.incoming(), fold.ignored.contains(event.inboxId()));
             }
         }
     }
 
     private void answer(Fold.Result<I, S> outcome) {
-        if (outcome.arrival() instanceof BatchInput.Command<I, S> command) {
+        if (outcome.item() instanceof BatchInput.Command<I, S> command) {
             if (outcome.failure() != null) {
                 fail(command, outcome.failure());
             } else if (command.answered().compareAndSet(false, true)) {
@@ -61,31 +61,31 @@ final class Outcomes<I, S> {
     }
 
     private void log(Fold.Result<I, S> outcome) {
-        var arrival = outcome.arrival();
+        var item = outcome.item();
         // The failure of an event is logged when it is settled.
         if (outcome.failure() == null
                 ? !log.isInfoEnabled()
-                : arrival.delivered().isPresent()) {
+                : item.delivered().isPresent()) {
             return;
         }
-        if (outcome.failure() instanceof PostponedException && arrival instanceof BatchInput.Due) {
+        if (outcome.failure() instanceof PostponedException && item instanceof BatchInput.Due) {
             return;
         }
         try {
-            mention("trace_id", arrival.trace().getTraceId());
-            mention("correlation_id", outcome.correlation());
-            arrival.delivered().ifPresent(it -> {
-                mention("event_id", it.properties().getMessageId());
-                mention("event_type", it.properties().getType());
+            addToLogContext("trace_id", item.trace().getTraceId());
+            addToLogContext("correlation_id", outcome.correlation());
+            item.delivered().ifPresent(it -> {
+                addToLogContext("event_id", it.properties().getMessageId());
+                addToLogContext("event_type", it.properties().getType());
             });
             if (outcome.failure() == null) {
-                log.info("{} handled, published {}", arrival.name(), outcome.saidTypes());
+                log.info("{} handled, published {}", item.name(), outcome.publishedTypes());
             } else {
                 log.warn(
                         "{} refused: {}. {}",
-                        arrival.name(),
+                        item.name(),
                         outcome.failure().getMessage(),
-                        consequenceOfFailure(arrival));
+                        consequenceOfFailure(item));
             }
         } catch (RuntimeException e) {
             // A log that fails must not keep anybody from his answer.
@@ -100,8 +100,8 @@ final class Outcomes<I, S> {
     }
 
     /** Describes, for the log, what becomes of an input that has failed and what the reader should do. */
-    static String consequenceOfFailure(BatchInput<?, ?> arrival) {
-        return switch (arrival) {
+    static String consequenceOfFailure(BatchInput<?, ?> item) {
+        return switch (item) {
             case BatchInput.Event<?, ?> event -> "The message is retried or parked as a dead letter";
             case BatchInput.Command<?, ?> command -> "The caller receives this failure and decides whether to retry";
             case BatchInput.Result<?, ?> result ->
@@ -111,14 +111,14 @@ final class Outcomes<I, S> {
         };
     }
 
-    private static void mention(String key, @Nullable String value) {
+    private static void addToLogContext(String key, @Nullable String value) {
         if (value != null) {
             MDC.put(key, value);
         }
     }
 
     private static void trace(Fold.Result<?, ?> outcome) {
-        Span span = outcome.arrival().span();
+        Span span = outcome.item().span();
         if (!span.isRecording()) {
             return;
         }
@@ -126,10 +126,10 @@ final class Outcomes<I, S> {
         if (correlation != null) {
             span.setAttribute(Tracing.CONVERSATION, correlation);
         }
-        if (!outcome.said().isEmpty()) {
-            span.setAttribute(SAID, outcome.saidTypes());
+        if (!outcome.published().isEmpty()) {
+            span.setAttribute(PUBLISHED, outcome.publishedTypes());
         }
-        if (outcome.arrival().delivered().isPresent()) {
+        if (outcome.item().delivered().isPresent()) {
             // Its span ends when it is settled.
             return;
         }

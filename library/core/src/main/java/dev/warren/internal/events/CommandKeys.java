@@ -29,8 +29,6 @@ public final class CommandKeys {
     /** The limit keeps the headers far below the size of a frame. */
     private static final Pattern NAMES = Pattern.compile("[A-Za-z0-9._ -]{1,2000}");
 
-    private static final Pattern FORM = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
-
     private CommandKeys() {}
 
     public static UUID hash(String key) {
@@ -39,7 +37,7 @@ public final class CommandKeys {
 
     public static @Nullable UUID read(Delivery delivery, String header) {
         String text = Headers.text(delivery.properties(), header);
-        return text != null && FORM.matcher(text).matches() ? UUID.fromString(text) : null;
+        return text != null && EventMessages.ID.matcher(text).matches() ? UUID.fromString(text) : null;
     }
 
     public static @Nullable String readReplies(Delivery delivery, String header) {

@@ -150,8 +150,7 @@ public record Erasures(Privacy privacy) {
 
     /** Returns a message in a form in which an erasure finds its ids. */
     public static Delivery searchable(Delivery delivery) {
-        var properties = ForeignSubjects.identified(delivery.properties(), delivery.body());
-        return withPlainIds(new Delivery(delivery.channel(), delivery.envelope(), properties, delivery.body()));
+        return withPlainIds(delivery.with(ForeignSubjects.identified(delivery.properties(), delivery.body())));
     }
 
     /** Converts a body to JSON if its encoding hides an id, as CBOR's strings in chunks do. */

@@ -8,10 +8,10 @@ import java.time.Instant;
 import java.util.UUID;
 
 /**
- * Message ids that follow from what the event is, so that saying it again needs no memory of its id. In whichever version it is said, it is
- * the same event: who has handled one version skips the other.
+ * Message ids that are derived from the event, so that publishing it again needs no stored id. All versions of an event
+ * have the same id, so a consumer that has handled one skips the others.
  */
-final class EventIds {
+public final class EventIds {
 
     private static final long VERSION_7 = 0x7000L;
     private static final long RFC_VARIANT = 0x8000_0000_0000_0000L;
@@ -42,7 +42,7 @@ final class EventIds {
         return version < 0 ? type : type.substring(0, version) + ".v1";
     }
 
-    private static MessageDigest sha256() {
+    public static MessageDigest sha256() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {

@@ -32,8 +32,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns events into messages and deliveries into events: CloudEvents 1.0, said in binary content mode, attributes as headers with the
- * prefix of the CloudEvents AMQP binding, and heard in {@linkplain ReceivedEvents every mode}. Thread-safe.
+ * Turns events into messages, and deliveries into events. It writes CloudEvents 1.0 in binary content mode, with the
+ * header prefix of the AMQP binding, and reads {@linkplain ReceivedEvents every mode}. Thread-safe.
  */
 public final class EventMessages<E> {
 
@@ -77,7 +77,7 @@ public final class EventMessages<E> {
      * The message for an event.
      *
      * @param causation the id of the message that caused it, or null if a command or a deadline did
-     * @param trace the step of the trace in which it is said
+     * @param trace the step of the trace in which it is published
      */
     public Message write(PublishedEvent published, @Nullable UUID causation, SpanContext trace) {
         return writeInScope("", published, causation, trace);
@@ -95,12 +95,12 @@ public final class EventMessages<E> {
         return write(id, published, causation, trace);
     }
 
-    @SuppressWarnings("unchecked") // a service reads and says only events of its own contract
+    @SuppressWarnings("unchecked") // a service consumes and publishes only events of its own contract
     private E ofContract(Object event) {
         return (E) event;
     }
 
-    /** The message for an event that is never said again, under an id of its own. */
+    /** The message for an event that is never published again, under an id of its own. */
     public Message write(UUID id, PublishedEvent published, @Nullable UUID causation, SpanContext trace) {
         E event = ofContract(published.event());
         String type = contract.type().apply(event);
@@ -213,7 +213,7 @@ public final class EventMessages<E> {
                     .builder()
                     .messageId(messageId(event.getId()).toString())
                     .type(event == sent ? properties.getType() : event.getType());
-            return new Delivery(delivery.channel(), delivery.envelope(), named.build(), delivery.body());
+            return delivery.with(named.build());
         } catch (RuntimeException noEvent) {
             return delivery;
         }
@@ -226,11 +226,7 @@ public final class EventMessages<E> {
             return delivery;
         }
         var properties = Headers.with(delivery.properties(), UNREADABLE_ID, id).builder();
-        return new Delivery(
-                delivery.channel(),
-                delivery.envelope(),
-                properties.messageId(null).build(),
-                delivery.body());
+        return delivery.with(properties.messageId(null).build());
     }
 
     /** Returns whether a message that can be read has come from another publisher, as plain JSON or under an alias. */
@@ -265,7 +261,7 @@ public final class EventMessages<E> {
     /**
      * Reads a delivery.
      *
-     * @throws UnreadableMessageException if it is no event, of a type that is not heard here, or violates its record
+     * @throws UnreadableMessageException if it is no event, of a type that is not consumed here, or violates its record
      */
     public ReceivedEvent read(BasicProperties properties, byte[] body) {
         MessageSize.wholeBody(properties).ifPresent(whole -> {
@@ -357,8 +353,8 @@ public final class EventMessages<E> {
     }
 
     /**
-     * A delivery as a CloudEvent with everything that was sent, {@code traceparent} included, whoever hears it and whatever its type. Its data
-     * is not looked at.
+     * A delivery as a CloudEvent with everything that was sent, {@code traceparent} included, whatever its type. Its
+     * data is not looked at.
      *
      * @throws UnreadableMessageException if it is no event
      */
@@ -392,8 +388,8 @@ public final class EventMessages<E> {
         }
     }
 
-    private static boolean isAnother(String said, @Nullable String property) {
-        return property != null && !property.equals(said);
+    private static boolean isAnother(String attribute, @Nullable String property) {
+        return property != null && !property.equals(attribute);
     }
 
     private static byte[] data(CloudEvent event) {

@@ -2,7 +2,6 @@ package dev.warren.internal.events;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.amqp.Headers;
-import io.opentelemetry.api.trace.SpanContext;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
@@ -14,9 +13,13 @@ import java.util.UUID;
  */
 public record Message(UUID id, String exchange, String routingKey, BasicProperties properties, byte[] body) {
 
-    /** The same as said because of something that a run tells again. */
-    public Message replayed(String run) {
-        return new Message(id, exchange, routingKey, Replays.marked(properties, run), body);
+    public Message with(BasicProperties other) {
+        return new Message(id, exchange, routingKey, other, body);
+    }
+
+    /** Returns the same message with one more header, or with another value of it. */
+    public Message withHeader(String name, Object value) {
+        return with(Headers.with(properties, name, value));
     }
 
     /** Returns the same message with additional headers. */
@@ -26,21 +29,13 @@ public record Message(UUID id, String exchange, String routingKey, BasicProperti
         }
         var headers = new HashMap<>(Headers.of(properties));
         headers.putAll(more);
-        return new Message(
-                id, exchange, routingKey, properties.builder().headers(headers).build(), body);
+        return with(properties.builder().headers(headers).build());
     }
 
     /** Returns the same outbox row with another message id, under which consumers detect duplicates. */
     public Message withMessageId(UUID messageId) {
         var headers = new HashMap<>(Headers.of(properties));
         headers.replace(ReceivedEvents.PREFIX + "id", messageId.toString());
-        var changed = properties.builder().messageId(messageId.toString()).headers(headers);
-        return new Message(id, exchange, routingKey, changed.build(), body);
-    }
-
-    /** The same as sent by a step of a trace. */
-    public Message sentBy(SpanContext step) {
-        var traced = Headers.with(properties, Traces.HEADER, Traces.header(step));
-        return new Message(id, exchange, routingKey, traced, body);
+        return with(properties.builder().messageId(messageId.toString()).headers(headers).build());
     }
 }

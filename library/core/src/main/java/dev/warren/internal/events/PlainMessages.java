@@ -46,7 +46,7 @@ public record PlainMessages(Routes routes, Map<String, String> aliases) {
 
     /** Records the source queue in a delivery, because it may return through the service's queue before it is read. */
     public static Delivery from(String queue, Delivery delivery) {
-        return with(delivery, Headers.with(delivery.properties(), QUEUE, queue));
+        return delivery.with( Headers.with(delivery.properties(), QUEUE, queue));
     }
 
     public static @Nullable String sourceQueue(BasicProperties properties) {
@@ -105,9 +105,9 @@ public record PlainMessages(Routes routes, Map<String, String> aliases) {
                     Headers.with(properties, ROUTING_KEY, delivery.envelope().getRoutingKey());
         }
         try {
-            return with(delivery, identify(properties, delivery.body()).orElse(properties));
+            return delivery.with( identify(properties, delivery.body()).orElse(properties));
         } catch (UnreadableMessageException reportedWhenRead) {
-            return with(delivery, properties);
+            return delivery.with( properties);
         }
     }
 
@@ -167,9 +167,5 @@ public record PlainMessages(Routes routes, Map<String, String> aliases) {
                 source.type() + ":" + UUID.nameUUIDFromBytes(source.queue().getBytes(StandardCharsets.UTF_8));
         boolean lacksId = source.id() instanceof Routes.Id.MessageId && !message.hasMessageId();
         return new Match(source.type(), scope, lacksId ? new Routes.Id.None() : source.id());
-    }
-
-    private static Delivery with(Delivery delivery, BasicProperties properties) {
-        return new Delivery(delivery.channel(), delivery.envelope(), properties, delivery.body());
     }
 }

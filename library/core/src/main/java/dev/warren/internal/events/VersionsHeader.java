@@ -28,12 +28,6 @@ public final class VersionsHeader {
                 .toList();
     }
 
-    /** The message keeps the list itself, and not a copy. */
-    public static Message add(Message message, List<String> types) {
-        var properties = Headers.with(message.properties(), NAME, types);
-        return new Message(message.id(), message.exchange(), message.routingKey(), properties, message.body());
-    }
-
     /** Adds the header to those messages of one decision that are versions of each other. */
     public static List<Message> addToAll(List<Message> messages) {
         if (messages.size() < 2) {
@@ -45,7 +39,7 @@ public final class VersionsHeader {
         return messages.stream()
                 .map(message -> {
                     var sent = types.getOrDefault(key(message.properties()), Set.of());
-                    return sent.size() > 1 ? add(message, List.copyOf(sent)) : message;
+                    return sent.size() > 1 ? message.withHeader(NAME, List.copyOf(sent)) : message;
                 })
                 .toList();
     }

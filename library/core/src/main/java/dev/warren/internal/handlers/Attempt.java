@@ -12,7 +12,6 @@ import dev.warren.internal.jdbc.Availability;
 import dev.warren.internal.jdbc.Eviction;
 import dev.warren.internal.jdbc.FailurePolicy.Stage;
 import dev.warren.internal.jdbc.Schema;
-import dev.warren.internal.publish.Outbox;
 import dev.warren.internal.support.FailPoint;
 import dev.warren.messaging.database.Transactions;
 import java.sql.Connection;
@@ -22,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -29,9 +29,34 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One try at handling a message, or a batch of one handler's messages. It belongs to the thread that runs it. */
+/**
+ * One try at handling a message, or a batch of one handler's messages. One transaction inserts the inbox rows, calls
+ * the handler and commits. An attempt belongs to the thread that runs it.
+ */
 final class Attempt {
+
     private static final Logger log = LoggerFactory.getLogger(Handlers.class);
+
+    sealed interface Result {}
+
+    /**
+     * The inbox rows are committed.
+     *
+     * @param outcomes by task; empty if the batch ran out of time before it, or the service stops
+     * @param released held events whose turn has come
+     * @param separate ordered events that were left out of the batch, because each needs a separate transaction
+     * @param failure that of a handler that asked to keep its changes
+     */
+    record Committed(
+            List<Optional<Outcome.Done>> outcomes,
+            List<Message> published,
+            List<Message> released,
+            List<Task> separate,
+            @Nullable CommitAndFailException failure)
+            implements Result {}
+
+    /** @param called whether the attempt got as far as calling the handler */
+    record Failed(Throwable cause, Stage stage, boolean called, @Nullable InboxClaim claim) implements Result {}
 
     /** Carries any {@link Throwable} through a transaction manager, so that it rolls back. */
     private static final class RollbackException extends RuntimeException {
@@ -43,111 +68,74 @@ final class Attempt {
     private final HandlerEnvironment environment;
     private final Invoker invoker;
     private final List<Task> tasks;
+    private final HandlerDefinition handler;
     private final @Nullable TransactionChain chain;
-    private final Resequencer turns;
+    private final Resequencer resequencer;
 
-    /** By task, once the transaction is committed. Empty if the batch ran out of time before it, or the service stops. */
-    final List<Optional<Outcome.Done>> results = new ArrayList<>();
+    private Stage stage = Stage.NOT_BEGUN;
+    private boolean called;
+    private @Nullable InboxClaim claim;
 
-    final List<Message> published = Collections.synchronizedList(new ArrayList<>());
-    /** Held events whose turn has come. */
-    final List<Message> released = new ArrayList<>();
-
-    /** Ordered events that were left out of the batch, because each needs a separate transaction. */
-    final List<Task> separate = new ArrayList<>();
-
-    /** Whether the transaction got as far as calling the handler. */
-    boolean called;
-
-    /** Whether the interceptors let the transaction begin. */
-    private boolean connecting;
-
-    private boolean connected;
-    private boolean acknowledged;
-    private boolean connectionClosed;
-    /** Set while a failure would leave the outcome of the commit unknown. */
-    boolean committing;
-
-    @Nullable
-    InboxClaim claim;
-
-    private Runnable beforeCall = () -> {};
-    private @Nullable Throwable thrown;
-    /** The failure of a handler that asked to keep its changes; null unless the commit succeeds. */
-    @Nullable
-    CommitAndFailException committedFailure;
+    /** How the work in the latest transaction has ended, which a transaction manager need not pass on. */
+    private @Nullable Result result;
 
     /** @param chain null to use the service's transactions */
     Attempt(HandlerEnvironment environment, Invoker invoker, List<Task> tasks, @Nullable TransactionChain chain) {
-        this.chain = chain;
         this.environment = environment;
         this.invoker = invoker;
         this.tasks = tasks;
-        this.turns = new Resequencer(
-                environment.service(), tasks.getFirst().handler().givenName());
+        this.chain = chain;
+        handler = tasks.getFirst().handler();
+        resequencer = new Resequencer(environment.service(), handler.givenName());
     }
 
-    /**
-     * Returns the failure, or null. The inbox entries are committed if there is none or a {@link #committedFailure}.
-     *
-     * @param beforeCall runs when Warren's own statements have succeeded and the handler is called
-     */
-    @Nullable
-    Throwable run(Runnable beforeCall) {
-        this.beforeCall = beforeCall;
-        return tasks.getFirst().handler().execution().batchSize() > 1
-                ? commit()
-                : invoker.intercepted(tasks.getFirst(), this::commit);
+    Result run() {
+        // In a batch, the interceptors run around each call instead of the transaction.
+        Throwable failure =
+                handler.execution().batchSize() > 1 ? commit() : invoker.intercepted(tasks.getFirst(), this::commit);
+        return result instanceof Committed ? result : new Failed(Objects.requireNonNull(failure), stage, called, claim);
     }
 
-    Stage stage() {
-        if (!connected) {
-            return connecting ? Stage.CONNECTING : Stage.NOT_BEGUN;
-        }
-        if (committing) {
-            return Stage.COMMITTING;
-        }
-        return connectionClosed ? Stage.DISCONNECTED : Stage.OPEN;
-    }
-
+    /** Returns the failure that the interceptors see, or null. */
     private @Nullable Throwable commit() {
-        Throwable failure = transact();
+        Throwable failure = transact(/* skipsHandler= */ false);
         if (!(failure instanceof AcknowledgeException) || tasks.size() > 1) {
             return failure;
         }
         log.warn(
                 "Handler {} acknowledged message {} with {}, and all its changes were rolled back. To keep what it did"
                         + " before, set transactional = false",
-                tasks.getFirst().handler().name(),
+                handler.name(),
                 tasks.getFirst().event().id(),
                 failure.getMessage());
         // Duplicate detection, ordering and recovery still need the inbox entry.
-        acknowledged = true;
-        thrown = null;
-        connected = false;
-        return transact();
+        return transact(/* skipsHandler= */ true);
     }
 
-    private @Nullable Throwable transact() {
-        connecting = true;
+    private @Nullable Throwable transact(boolean skipsHandler) {
+        stage = Stage.CONNECTING;
+        result = null;
         try {
-            Transactions own = tasks.getFirst().handler().transactions();
-            if (own != null) {
-                Availability.call(Schema.of(environment.database()).on(own), it -> inTransaction(it, null));
-            } else if (chain == null) {
-                environment.transact(transaction -> inTransaction(transaction, null));
+            Transactions own = handler.transactions();
+            if (own == null && chain != null) {
+                chain.transact((transaction, made) -> inTransaction(transaction, made, skipsHandler));
             } else {
-                chain.transact(this::inTransaction);
+                Availability.call(
+                        own == null
+                                ? environment.transactions()
+                                : Schema.of(environment.database()).on(own),
+                        transaction -> inTransaction(transaction, null, skipsHandler));
             }
         } catch (Throwable e) {
-            committedFailure = null;
-            return withoutBlame(thrown != null ? thrown : e);
+            Throwable failure = result instanceof Failed failed ? failed.cause() : e;
+            result = null;
+            return withoutBlame(failure);
         }
         if (called) {
             FailPoint.AFTER_HANDLERS_COMMIT.reached();
             FailPoint.AFTER_COMMIT.reached();
         }
-        return committedFailure == null ? null : committedFailure.getCause();
+        return result instanceof Committed it && it.failure() != null ? it.failure().getCause() : null;
     }
 
     /** An expired lease looks like a handler that idled past the server's timeout, but is no fault of the handler. */
@@ -158,74 +146,91 @@ final class Attempt {
                 : failure;
     }
 
-    private boolean inTransaction(Connection transaction, @Nullable InboxClaim made) throws SQLException {
-        // A transaction manager may run the work again.
-        results.clear();
-        published.clear();
-        released.clear();
-        separate.clear();
-        thrown = null;
-        committedFailure = null;
-        committing = false;
-        connected = true;
+    /** A transaction manager may run this again. */
+    private boolean inTransaction(Connection transaction, @Nullable InboxClaim made, boolean skipsHandler)
+            throws SQLException {
+        stage = Stage.OPEN;
+        result = null;
         try {
-            handleAll(transaction, made);
-            committing = true;
+            result = handleAll(transaction, made, skipsHandler);
+            stage = Stage.COMMITTING;
             return true;
         } catch (Throwable e) {
-            thrown = e;
+            result = new Failed(e, stage, called, claim);
             Eviction.discardIfReadOnly(transaction, e);
-            connectionClosed = Eviction.isBroken(transaction);
+            stage = Eviction.isBroken(transaction) ? Stage.DISCONNECTED : Stage.OPEN;
             throw new RollbackException(e);
         }
     }
 
-    private void handleAll(Connection transaction, @Nullable InboxClaim made) throws Throwable {
-        long deadline = System.nanoTime()
-                + tasks.getFirst().handler().execution().batchTime().toNanos();
+    /** Inserts the inbox rows unless the chain has, and calls the handler for each event that is new and in order. */
+    private Committed handleAll(Connection transaction, @Nullable InboxClaim made, boolean skipsHandler)
+            throws Throwable {
+        long deadline = System.nanoTime() + handler.execution().batchTime().toNanos();
         Instant now = environment.machine().now();
         InboxClaim claimed = made == null ? InboxClaim.insert(transaction, tasks, now) : made;
         claim = claimed;
+        var outcomes = new ArrayList<Optional<Outcome.Done>>();
+        List<Message> published = Collections.synchronizedList(new ArrayList<>());
+        var separate = new ArrayList<Task>();
         var unhandled = new ArrayList<UUID>();
         var predecessors = new ArrayList<UUID>();
+        CommitAndFailException failure = null;
         Set<UUID> ready = readyInOrder(transaction, claimed);
         // The field also covers an earlier transaction of this attempt.
         boolean hasCalled = false;
         for (Task task : tasks) {
-            boolean hasOrder = Predecessors.areNamed(task.delivery().properties());
+            boolean mayBeEarly = mayWait(task) && !ready.contains(task.event().id());
             if (!claimed.ids().contains(task.inboxId())) {
-                results.add(Optional.of(Outcome.Done.DUPLICATE));
+                outcomes.add(Optional.of(Outcome.Done.DUPLICATE));
             } else if (invoker.isStopping() || (hasCalled && System.nanoTime() - deadline > 0)) {
-                results.add(Optional.empty());
+                outcomes.add(Optional.empty());
                 unhandled.add(task.inboxId());
-            } else if (mayWait(task) && !ready.contains(task.event().id()) && tasks.size() > 1) {
+            } else if (mayBeEarly && tasks.size() > 1) {
                 // Holding an event takes a lock, which a batch would keep while its other handlers run.
-                results.add(Optional.empty());
+                outcomes.add(Optional.empty());
                 unhandled.add(task.inboxId());
                 separate.add(task);
-            } else if (mayWait(task)
-                    && !ready.contains(task.event().id())
-                    && turns.hold(transaction, task.event().id(), task.delivery(), now)) {
-                results.add(Optional.of(Outcome.Done.HELD));
+            } else if (mayBeEarly && resequencer.hold(transaction, task.event().id(), task.delivery(), now)) {
+                outcomes.add(Optional.of(Outcome.Done.HELD));
                 unhandled.add(task.inboxId());
             } else {
-                beforeCall.run();
+                // Warren's own statements have succeeded, so an outage is over.
+                environment.outages().stopWaiting();
                 called = true;
                 hasCalled = true;
-                call(task, transaction, claimed);
-                results.add(Optional.of(Outcome.Done.HANDLED));
-                if (hasOrder) {
+                var invocation = new Invocation(task, transaction, published);
+                if (skipsHandler) {
+                    task.handler().body().skip(invocation);
+                } else {
+                    failure = call(task, invocation);
+                    claimed.requireIntact(transaction);
+                }
+                outcomes.add(Optional.of(Outcome.Done.HANDLED));
+                if (Predecessors.areNamed(task.delivery().properties())) {
                     predecessors.add(task.event().id());
                 }
             }
         }
         new Inbox().remove(transaction, unhandled);
-        released.addAll(
-                release(turns, transaction, predecessors, environment.machine().now()));
+        List<Message> released = resequencer.releaseToOutbox(
+                transaction, predecessors, environment.machine().now());
         if (called) {
             FailPoint.BEFORE_HANDLERS_COMMIT.reached();
             FailPoint.BEFORE_COMMIT.reached();
         }
+        return new Committed(outcomes, published, released, separate, failure);
+    }
+
+    /** Calls the handler. Returns a failure that asks for a commit, and throws any other. */
+    private @Nullable CommitAndFailException call(Task task, Invocation invocation) throws Throwable {
+        Throwable failure = handler.execution().batchSize() > 1
+                ? invoker.intercepted(task, () -> invoker.call(task, invocation))
+                : invoker.call(task, invocation);
+        if (failure == null || (failure instanceof CommitAndFailException && tasks.size() == 1)) {
+            return (CommitAndFailException) failure;
+        }
+        throw failure;
     }
 
     private static boolean mayWait(Task task) {
@@ -244,34 +249,6 @@ final class Attempt {
                 ordered.put(task.event().id(), task.delivery().properties());
             }
         }
-        return ordered.isEmpty() ? Set.of() : turns.ready(transaction, ordered);
-    }
-
-    private void call(Task task, Connection transaction, InboxClaim claimed) throws Throwable {
-        var invocation = new Invocation(task, transaction, published);
-        if (acknowledged) {
-            task.handler().body().skip(invocation);
-            return;
-        }
-        Throwable failure = task.handler().execution().batchSize() > 1
-                ? invoker.intercepted(task, () -> invoker.call(task, invocation))
-                : invoker.call(task, invocation);
-        if (failure instanceof CommitAndFailException kept && tasks.size() == 1) {
-            committedFailure = kept;
-        } else if (failure != null) {
-            throw failure;
-        }
-        claimed.requireIntact(transaction);
-    }
-
-    /** Moves the events that were held for these into the outbox. */
-    static List<Message> release(Resequencer turns, Connection transaction, List<UUID> handled, Instant now)
-            throws SQLException {
-        if (handled.isEmpty()) {
-            return List.of();
-        }
-        var successors = turns.release(transaction, handled);
-        new Outbox().insert(transaction, successors, now);
-        return successors;
+        return ordered.isEmpty() ? Set.of() : resequencer.ready(transaction, ordered);
     }
 }

@@ -21,7 +21,7 @@ final class Backlog {
     /** For each key that has a ready or running task, the tasks behind that one. */
     private final Map<Object, Queue<Task>> behind = new HashMap<>();
 
-    private final Queue<Runnable> errands = new ArrayDeque<>();
+    private final Queue<Runnable> dryRuns = new ArrayDeque<>();
 
     /** The thread that has taken each unfinished task. */
     private final Map<Task, Thread> taken = new IdentityHashMap<>();
@@ -44,9 +44,9 @@ final class Backlog {
         }
     }
 
-    /** Adds work that is no delivery but must run on the handlers' threads. It goes before the tasks. */
-    synchronized void add(Runnable errand) {
-        errands.add(errand);
+    /** Adds a dry run, which must run on the handlers' threads. It goes before the tasks. */
+    synchronized void add(Runnable dryRun) {
+        dryRuns.add(dryRun);
         notify();
     }
 
@@ -57,14 +57,14 @@ final class Backlog {
      *     #putBack} for each
      */
     synchronized @Nullable Runnable take(Function<List<Task>, Runnable> work) throws InterruptedException {
-        while (!closed && ready.isEmpty() && errands.isEmpty()) {
+        while (!closed && ready.isEmpty() && dryRuns.isEmpty()) {
             wait();
         }
         if (closed) {
             return null;
         }
-        if (!errands.isEmpty()) {
-            return errands.remove();
+        if (!dryRuns.isEmpty()) {
+            return dryRuns.remove();
         }
         Task first = takeReady();
         var tasks = new ArrayList<>(List.of(first));
@@ -74,9 +74,9 @@ final class Backlog {
         return work.apply(tasks);
     }
 
-    /** Takes the first ready task without waiting, if it is wanted and no errand is ahead of it. */
+    /** Takes the first ready task without waiting, if it is wanted and no dry run is ahead of it. */
     synchronized @Nullable Task poll(Predicate<Task> wanted) {
-        return !closed && errands.isEmpty() && !ready.isEmpty() && wanted.test(ready.element()) ? takeReady() : null;
+        return !closed && dryRuns.isEmpty() && !ready.isEmpty() && wanted.test(ready.element()) ? takeReady() : null;
     }
 
     /** Like each change here, it allocates before it removes, so that a full heap loses no task. */

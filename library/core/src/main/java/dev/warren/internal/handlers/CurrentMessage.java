@@ -7,23 +7,12 @@ import java.util.Optional;
 
 /** Gives a framework's listener the properties that the public metadata of a message lacks. */
 public final class CurrentMessage {
-    private static final ThreadLocal<Delivery> CURRENT = new ThreadLocal<>();
+    static final ThreadLocal<Delivery> CURRENT = new ThreadLocal<>();
 
     private CurrentMessage() {}
 
     /** Returns empty unless this thread handles a message from a handler's own queues. */
     public static Optional<ForeignMessage> asSent() {
         return Optional.ofNullable(CURRENT.get()).map(it -> PlainMessages.asSent(it.properties(), it.body()));
-    }
-
-    static void callHandler(Task task, Invocation invocation) throws Exception {
-        if (!task.handler().sources().isEmpty()) {
-            CURRENT.set(task.delivery());
-        }
-        try {
-            task.handler().body().call(invocation);
-        } finally {
-            CURRENT.remove();
-        }
     }
 }

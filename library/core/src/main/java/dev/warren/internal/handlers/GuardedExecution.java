@@ -2,22 +2,16 @@ package dev.warren.internal.handlers;
 
 import dev.warren.internal.consume.Guard;
 import dev.warren.internal.consume.IncomingEvent;
-import dev.warren.internal.consume.Outages.AbandonedException;
 import dev.warren.internal.consume.Outcome;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Runs the tasks of a handler that has a rate limit or a circuit breaker. Thread-safe. */
 final class GuardedExecution {
 
     /** A thread then checks for a pause, a shutdown and a dry run. */
     static final Duration LONGEST_WAIT = Duration.ofMillis(100);
-
-    private static final Logger log = LoggerFactory.getLogger(GuardedExecution.class);
 
     /** Both times keep a message well within the broker's consumer timeout. */
     private static final Duration LONGEST_UNDECIDED = Duration.ofMinutes(10);
@@ -41,18 +35,16 @@ final class GuardedExecution {
         leastPrefetch = Math.min(guard.limits().mostWaiting(), Math.min(prefetch, HandlerQueues.PREFETCH_PER_THREAD));
     }
 
-    /**
-     * Runs a task that this thread has taken, or a better probe in its place, or returns it to the backlog.
-     *
-     * @param starting is called with the task that runs
-     */
-    void run(Task next, Backlog backlog, ConnectionBudget.Share connections, Consumer<Task> starting) {
+    /** Runs a task that this thread has taken, or a better probe in its place, or returns it to the backlog. */
+    void run(Task next, Backlog backlog, ConnectionBudget.Share connections) {
         try (Guard.Permit permit = guard.tryReserve()) {
             if (permit != null) {
                 boolean isOldest = permit.isProbe() && probes.nextProbe();
                 Task task = permit.isProbe() ? backlog.exchange(next, probes) : next;
-                starting.accept(task);
-                run(task, permit, connections);
+                task.addToLogContext();
+                var guarded = new Task(
+                        task.number(), task.key(), task.incoming(), task.handler(), task.arrivedAt(), new Call(permit));
+                executions.handleAlone(guarded, connections);
                 backlog.finish(task);
                 // After the oldest, the most promising of these tasks has not been tried yet.
                 if (permit.isFailedProbe() && !isOldest) {
@@ -69,26 +61,6 @@ final class GuardedExecution {
         backlog.putBack(next);
         if (guard.isOpen()) {
             LockSupport.parkNanos(LONGEST_WAIT.toNanos());
-        }
-    }
-
-    private void run(Task task, Guard.Permit permit, ConnectionBudget.Share connections) {
-        IncomingEvent it = task.incoming();
-        var reporting = new IncomingEvent(
-                it.route(),
-                it.delivery(),
-                it.event(),
-                it.inboxId(),
-                it.span(),
-                (event, outcome) -> settle(permit, task, outcome));
-        try {
-            executions.alone(
-                    new Task(task.number(), task.key(), reporting, task.handler(), task.arrivedAt(), permit::start),
-                    connections);
-        } catch (AbandonedException e) {
-            log.debug(
-                    "Stopped processing message {}; the broker will redeliver it",
-                    task.event().id());
         }
     }
 
@@ -111,24 +83,33 @@ final class GuardedExecution {
         backlog.finish(task);
     }
 
-    private void settle(Guard.Permit permit, Task task, Outcome outcome) {
-        IncomingEvent event = task.incoming();
-        if (outcome instanceof Outcome.Failed failed && failed.cause() != null) {
-            probes.failed(task);
-            var isAttempt = failed.isCausedByMessage()
-                    ? CompletableFuture.completedFuture(true)
-                    : permit.failed(event.inboxId(), failed.cause(), LONGEST_UNDECIDED);
-            var unused = isAttempt.thenAccept(counts -> {
-                if (counts) {
-                    monitor.countFailure(task);
-                }
-                event.settle(counts ? failed : POSTPONED);
-            });
-            return;
+    /** One permitted call, whose outcome passes the circuit breaker before it is settled. */
+    final class Call {
+        final Guard.Permit permit;
+
+        private Call(Guard.Permit permit) {
+            this.permit = permit;
         }
-        if (outcome == Outcome.Done.HANDLED) {
-            permit.succeeded(event.inboxId());
+
+        void settle(Task task, Outcome outcome) {
+            IncomingEvent event = task.incoming();
+            if (outcome instanceof Outcome.Failed failed && failed.cause() != null) {
+                probes.failed(task);
+                var isAttempt = failed.isCausedByMessage()
+                        ? CompletableFuture.completedFuture(true)
+                        : permit.failed(event.inboxId(), failed.cause(), LONGEST_UNDECIDED);
+                var unused = isAttempt.thenAccept(counts -> {
+                    if (counts) {
+                        monitor.countFailure(task);
+                    }
+                    event.settle(counts ? failed : POSTPONED);
+                });
+                return;
+            }
+            if (outcome == Outcome.Done.HANDLED) {
+                permit.succeeded(event.inboxId());
+            }
+            event.settle(outcome);
         }
-        event.settle(outcome);
     }
 }

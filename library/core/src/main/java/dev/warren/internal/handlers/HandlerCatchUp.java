@@ -1,7 +1,7 @@
 package dev.warren.internal.handlers;
 
-import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.consume.CatchUpOrder;
+import dev.warren.internal.events.Machine;
 import dev.warren.internal.health.Declared;
 import dev.warren.internal.health.InstanceDeclarations;
 import dev.warren.internal.health.Peers;
@@ -10,11 +10,12 @@ import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Records which handlers have caught up with the journal, because each instance reads it only for its own. */
-final class HandlerCatchUp implements CatchUp.Handler {
+final class HandlerCatchUp extends CatchUpOrder {
 
     private static final Logger log = LoggerFactory.getLogger(CatchUp.class);
 
@@ -30,12 +31,11 @@ final class HandlerCatchUp implements CatchUp.Handler {
 
     private record Stored(String added, boolean isRecent) {}
 
-    private final CatchUpOrder order;
     private final Sql.Values handlers;
     private volatile boolean isBehind;
 
-    HandlerCatchUp(CatchUpOrder order, List<String> handlers) {
-        this.order = order;
+    HandlerCatchUp(CatchUp.Handler next, List<OrderedHandler> ordered, Machine machine, Set<String> handlers) {
+        super(next, ordered, machine);
         this.handlers = Sql.array("text", handlers, it -> it);
     }
 
@@ -55,7 +55,7 @@ final class HandlerCatchUp implements CatchUp.Handler {
                 || (rows.getFirst().isRecent()
                         && peers.otherHandlers(Declared.Kind.HANDLER).anyMatch(peers::isRunning));
         if (isBehind) {
-            order.begin(transaction);
+            beginOrder(transaction);
         } else {
             log.warn(
                     "The service has already caught up with the journal, so these handlers get no past events: {}. If they"
@@ -72,18 +72,8 @@ final class HandlerCatchUp implements CatchUp.Handler {
     }
 
     @Override
-    public void receive(Delivery delivery) {
-        order.receive(delivery);
-    }
-
-    @Override
-    public void skip(Delivery delivery, Runnable acknowledged) {
-        order.skip(delivery, acknowledged);
-    }
-
-    @Override
     public void caughtUp(Connection transaction) throws SQLException {
-        order.caughtUp(transaction);
+        super.caughtUp(transaction);
         Sql.update(transaction, RECORD, handlers);
     }
 }

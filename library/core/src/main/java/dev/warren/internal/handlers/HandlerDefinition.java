@@ -33,8 +33,7 @@ public record HandlerDefinition(
         Limits limits,
         List<String> sources) {
 
-    /** The application's code. */
-    @FunctionalInterface
+    /** The application's code, which {@code HandlerBody} calls. */
     public interface Body {
         void call(Invocation invocation) throws Exception;
 

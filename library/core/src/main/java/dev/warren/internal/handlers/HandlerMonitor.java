@@ -53,7 +53,6 @@ final class HandlerMonitor {
 
     /** Watches and times a call of the handler on this thread. */
     Watch watch(Task task) {
-        task.beforeCall().run();
         return new Watch(task, true);
     }
 

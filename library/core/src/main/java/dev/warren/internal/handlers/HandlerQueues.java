@@ -5,10 +5,11 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.internal.amqp.Bindings;
 import dev.warren.internal.amqp.DeclareResult;
-import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.QueueReader;
 import dev.warren.internal.amqp.QueueReader.Upkeep;
 import dev.warren.internal.amqp.ReconnectingConnection;
+import dev.warren.internal.consume.Deliveries;
+import dev.warren.internal.decider.Resources;
 import dev.warren.internal.support.Waits;
 import dev.warren.messaging.Participant;
 import java.io.IOException;
@@ -23,31 +24,33 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Consumes the queues of the handlers that have their own, and pauses handlers. Thread-safe. */
+/** Consumes the handlers' own queues and the source queues, and pauses handlers. Thread-safe. */
 final class HandlerQueues {
 
     private static final Logger log = LoggerFactory.getLogger(HandlerQueues.class);
     /** Enough to keep a fast handler busy, and little enough that instances share the backlog of a slow one. */
     static final int PREFETCH_PER_THREAD = 64;
 
-    /** @param prefetch the most for a queue, unless its handler's threads need more */
-    record Broker(ReconnectingConnection link, Bindings bindings, int prefetch, QueueReader.Gate gate) {}
-
     private final Participant service;
-    private final Broker broker;
-    private final BiConsumer<String, Delivery> receiver;
+    private final ReconnectingConnection link;
+    private final Bindings bindings;
+    private final int prefetch;
+    private final Deliveries deliveries;
     private final Map<String, HandlerDefinition> handlers = new TreeMap<>();
     private final Handlers.Application application;
     private final Map<String, List<QueueReader>> listeners = new ConcurrentHashMap<>();
     private final Map<String, SourceQueue> sources = new ConcurrentHashMap<>();
     private final Map<String, Channel> channels = new ConcurrentHashMap<>();
+
+    /** Read the source queues that are not reserved for one handler, as if they were the service's queue. */
+    private final List<QueueReader> sharedSources;
+
     private final List<QueueReader> formerQueues = new CopyOnWriteArrayList<>();
     private final Set<String> paused = ConcurrentHashMap.newKeySet();
     private final Set<String> pausedHere = ConcurrentHashMap.newKeySet();
@@ -56,16 +59,18 @@ final class HandlerQueues {
     private volatile boolean consuming;
     private boolean closed;
 
-    HandlerQueues(
-            Participant service,
-            Handlers.Application application,
-            Broker broker,
-            BiConsumer<String, Delivery> receiver) {
-        this.service = service;
-        this.broker = broker;
-        this.receiver = receiver;
+    HandlerQueues(Handlers.Application application, Resources resources, Deliveries deliveries) {
         this.application = application;
+        this.deliveries = deliveries;
+        service = deliveries.context().service();
+        link = resources.links().consuming();
+        bindings = resources.bindings();
+        prefetch = resources.configuration().prefetch();
         application.handlers().forEach(handler -> handlers.put(handler.name(), handler));
+        sharedSources = service.routes().queues().stream()
+                .filter(queue -> !service.routes().reserved().containsKey(queue))
+                .map(queue -> new SourceQueue(queue, link, bindings, deliveries).newReader(prefetch, service.queue()))
+                .toList();
     }
 
     Set<String> names() {
@@ -76,6 +81,7 @@ final class HandlerQueues {
         if (closed) {
             return;
         }
+        sharedSources.forEach(it -> it.start(deliveries.gate()));
         handlers.values().stream()
                 .filter(it -> it.hasOwnQueue() && !isPaused(it.name()))
                 .forEach(this::listen);
@@ -86,12 +92,12 @@ final class HandlerQueues {
     private int prefetch(HandlerDefinition handler) {
         if (application.batched().contains(handler.name())) {
             // Only a full batch keeps sagas from timing out while their replies wait in the queue.
-            return broker.prefetch();
+            return prefetch;
         }
         var execution = handler.execution();
         int threads = Math.max(1, execution.concurrency());
         int needed = 2 * threads * execution.batchSize();
-        int wanted = Math.max(needed, Math.min(broker.prefetch(), threads * PREFETCH_PER_THREAD));
+        int wanted = Math.max(needed, Math.min(prefetch, threads * PREFETCH_PER_THREAD));
         return (int) Math.min(handler.limits().mostWaiting(), Math.min(65_535, wanted));
     }
 
@@ -101,19 +107,19 @@ final class HandlerQueues {
             @Override
             public void verify(Connection connection) throws IOException {
                 if (DeclareResult.ofQueue(connection, queue).outcome() == DeclareResult.Outcome.MISSING) {
-                    broker.bindings().verify(connection);
+                    bindings.verify(connection);
                 }
-                broker.bindings().startsConsuming(queue);
+                bindings.startsConsuming(queue);
             }
 
             @Override
             public void restore(Channel channel) throws IOException {
-                broker.bindings().requireSameQueue(queue);
+                bindings.requireSameQueue(queue);
             }
 
             @Override
             public Duration interval() {
-                return broker.bindings().interval();
+                return bindings.interval();
             }
 
             @Override
@@ -125,14 +131,14 @@ final class HandlerQueues {
                 }
             }
         };
-        Consumer<Delivery> toHandler = it -> receiver.accept(queue, it);
-        var all = new ArrayList<>(List.of(new QueueReader(broker.link(), queue, prefetch(handler), upkeep, toHandler)));
+        var all = new ArrayList<QueueReader>();
+        all.add(new QueueReader(link, queue, prefetch(handler), upkeep, it -> deliveries.receive(queue, it)));
         for (String source : handler.sources()) {
-            all.add(sources.computeIfAbsent(source, it -> new SourceQueue(it, service.routes(), broker))
-                    .newListener(prefetch(handler), toHandler));
+            all.add(sources.computeIfAbsent(source, it -> new SourceQueue(it, link, bindings, deliveries))
+                    .newReader(prefetch(handler), queue));
         }
         listeners.put(handler.name(), all);
-        all.forEach(it -> it.start(broker.gate()));
+        all.forEach(it -> it.start(deliveries.gate()));
     }
 
     /**
@@ -145,7 +151,7 @@ final class HandlerQueues {
                 .filter(queue -> !service.queues().containsKey(queue))
                 .toList());
         while (!unchecked.isEmpty()) {
-            Connection connection = broker.link().await();
+            Connection connection = link.await();
             if (connection == null) {
                 return;
             }
@@ -183,11 +189,11 @@ final class HandlerQueues {
                 }
             }
         };
-        var listener = new QueueReader(
-                broker.link(), queue, PREFETCH_PER_THREAD, untilDeleted, it -> receiver.accept(queue, it));
+        var listener =
+                new QueueReader(link, queue, PREFETCH_PER_THREAD, untilDeleted, it -> deliveries.receive(queue, it));
         self.set(listener);
         formerQueues.add(listener);
-        listener.start(broker.gate());
+        listener.start(deliveries.gate());
     }
 
     @Nullable
@@ -195,8 +201,7 @@ final class HandlerQueues {
         if (!consuming) {
             return "not consuming yet";
         }
-        return listeners.values().stream()
-                .flatMap(List::stream)
+        return Stream.concat(listeners.values().stream().flatMap(List::stream), sharedSources.stream())
                 .map(QueueReader::trouble)
                 .filter(Objects::nonNull)
                 .findFirst()
@@ -279,5 +284,6 @@ final class HandlerQueues {
         closed = true;
         listeners.values().forEach(it -> it.forEach(QueueReader::stop));
         formerQueues.forEach(QueueReader::stop);
+        sharedSources.forEach(QueueReader::stop);
     }
 }

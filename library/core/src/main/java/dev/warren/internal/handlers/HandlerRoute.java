@@ -1,12 +1,10 @@
 package dev.warren.internal.handlers;
 
-import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.consume.IncomingEvent;
 import dev.warren.internal.consume.Recipient;
 import dev.warren.internal.consume.Route;
 import java.sql.Connection;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
@@ -27,14 +25,7 @@ record HandlerRoute(HandlerEnvironment environment, HandlerDefinition handler, W
 
     @Override
     public void execute(IncomingEvent event) {
-        workers.backlog.add(task(event));
-    }
-
-    private Task task(IncomingEvent event) {
-        String subject = handler.ordered() ? Headers.text(event.delivery().properties(), "cloudEvents:subject") : null;
-        Object key =
-                subject == null ? event.inboxId() : Objects.requireNonNullElse(handler.givenName(), "") + " " + subject;
-        return new Task(workers.arrivals.incrementAndGet(), key, event, handler, System.nanoTime());
+        workers.submit(event, handler);
     }
 
     @Override
@@ -49,7 +40,7 @@ record HandlerRoute(HandlerEnvironment environment, HandlerDefinition handler, W
 
     @Override
     public Optional<String> dryRun(IncomingEvent event, Connection transaction) throws Throwable {
-        Task task = task(event);
+        Task task = workers.newTask(event, handler);
         InboxClaim claim = InboxClaim.insert(
                 transaction, List.of(task), environment.machine().now());
         if (!claim.ids().isEmpty() && isTransactional() && !invoker.isStopping()) {

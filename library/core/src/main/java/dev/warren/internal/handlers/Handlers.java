@@ -1,9 +1,5 @@
 package dev.warren.internal.handlers;
 
-import dev.warren.internal.amqp.Bindings;
-import dev.warren.internal.amqp.Delivery;
-import dev.warren.internal.amqp.ReconnectingConnection;
-import dev.warren.internal.consume.CatchUpOrder;
 import dev.warren.internal.consume.CatchUpOrder.OrderedHandler;
 import dev.warren.internal.consume.Deliveries;
 import dev.warren.internal.consume.Guard;
@@ -11,33 +7,32 @@ import dev.warren.internal.consume.HeldEventSweep;
 import dev.warren.internal.consume.Resequencer;
 import dev.warren.internal.consume.Route;
 import dev.warren.internal.consume.ServicePauses;
-import dev.warren.internal.decider.QueueConsumer;
-import dev.warren.internal.events.Message;
+import dev.warren.internal.decider.DeciderLoop;
+import dev.warren.internal.decider.Resources;
 import dev.warren.internal.health.InstanceDeclarations;
 import dev.warren.internal.health.Peers;
 import dev.warren.internal.health.Unfinished;
 import dev.warren.internal.jdbc.ChainedTransactions;
-import dev.warren.internal.jdbc.MessagingConfiguration;
 import dev.warren.internal.journal.CatchUp;
+import dev.warren.internal.publish.CommitWatcher;
 import dev.warren.internal.publish.WaitingRetries;
 import dev.warren.internal.support.Waits;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Sql;
-import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Connects the handlers of a service to their queues and threads. Thread-safe. */
-public final class Handlers implements QueueConsumer {
+public final class Handlers {
 
     private static final String HAS_ORDER =
             "select from /*warren.*/ordered_types union all select from /*warren.*/held_events limit 1";
@@ -46,7 +41,6 @@ public final class Handlers implements QueueConsumer {
      * What the application provides.
      *
      * @param managesTransactions whether handlers run in the application's transactions instead of plain JDBC's
-     * @param relayIfCommitted see {@link HandlerEnvironment}
      * @param batched the names of the handlers whose messages go to the service's decider instead of their body
      * @param storedStateCheck see {@link #checkStoredState}
      * @param upcasts the type that each old version has after all upcasts
@@ -55,7 +49,6 @@ public final class Handlers implements QueueConsumer {
             List<HandlerDefinition> handlers,
             List<ConsumeInterceptor> interceptors,
             boolean managesTransactions,
-            Consumer<List<Message>> relayIfCommitted,
             Set<String> batched,
             Sql.Work<List<String>> storedStateCheck,
             Map<String, String> upcasts) {
@@ -66,19 +59,15 @@ public final class Handlers implements QueueConsumer {
         }
     }
 
-    /** How messages arrive. */
-    public record Source(ReconnectingConnection link, Bindings bindings) {}
-
     private final Participant service;
     private final Application application;
     private final HandlerEnvironment environment;
-    private final HandlerShutdown shutdown;
+    private final Duration shutdownTimeout;
+    private long shutdownDeadline;
     private final CountDownLatch stopping = new CountDownLatch(1);
     private final WorkerPools workers;
-    private final Deliveries deliveries;
     private boolean isClosed;
     private final HandlerQueues queues;
-    private final SourceQueues sources;
     private final HandlerMonitor monitor;
     private final Invoker invoker;
     private final ServicePauses pauses;
@@ -88,60 +77,63 @@ public final class Handlers implements QueueConsumer {
     private final HandlerGuards guards;
     private final HandlerHealth health;
 
-    /** Adds a route for each handler and saga to the deliveries. The caller then calls {@link #startThreads}. */
+    /**
+     * Adds a route for each handler and saga to the deliveries. The caller then calls {@link #startThreads}.
+     *
+     * @param sagas the decider that executes the sagas, if there are any
+     */
     public Handlers(
             Application application,
-            HandlerEnvironment environment,
-            Source source,
-            MessagingConfiguration configuration,
+            Resources resources,
             HandlerSettings settings,
-            MeterRegistry meters,
             Deliveries deliveries,
-            Route.Sagas sagas) {
+            CommitWatcher commits,
+            Optional<DeciderLoop<?, ?, ?, ?>> sagas) {
         this.application = application;
-        this.environment = environment;
-        service = environment.service();
-        this.deliveries = deliveries;
+        service = deliveries.context().service();
+        environment = new HandlerEnvironment(
+                service,
+                resources.database(),
+                resources.transactions(),
+                resources.machine(),
+                deliveries.context().relay(),
+                commits,
+                deliveries.outages());
+        shutdownTimeout = settings.shutdownTimeout();
         hasOrderedTypes = !orderedHandlers().isEmpty();
-        journal = new HandlerCatchUp(
-                new CatchUpOrder(
-                        deliveries.journal(),
-                        orderedHandlers(),
-                        environment.machine().clock()),
-                application.handlers().stream()
-                        .map(HandlerDefinition::name)
-                        .distinct()
-                        .toList());
-        var broker =
-                new HandlerQueues.Broker(source.link(), source.bindings(), configuration.prefetch(), deliveries.gate());
-        queues = new HandlerQueues(service, application, broker, deliveries::receive);
-        sources = new SourceQueues(service.routes(), broker, this::receive);
-        monitor = new HandlerMonitor(queues.names(), settings.timeout(), meters);
+        queues = new HandlerQueues(application, resources, deliveries);
+        journal = new HandlerCatchUp(deliveries.journal(), orderedHandlers(), environment.machine(), queues.names());
+        monitor = new HandlerMonitor(queues.names(), settings.timeout(), resources.meters());
         invoker = new Invoker(application.interceptors(), monitor, stopping);
-        var executions = new Executions(
-                environment, invoker, deliveries.outages(), new Results(environment, deliveries.meters(), monitor));
+        var executions = new Executions(environment, invoker, deliveries.meters(), monitor);
         var chained = Optional.of(environment)
                 .filter(it -> (!application.managesTransactions()
                                 || (it.transactions() instanceof ChainedTransactions manager
                                         && manager.acceptsConnection()))
                         && application.interceptors().isEmpty());
         pauses = new ServicePauses(service.name(), environment.database(), queues::pauseEverywhere);
-        guards = new HandlerGuards(application, meters);
-        var guarded = guards.around(executions, monitor, configuration.prefetch());
-        var shared = new Workers.Shared(executions, queues::isPaused, guarded, chained);
+        guards = new HandlerGuards(application, resources.meters());
+        var guarded =
+                guards.around(executions, monitor, resources.configuration().prefetch());
+        var shared = new Workers.Shared(executions, queues, guarded, chained);
         workers = new WorkerPools(
                 application.handlers(), ConnectionBudget.of(environment.database(), settings.connections()), shared);
         for (var handler : application.handlers()) {
-            deliveries.add(
-                    handler.type(),
-                    application.batched().contains(handler.name())
-                            ? sagas.of(handler.recipient(service), handler.queue(service))
-                            : new HandlerRoute(environment, handler, workers.of(handler), invoker));
+            Route route = application.batched().contains(handler.name())
+                    ? sagas.orElseThrow().route(handler.recipient(service), handler.queue(service), orderedTypes(handler))
+                    : new HandlerRoute(environment, handler, workers.of(handler), invoker);
+            deliveries.table.add(handler.type(), route);
         }
-        deliveries.addUpcasts(application.upcasts());
+        deliveries.table.addUpcasts(application.upcasts());
         health = new HandlerHealth(application.handlers(), queues, monitor, guards);
-        health.measure(meters);
-        shutdown = new HandlerShutdown(workers, invoker, settings.shutdownTimeout(), this::stopConsuming);
+        health.measure(resources.meters());
+    }
+
+    private Set<String> orderedTypes(HandlerDefinition saga) {
+        return application.handlers().stream()
+                .filter(it -> it.ordered() && it.name().equals(saga.name()))
+                .map(HandlerDefinition::type)
+                .collect(Collectors.toSet());
     }
 
     public void startThreads() {
@@ -163,7 +155,7 @@ public final class Handlers implements QueueConsumer {
                 .toList();
     }
 
-    @Override
+    /** Returns why this release cannot continue what earlier ones have stored. Called when the tables exist. */
     public List<String> checkStoredState() throws SQLException {
         List<String> problems = Sql.transact(environment.database(), application.storedStateCheck());
         if (problems.isEmpty() && service.catchesUp()) {
@@ -174,26 +166,16 @@ public final class Handlers implements QueueConsumer {
             hasOrderedTypes = hasOrderedTypes
                     || !Sql.select(environment.database(), HAS_ORDER, row -> true)
                             .isEmpty();
-            followPauses();
+            // The first reading precedes the first delivery, also from the journal.
+            pauses.readAtStart();
+            Waits.thread("pauses", () -> pauses.follow(environment.machine(), stopping))
+                    .start();
         }
         return problems;
     }
 
-    /** The first reading precedes the first delivery, also from the journal. */
-    private void followPauses() throws SQLException {
-        try {
-            pauses.refresh();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new SQLException("The start was interrupted", e);
-        }
-        Waits.thread("pauses", () -> pauses.follow(environment.machine(), stopping))
-                .start();
-    }
-
-    @Override
+    /** Called once, when the tables exist and the service has caught up with the journal. */
     public void start() {
-        sources.start();
         queues.start();
         if (hasOrderedTypes) {
             var sweep = new HeldEventSweep(service, environment.database(), environment.relay());
@@ -202,20 +184,13 @@ public final class Handlers implements QueueConsumer {
         }
     }
 
-    @Override
-    public void receive(Delivery delivery) {
-        deliveries.receive(service.queue(), delivery);
-    }
-
-    @Override
     public CatchUp.Handler journal() {
         return journal;
     }
 
-    @Override
+    /** Returns why one of the handlers' queues is not consumed, or null. */
     public @Nullable String consumerProblem() {
-        String problem = queues.problem();
-        return problem == null ? sources.problem() : problem;
+        return queues.problem();
     }
 
     /** The handler call that the current thread is in, or null. */
@@ -231,7 +206,7 @@ public final class Handlers implements QueueConsumer {
         queues.resume(name);
     }
 
-    @Override
+    /** Returns whether a queue is expected to stand still, because its handler is paused or may run for long. */
     public boolean mayWait(String consumed) {
         return health.mayWait(service, consumed);
     }
@@ -266,14 +241,17 @@ public final class Handlers implements QueueConsumer {
         if (isClosed) {
             return;
         }
-        shutdown.run();
+        if (!invoker.isStopping()) {
+            shutdownDeadline = System.nanoTime() + shutdownTimeout.toNanos();
+            stopping.countDown();
+            environment.outages().stop();
+            queues.close();
+            workers.stop();
+        }
+        if (!workers.awaitWorkers(Duration.ofNanos(shutdownDeadline - System.nanoTime()))) {
+            invoker.abortRunning();
+            workers.awaitWorkers(Duration.ofSeconds(1));
+        }
         isClosed = true;
-    }
-
-    private void stopConsuming() {
-        stopping.countDown();
-        deliveries.outages().stop();
-        queues.close();
-        sources.close();
     }
 }

@@ -45,12 +45,12 @@ public final class Invocation implements Causation {
     }
 
     public MessageMetadata message() {
-        return task.metadata();
+        return task.incoming().metadata();
     }
 
     @Override
     public SpanContext trace() {
-        return task.span().getSpanContext();
+        return task.incoming().span().getSpanContext();
     }
 
     /** Null for a non-transactional handler. */

@@ -53,16 +53,23 @@ final class Invoker {
     /** Calls the handler; returns what it threw, or null. */
     @Nullable
     Throwable call(Task task, Invocation invocation) {
+        if (task.guarded() != null) {
+            task.guarded().permit.start();
+        }
         running.put(Thread.currentThread(), invocation);
         Thread.interrupted();
         BorrowedConnection.refuseCommits(invocation.transaction(), true);
         try (var watched = monitor.watch(task);
                 var traced = Traces.span(invocation.trace()).makeCurrent()) {
-            CurrentMessage.callHandler(task, invocation);
+            if (!task.handler().sources().isEmpty()) {
+                CurrentMessage.CURRENT.set(task.delivery());
+            }
+            task.handler().body().call(invocation);
             return aborted ? new IllegalStateException("The service stopped before the handler returned") : null;
         } catch (Throwable e) {
             return describable(e);
         } finally {
+            CurrentMessage.CURRENT.remove();
             BorrowedConnection.refuseCommits(invocation.transaction(), false);
             Thread.interrupted();
             running.remove(Thread.currentThread());
@@ -93,7 +100,7 @@ final class Invoker {
                 return step.get();
             }
         }
-        var chain = new Chain(task.metadata(), step);
+        var chain = new Chain(task.incoming().metadata(), step);
         try (var watched = monitor.watchAround(task)) {
             chain.proceed(0);
         } catch (Throwable e) {

@@ -6,6 +6,7 @@ import dev.warren.internal.consume.Outages.AbandonedException;
 import dev.warren.internal.consume.Outcome;
 import dev.warren.internal.consume.Predecessors;
 import dev.warren.internal.consume.Resequencer;
+import dev.warren.internal.events.Machine;
 import dev.warren.internal.jdbc.FailurePolicy;
 import dev.warren.internal.jdbc.FailurePolicy.Action;
 import dev.warren.internal.jdbc.FailurePolicy.Verdict;
@@ -13,12 +14,17 @@ import dev.warren.internal.jdbc.FailurePolicy.Work;
 import dev.warren.internal.support.FailPoint;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 
 /** Calls a handler between two short transactions: one that checks the inbox, and one that records the message there. */
-record NonTransactionalExecution(HandlerEnvironment environment, Invoker invoker, Outages outages, Results results) {
+record NonTransactionalExecution(HandlerEnvironment environment, Invoker invoker, Executions executions) {
 
     void run(Task task, ConnectionBudget.Share connections) throws AbandonedException {
-        var turns = new Resequencer(environment.service(), task.handler().givenName());
+        Outages outages = environment.outages();
+        Machine machine = environment.machine();
+        var resequencer = new Resequencer(environment.service(), task.handler().givenName());
+        UUID id = task.event().id();
         boolean hasOrder = Predecessors.areNamed(task.delivery().properties());
         Outcome.Done result = connections.transact(outages, task, transaction -> {
             if (new Inbox().containsAll(transaction, List.of(task.inboxId()))) {
@@ -26,32 +32,27 @@ record NonTransactionalExecution(HandlerEnvironment environment, Invoker invoker
             }
             boolean held = hasOrder
                     && task.handler().ordered()
-                    && turns.hold(
-                            transaction,
-                            task.event().id(),
-                            task.delivery(),
-                            environment.machine().now());
+                    && resequencer.hold(transaction, id, task.delivery(), machine.now());
             return held ? Outcome.Done.HELD : Outcome.Done.HANDLED;
         });
-        if (result == Outcome.Done.HANDLED) {
-            if (!call(task, connections)) {
-                return;
-            }
+        if (result != Outcome.Done.HANDLED) {
+            executions.finish(task, result);
+        } else if (call(task, connections)) {
             FailPoint.BEFORE_HANDLERS_COMMIT.reached();
             var released = connections.transact(outages, task, transaction -> {
-                Instant now = environment.machine().now();
+                Instant now = machine.now();
                 new Inbox().insert(transaction, List.of(task.inboxId()), now);
-                return Attempt.release(
-                        turns, transaction, hasOrder ? List.of(task.event().id()) : List.of(), now);
+                return resequencer.releaseToOutbox(transaction, hasOrder ? List.of(id) : List.of(), now);
             });
             FailPoint.AFTER_HANDLERS_COMMIT.reached();
-            results.committed(1, List.of(), released);
+            var committed = new Attempt.Committed(List.of(Optional.of(result)), List.of(), released, List.of(), null);
+            executions.sendAndSettle(committed, List.of(task));
         }
-        results.finish(task, result);
     }
 
     /** Calls a non-transactional handler; returns false if it failed. */
     private boolean call(Task task, ConnectionBudget.Share connections) throws AbandonedException {
+        Outages outages = environment.outages();
         var policy = new FailurePolicy(Work.NON_TRANSACTIONAL_HANDLER, outages::testWrite);
         while (!invoker.isStopping()) {
             Throwable failure =
@@ -66,7 +67,7 @@ record NonTransactionalExecution(HandlerEnvironment environment, Invoker invoker
             try {
                 Verdict verdict = policy.classify(failure);
                 if (verdict.action() == Action.FAIL) {
-                    results.fail(task, failure, false);
+                    executions.fail(task, failure, false);
                     return false;
                 }
                 if (verdict.action() == Action.OUTAGE) {

@@ -2,10 +2,11 @@ package dev.warren.internal.handlers;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
+import dev.warren.internal.amqp.Bindings;
 import dev.warren.internal.amqp.DeclareResult;
-import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.QueueReader;
 import dev.warren.internal.amqp.ReconnectingConnection;
+import dev.warren.internal.consume.Deliveries;
 import dev.warren.internal.events.PlainMessages;
 import dev.warren.internal.support.Routes;
 import dev.warren.messaging.Participant;
@@ -13,7 +14,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +23,9 @@ final class SourceQueue implements QueueReader.Upkeep {
     private static final Logger log = LoggerFactory.getLogger(SourceQueue.class);
 
     private final String name;
-    private final HandlerQueues.Broker broker;
+    private final ReconnectingConnection link;
+    private final Bindings topology;
+    private final Deliveries deliveries;
     /** Empty for a queue that is not Warren's own. */
     private final List<Participant.Binding> bindings;
 
@@ -32,18 +34,21 @@ final class SourceQueue implements QueueReader.Upkeep {
     private final List<Channel> channels = new CopyOnWriteArrayList<>();
     private volatile boolean wasConsumed;
 
-    SourceQueue(String name, Routes routes, HandlerQueues.Broker broker) {
+    SourceQueue(String name, ReconnectingConnection link, Bindings topology, Deliveries deliveries) {
         this.name = name;
-        this.broker = broker;
-        trial = new TrialDeclaration(broker.link(), name);
+        this.link = link;
+        this.topology = topology;
+        this.deliveries = deliveries;
+        Routes routes = deliveries.context().service().routes();
+        trial = new TrialDeclaration(link, name);
         bindings = routes.bindings(name);
         var reserved = routes.reserved().get(name);
         temporary = reserved == null ? null : reserved.temporary();
     }
 
-    QueueReader newListener(int prefetch, Consumer<Delivery> receiver) {
-        return new QueueReader(
-                broker.link(), name, prefetch, this, it -> receiver.accept(PlainMessages.from(name, it)));
+    /** @param queue the service's queue, or that of the handler for which this one is reserved */
+    QueueReader newReader(int prefetch, String queue) {
+        return new QueueReader(link, name, prefetch, this, it -> deliveries.receive(queue, PlainMessages.from(name, it)));
     }
 
     @Override
@@ -54,9 +59,9 @@ final class SourceQueue implements QueueReader.Upkeep {
             if (bindings.isEmpty()) {
                 throw new IOException(missing("queue", name));
             }
-            broker.bindings().verify(connection);
+            topology.verify(connection);
         }
-        broker.bindings().startsConsuming(name);
+        topology.startsConsuming(name);
         for (var binding : bindings) {
             if (DeclareResult.ofExchange(connection, binding.exchange()).outcome() == DeclareResult.Outcome.MISSING) {
                 throw new IOException(missing("exchange", binding.exchange()));
@@ -93,7 +98,7 @@ final class SourceQueue implements QueueReader.Upkeep {
 
     @Override
     public void restore(Channel channel) throws IOException {
-        broker.bindings().requireSameQueue(name);
+        topology.requireSameQueue(name);
         for (var binding : bindings) {
             channel.queueBind(name, binding.exchange(), binding.routingKey());
         }
@@ -104,7 +109,7 @@ final class SourceQueue implements QueueReader.Upkeep {
     public void hears(Channel channel, String queue) {
         wasConsumed = true;
         for (Channel earlier : channels) {
-            if (!earlier.isOpen() || broker.gate().unacknowledged(earlier) == 0) {
+            if (!earlier.isOpen() || deliveries.gate().unacknowledged(earlier) == 0) {
                 channels.remove(earlier);
                 ReconnectingConnection.abort(earlier);
             }
@@ -114,6 +119,6 @@ final class SourceQueue implements QueueReader.Upkeep {
 
     @Override
     public Duration interval() {
-        return broker.bindings().interval();
+        return topology.interval();
     }
 }

@@ -1,17 +1,18 @@
 package dev.warren.internal.handlers;
 
+import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.amqp.ReconnectingConnection;
+import dev.warren.internal.consume.IncomingEvent;
 import dev.warren.internal.consume.Outages.AbandonedException;
 import dev.warren.internal.consume.Outcome;
-import dev.warren.internal.events.Correlation;
 import dev.warren.internal.support.Supervisor;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
@@ -31,12 +32,12 @@ final class Workers implements Executor {
      */
     record Shared(
             Executions executions,
-            Predicate<String> isPaused,
+            HandlerQueues queues,
             Map<String, GuardedExecution> guarded,
             Optional<HandlerEnvironment> chained) {}
 
     final Backlog backlog = new Backlog();
-    final AtomicLong arrivals = new AtomicLong();
+    private final AtomicLong arrivals = new AtomicLong();
     private final ConnectionBudget.Share connections;
     private final Shared shared;
     private final List<Thread> threads;
@@ -53,39 +54,19 @@ final class Workers implements Executor {
         threads.forEach(Thread::start);
     }
 
-    /** Runs a dry run ahead of the waiting tasks, with one of the group's connections. */
-    @Override
-    public void execute(Runnable dryRun) {
-        backlog.add(() -> {
-            connections.acquire();
-            try {
-                dryRun.run();
-            } finally {
-                connections.release();
-            }
-        });
+    /** Queues an event for {@link #run}. Never blocks. */
+    void submit(IncomingEvent event, HandlerDefinition handler) {
+        backlog.add(newTask(event, handler));
     }
 
-    /** Returns whether all threads have ended by a time of {@link System#nanoTime}. A handler may itself be the caller. */
-    boolean awaitEnd(long deadline) throws InterruptedException {
-        for (Thread thread : threads) {
-            if (thread.isAlive()
-                    && !thread.equals(Thread.currentThread())
-                    && !thread.join(Duration.ofNanos(deadline - System.nanoTime()))) {
-                return false;
-            }
-        }
-        return true;
+    Task newTask(IncomingEvent event, HandlerDefinition handler) {
+        String subject = handler.ordered() ? Headers.text(event.delivery().properties(), "cloudEvents:subject") : null;
+        Object key =
+                subject == null ? event.inboxId() : Objects.requireNonNullElse(handler.givenName(), "") + " " + subject;
+        return new Task(arrivals.incrementAndGet(), key, event, handler, System.nanoTime(), null);
     }
 
-    /** Returns the tasks that a failure has left with this thread to the broker, and frees their keys. */
-    private void releaseUnfinished() {
-        for (Task task : backlog.unfinished()) {
-            ReconnectingConnection.abort(task.delivery().channel());
-            backlog.finish(task);
-        }
-    }
-
+    /** The loop of each thread. */
     private void run() {
         releaseUnfinished();
         while (true) {
@@ -108,10 +89,10 @@ final class Workers implements Executor {
             // Such a handler has no batches, so this is the only task.
             if (guarded != null && !first.isStale()) {
                 if (isPaused(first)) {
-                    first.incoming().settle(new Outcome.Paused());
+                    first.settle(new Outcome.Paused());
                     backlog.finish(first);
                 } else {
-                    guarded.run(first, backlog, connections, Workers::addToLogContext);
+                    guarded.run(first, backlog, connections);
                 }
                 return;
             }
@@ -140,44 +121,35 @@ final class Workers implements Executor {
 
     private List<Task> handle(List<Task> tasks) throws AbandonedException {
         if (tasks.size() > 1 && tasks.stream().noneMatch(task -> task.isStale() || isPaused(task))) {
-            var notStarted = shared.executions().together(tasks, connections);
+            var notStarted = shared.executions().handleBatch(tasks, connections);
             if (notStarted.isPresent()) {
                 return notStarted.get();
             }
         }
         for (Task task : tasks) {
-            try {
-                if (!task.isStale()) {
-                    handle(task);
-                }
-            } catch (AbandonedException e) {
-                log.debug(
-                        "Stopped processing message {}; the broker will redeliver it",
-                        task.event().id());
+            if (task.isStale()) {
+                continue;
+            }
+            task.addToLogContext();
+            if (isPaused(task)) {
+                task.settle(new Outcome.Paused());
+            } else if (shared.chained().isPresent() && TransactionChain.accepts(task)) {
+                handleWithFollowing(task, shared.chained().get());
+            } else {
+                shared.executions().handleAlone(task, connections);
             }
         }
         return List.of();
     }
 
-    private void handle(Task task) throws AbandonedException {
-        addToLogContext(task);
-        if (!isPaused(task) && shared.chained().isPresent() && TransactionChain.accepts(task)) {
-            handleWithFollowing(task, shared.chained().get());
-        } else if (!isPaused(task)) {
-            shared.executions().alone(task, connections);
-        } else {
-            task.incoming().settle(new Outcome.Paused());
-        }
-    }
-
-    private void handleWithFollowing(Task first, HandlerEnvironment environment) throws AbandonedException {
+    private void handleWithFollowing(Task first, HandlerEnvironment environment) {
         connections.acquire();
         try (var chain = new TransactionChain(environment, backlog, task -> !task.isStale() && !isPaused(task))) {
-            shared.executions().inTransaction(first, chain);
+            shared.executions().handle(first, chain);
             for (Task task = chain.next(); task != null; task = chain.next()) {
-                addToLogContext(task);
+                task.addToLogContext();
                 try {
-                    shared.executions().inTransaction(task, chain);
+                    shared.executions().handle(task, chain);
                 } catch (RuntimeException | Error e) {
                     ReconnectingConnection.abort(task.delivery().channel());
                     throw e;
@@ -185,24 +157,47 @@ final class Workers implements Executor {
                     backlog.finish(task);
                 }
             }
+        } catch (AbandonedException e) {
+            Executions.logAbandoned(first);
         } finally {
             connections.release();
         }
     }
 
-    private static void addToLogContext(Task task) {
-        MDC.put("trace_id", task.span().getSpanContext().getTraceId());
-        MDC.put("event_id", task.event().id().toString());
-        MDC.put("event_type", task.event().type());
-        String correlation = Correlation.shown(task.delivery().properties());
-        if (correlation == null) {
-            MDC.remove("correlation_id");
-        } else {
-            MDC.put("correlation_id", correlation);
+    private boolean isPaused(Task task) {
+        return shared.queues().isPaused(task.handler().name());
+    }
+
+    /** Returns the tasks that a failure has left with this thread to the broker, and frees their keys. */
+    private void releaseUnfinished() {
+        for (Task task : backlog.unfinished()) {
+            ReconnectingConnection.abort(task.delivery().channel());
+            backlog.finish(task);
         }
     }
 
-    private boolean isPaused(Task task) {
-        return shared.isPaused().test(task.handler().name());
+    /** Runs a dry run ahead of the waiting tasks, with one of the group's connections. */
+    @Override
+    public void execute(Runnable dryRun) {
+        backlog.add(() -> {
+            connections.acquire();
+            try {
+                dryRun.run();
+            } finally {
+                connections.release();
+            }
+        });
+    }
+
+    /** Returns whether all threads have ended by a time of {@link System#nanoTime}. A handler may itself be the caller. */
+    boolean awaitEnd(long deadline) throws InterruptedException {
+        for (Thread thread : threads) {
+            if (thread.isAlive()
+                    && !thread.equals(Thread.currentThread())
+                    && !thread.join(Duration.ofNanos(deadline - System.nanoTime()))) {
+                return false;
+            }
+        }
+        return true;
     }
 }

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Refuses a transaction of the application from which Warren would never send anything: one that is read-only, or that
@@ -60,18 +61,22 @@ public record CallersTransaction(Schema schema, Supplier<Optional<String>> locat
     }
 
     /**
-     * Checks the transaction and stores a message in one statement.
+     * Checks the transaction and inserts a message into the outbox, in one statement. The message has a new id, which
+     * saves the check for a conflict.
      *
      * @param returning SQL expressions, of which the first is a Boolean
      * @return the value of the first expression
      */
-    public boolean insert(Connection transaction, Message message, Instant now, String returning) throws SQLException {
-        Sql.Reader<Boolean> first = row -> row.columns().getBoolean(1);
+    boolean insert(Connection transaction, Message message, Instant now, String returning) throws SQLException {
         String own = location.get().orElse(null);
-        return own == null
-                ? Outbox.insertReturning(schema.on(transaction), message, now, returning, first)
-                : Outbox.insertIf(
-                                schema.on(transaction), message, now, TableOwner.IS_AT_LOCATION, own, returning, first)
-                        .orElseThrow(() -> new IllegalStateException(ELSEWHERE));
+        String insert = own == null ? OutboxTable.INSERT_NEW : OutboxTable.INSERT_IF + TableOwner.IS_AT_LOCATION;
+        Object[] values = Stream.concat(Stream.of(Outbox.columns(message, now, now)), Stream.ofNullable(own))
+                .toArray();
+        Sql.Reader<Boolean> first = row -> row.columns().getBoolean(1);
+        List<Boolean> inserted = Sql.select(schema.on(transaction), insert + " returning " + returning, first, values);
+        if (inserted.isEmpty()) {
+            throw new IllegalStateException(ELSEWHERE);
+        }
+        return inserted.getFirst();
     }
 }

@@ -17,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,10 +30,10 @@ public final class CommitWatcher implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(CommitWatcher.class);
 
-    /** Between two questions about what is not committed yet; each time twice as long. */
+    /** The pause between two queries for uncommitted events doubles up to this. */
     private static final int LONGEST_PAUSE_MILLIS = 50;
 
-    /** Before the next question, a millisecond for each event that the last one found: under load more come together for one. */
+    /** Under load, a query waits a millisecond for each event that the last one found, so that more share it. */
     private static final int LONGEST_REST_MILLIS = 5;
 
     /** Less than the age at which a sweep claims it. */
@@ -52,14 +51,13 @@ public final class CommitWatcher implements AutoCloseable {
 
     private final ProblemLog problems = new ProblemLog(log);
     private final DataSource database;
-    private final Consumer<List<Message>> relay;
+    private final Outgoing relay;
     private final LinkedBlockingQueue<Followed> published = new LinkedBlockingQueue<>(MOST_FOLLOWED);
     private final CompletableFuture<Void> closing = new CompletableFuture<>();
     private final AtomicBoolean started = new AtomicBoolean();
     private final Thread follower = Waits.thread("publisher", this::follow);
 
-    /** @param relay takes over what is committed; never blocks */
-    public CommitWatcher(DataSource database, Consumer<List<Message>> relay, Duration claimAge) {
+    public CommitWatcher(DataSource database, Outgoing relay, Duration claimAge) {
         freshFor = claimAge.dividedBy(3);
         this.database = database;
         this.relay = relay;
@@ -93,14 +91,14 @@ public final class CommitWatcher implements AutoCloseable {
     private void follow() throws InterruptedException {
         var open = new ArrayList<Followed>();
         int millis = LONGEST_PAUSE_MILLIS;
-        int together = 0;
+        int lastFound = 0;
         while (!closing.isDone()) {
             var next = published.poll(millis, TimeUnit.MILLISECONDS);
             if (next != null) {
                 open.add(next);
                 // A transaction that has committed waits only under load, to share the query with others.
-                if (next.mayBeOpen() || together > 1) {
-                    Waits.happens(closing, Duration.ofMillis(Math.clamp(together, 1, LONGEST_REST_MILLIS)));
+                if (next.mayBeOpen() || lastFound > 1) {
+                    Waits.happens(closing, Duration.ofMillis(Math.clamp(lastFound, 1, LONGEST_REST_MILLIS)));
                 }
                 synchronized (published) {
                     published.drainTo(open);
@@ -109,7 +107,7 @@ public final class CommitWatcher implements AutoCloseable {
             } else if (open.isEmpty()) {
                 awaitMessage();
             }
-            together = relayCommitted(open);
+            lastFound = relayCommitted(open);
             millis = open.isEmpty() ? LONGEST_PAUSE_MILLIS : Math.clamp(2 * millis, 1, LONGEST_PAUSE_MILLIS);
         }
         published.drainTo(open);
@@ -131,7 +129,7 @@ public final class CommitWatcher implements AutoCloseable {
         }
         try {
             var ids = open.stream().map(it -> it.message().id()).toList();
-            var there = new HashSet<UUID>();
+            var committed = new HashSet<UUID>();
             var own = new HashSet<UUID>();
             var old = new ArrayList<UUID>();
             for (var found : Sql.select(
@@ -140,7 +138,7 @@ public final class CommitWatcher implements AutoCloseable {
                     row -> Map.entry(row.id("id"), row.flag("is_fresh")),
                     freshFor.toMillis(),
                     Sql.ids(ids))) {
-                there.add(found.getKey());
+                committed.add(found.getKey());
                 (found.getValue() ? own : old).add(found.getKey());
             }
             if (!old.isEmpty()) {
@@ -155,18 +153,18 @@ public final class CommitWatcher implements AutoCloseable {
             }
             if (open.stream()
                     .anyMatch(
-                            it -> it.mayBeOpen() && there.contains(it.message().id()))) {
+                            it -> it.mayBeOpen() && committed.contains(it.message().id()))) {
                 FailPoint.AFTER_CALLERS_COMMIT.reached();
             }
-            relay.accept(open.stream()
+            relay.send(open.stream()
                     .map(Followed::message)
                     .filter(it -> own.contains(it.id()))
                     .toList());
             long now = System.nanoTime();
             open.removeIf(it ->
-                    !it.mayBeOpen() || there.contains(it.message().id()) || now - it.since() > FOLLOWED.toNanos());
+                    !it.mayBeOpen() || committed.contains(it.message().id()) || now - it.since() > FOLLOWED.toNanos());
             problems.ended("check", "Committed events are sent without delay again");
-            return there.size();
+            return committed.size();
         } catch (SQLException | RuntimeException e) {
             problems.occurred(
                     "check",

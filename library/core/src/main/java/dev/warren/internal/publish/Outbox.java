@@ -46,7 +46,7 @@ public class Outbox {
         var small = new ArrayList<Message>(messages.size());
         for (Message message : messages) {
             if (messages.size() == 1 || message.body().length > MessageSize.SMALL) {
-                insert(transaction, OutboxTable.INSERT_ONE, message, now);
+                Sql.defer(transaction, OutboxTable.INSERT_ONE, columns(message, now, now));
             } else {
                 small.add(message);
             }
@@ -65,45 +65,13 @@ public class Outbox {
         }
     }
 
-    /** Stores a message with a new id, which saves the check for a conflict, and returns the given expressions. */
-    public static <T> T insertReturning(
-            Connection transaction, Message message, Instant now, String expressions, Sql.Reader<T> reader)
-            throws SQLException {
-        return Sql.select(
-                        transaction,
-                        OutboxTable.INSERT_NEW + " returning " + expressions,
-                        reader,
-                        columns(message, now, now))
-                .getFirst();
-    }
-
-    /** Like {@link #insertReturning}, if an SQL condition with one parameter holds. Returns empty if it does not. */
-    public static <T> Optional<T> insertIf(
-            Connection transaction,
-            Message message,
-            Instant now,
-            String condition,
-            Object parameter,
-            String expressions,
-            Sql.Reader<T> reader)
-            throws SQLException {
-        var values = Stream.concat(Stream.of(columns(message, now, now)), Stream.of(parameter));
-        return Sql.select(
-                        transaction,
-                        OutboxTable.INSERT_IF + condition + " returning " + expressions,
-                        reader,
-                        values.toArray())
-                .stream()
-                .findFirst();
-    }
-
     /**
      * Schedules a message. Does nothing if one with its id is already in the table.
      *
      * @param age at which messages are claimed
      */
     public void insertUntil(Connection transaction, Message message, Instant due, Duration age) throws SQLException {
-        insert(transaction, OutboxTable.INSERT_ONE, message, due, due.minus(age));
+        Sql.defer(transaction, OutboxTable.INSERT_ONE, columns(message, due, due.minus(age)));
     }
 
     /** Deletes a message that is not due yet, and returns whether there was one. */
@@ -112,17 +80,7 @@ public class Outbox {
         return !Sql.select(transaction, cancel, row -> true, id, now).isEmpty();
     }
 
-    private static void insert(Connection transaction, String sql, Message message, Instant now) throws SQLException {
-        insert(transaction, sql, message, now, now);
-    }
-
-    private static void insert(
-            Connection transaction, String sql, Message message, Instant publishedAt, Instant claimedAt)
-            throws SQLException {
-        Sql.defer(transaction, sql, columns(message, publishedAt, claimedAt));
-    }
-
-    private static Object[] columns(Message message, Instant publishedAt, Instant claimedAt) {
+    static Object[] columns(Message message, Instant publishedAt, Instant claimedAt) {
         byte[] properties = WireProperties.write(message.properties());
         return new Object[] {
             message.id(), message.exchange(), message.routingKey(), properties, message.body(), publishedAt, claimedAt

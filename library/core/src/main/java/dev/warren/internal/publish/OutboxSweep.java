@@ -7,17 +7,17 @@ import dev.warren.internal.jdbc.FailurePolicy.Action;
 import dev.warren.internal.jdbc.MessagingConfiguration.OutboxConfiguration;
 import dev.warren.internal.publish.Outbox.Backlog;
 import dev.warren.messaging.database.Transactions;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,9 +33,8 @@ public final class OutboxSweep {
     final SweepTransactions transactions;
     final RefusedMessages refused;
 
-    private final SweepSchedule schedule = new SweepSchedule();
+    private final SweepSchedule schedule;
     private final CompletableFuture<Instant> stopBy = new CompletableFuture<>();
-    private final BlockingQueue<Boolean> wakeUps = new ArrayBlockingQueue<>(1);
     private Set<UUID> heldAtLastPoll = Set.of();
     private int claimLimit = MOST_CLAIMED;
     private volatile Backlog backlog = new Backlog(0, null);
@@ -61,23 +60,9 @@ public final class OutboxSweep {
         this.outbox = outbox;
         this.outgoing = outgoing;
         this.settings = settings;
+        schedule = outgoing.sweeps;
         this.transactions = new SweepTransactions(transactions, outbox, outgoing, this::failed);
-        refused = new RefusedMessages(transactions, outbox, outgoing, parking);
-    }
-
-    /** Takes over messages that are committed to the outbox. Never blocks. */
-    public void relay(List<Message> messages) {
-        outgoing.offer(messages);
-        if (schedule.messagesCommitted(outgoing::isHalfEmpty)) {
-            wakeUps.offer(true);
-        }
-    }
-
-    /** Makes the sweep claim a committed message as soon as it is due, instead of at a regular poll. Never blocks. */
-    public void claimAt(Instant due) {
-        if (schedule.claimAt(due)) {
-            wakeUps.offer(true);
-        }
+        refused = new RefusedMessages(this.transactions, parking);
     }
 
     public Backlog backlog() {
@@ -92,8 +77,22 @@ public final class OutboxSweep {
         return backlog.messages() >= settings.capacity();
     }
 
+    /** The gauges read the last measurement, so no scrape waits for the database. */
+    public void measure(MeterRegistry meters, InstantSource clock) {
+        Gauge.builder("warren.outbox.pending", this, it -> it.backlog.messages())
+                .description("Messages in the outbox that are committed but not yet confirmed by the broker")
+                .register(meters);
+        Gauge.builder("warren.outbox.capacity", this, OutboxSweep::capacity)
+                .description("Number of pending outbox messages at which the service starts to reject commands")
+                .register(meters);
+        Gauge.builder("warren.outbox.oldest.age", () -> backlog.age(clock.instant()).toMillis() / 1000.0)
+                .description("Age of the oldest pending message in the outbox; 0 if there is none")
+                .baseUnit("seconds")
+                .register(meters);
+    }
+
     public boolean isIdle() {
-        return schedule.isIdle();
+        return schedule.polls.isIdle();
     }
 
     /**
@@ -101,14 +100,14 @@ public final class OutboxSweep {
      * sweep's next poll. Without these calls, the sweep polls itself.
      */
     public void checkWhileIdle(Connection transaction, Instant now) throws SQLException {
-        if (!schedule.isIdle()) {
+        if (!schedule.polls.isIdle()) {
             return;
         }
         if (outbox.backlog(transaction, 1).isEmpty()) {
             schedule.foundEmpty(now);
         } else {
-            schedule.wake();
-            wakeUps.offer(true);
+            schedule.polls.wake();
+            schedule.startRound();
         }
     }
 
@@ -121,7 +120,7 @@ public final class OutboxSweep {
     public Instant run(Machine machine) throws InterruptedException {
         do {
             runOnce(machine.now());
-            awaitWork(pause(machine.now()));
+            schedule.awaitRound(pause(machine.now()));
         } while (!stopBy.isDone());
         return stopBy.join();
     }
@@ -130,15 +129,10 @@ public final class OutboxSweep {
         return schedule.pause(now, transactions.hasFailed(), outgoing.isHalfEmpty());
     }
 
-    /** Returns true as soon as the next round is needed, and false after the pause. */
-    boolean awaitWork(Duration pause) throws InterruptedException {
-        return wakeUps.poll(pause.toNanos(), TimeUnit.NANOSECONDS) != null;
-    }
-
     /** @param deadline when the outbox is left as it is */
     public void stop(Instant deadline) {
         stopBy.complete(deadline);
-        wakeUps.offer(true);
+        schedule.startRound();
     }
 
     /** Does what is due. A failure is reported, and the work is repeated a second later. */
@@ -148,13 +142,13 @@ public final class OutboxSweep {
         if (transactions.hasFailed() && !isPoll) {
             return;
         }
-        refused.store(transactions, now);
+        refused.store( now);
         boolean hasNewConfirms = transactions.collectConfirms();
         if (schedule.deletesNow(isPoll, hasNewConfirms, transactions.confirmed(), outgoing.isHalfEmpty())) {
             transactions.deleteConfirmed();
         }
         // A backlog drains as fast as it is confirmed.
-        if (isPoll || (isPublishing && schedule.expectsRows() && outgoing.isHalfEmpty())) {
+        if (isPoll || (isPublishing && schedule.expectsRows && outgoing.isHalfEmpty())) {
             transactions.attempt(() -> claim(now, isPublishing, isPoll));
         }
     }
@@ -167,42 +161,42 @@ public final class OutboxSweep {
             return outbox.hasUnsent(transaction, due, lastClaim);
         });
         if (hasUnsent) {
-            schedule.expectRows(true);
+            schedule.expectsRows = true;
             claim(now, isPublishing, /* measures= */ false);
         }
         return hasUnsent;
     }
 
     private void claim(Instant now, boolean isPublishing, boolean measures) throws SQLException {
-        boolean expectsRows = schedule.expectsRows();
-        schedule.expectRows(false);
+        boolean expectsRows = schedule.expectsRows;
+        schedule.expectsRows = false;
         int room = isPublishing ? Math.min(outgoing.room(), claimLimit) : 0;
         List<Message> claimed = transactions.run(transaction -> {
-            if (schedule.mayHaveFutureClaims()) {
+            if (schedule.mayHaveFutureClaims) {
                 outbox.correctFutureClaims(transaction, now);
             }
             if (measures) {
                 renewClaims(transaction, now, isPublishing);
-                measure(transaction, isPublishing);
+                measureBacklog(transaction, isPublishing);
             }
             return room == 0 || (!expectsRows && backlog.isEmpty())
                     ? List.of()
                     : outbox.claim(transaction, now, settings.claimAge(), room, outgoing.roomForLarge());
         });
-        schedule.futureClaimsCorrected();
+        schedule.mayHaveFutureClaims = false;
         transactions.pollSucceeded();
         claimLimit = Math.min(MOST_CLAIMED, claimLimit + 1 + claimLimit / 8);
         // Large messages are claimed as others leave, so there may be more of them.
-        schedule.expectRows(room > 0
-                && (claimed.size() == room || claimed.stream().anyMatch(it -> it.body().length > MessageSize.SMALL)));
+        schedule.expectsRows = room > 0
+                && (claimed.size() == room || claimed.stream().anyMatch(it -> it.body().length > MessageSize.SMALL));
         outgoing.offer(claimed);
     }
 
-    private void measure(Connection transaction, boolean isPublishing) throws SQLException {
-        boolean wasQuiet = schedule.beginPoll();
+    private void measureBacklog(Connection transaction, boolean isPublishing) throws SQLException {
+        boolean wasQuiet = schedule.polls.begin();
         backlog = outbox.backlog(transaction, settings.capacity());
         if (wasQuiet && isPublishing && backlog.isEmpty()) {
-            schedule.becomeIdle();
+            schedule.polls.foundNothing();
         }
     }
 
@@ -217,9 +211,9 @@ public final class OutboxSweep {
     }
 
     private void failed(Action action) {
-        schedule.wake();
+        schedule.polls.wake();
         if (action == Action.REPEAT) {
-            schedule.hurry();
+            schedule.polls.hurry();
         } else if (action != Action.OUTAGE) {
             // The statement may have exceeded its time limit.
             claimLimit = Math.max(1, claimLimit / 4);

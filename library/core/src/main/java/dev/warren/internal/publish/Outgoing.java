@@ -4,6 +4,7 @@ import dev.warren.internal.amqp.MessageSize;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.support.FailPoint;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -20,10 +21,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way out for committed messages, and those that are on it, each once: from the moment one is taken over until its row is deleted, or until
- * it is left to the outbox again. Whoever brings them to the broker extends it. The writing thread is never blocked here. Thread-safe.
+ * The committed messages that this instance is sending. It holds each once, until its row is deleted or it is left to
+ * the outbox again. {@link Relay} takes them to RabbitMQ, and the simulation has its own subclass. Thread-safe.
  */
 public abstract class Outgoing {
+
+    /** Shared with the {@link OutboxSweep}, because new messages end its idle period. */
+    final SweepSchedule sweeps = new SweepSchedule();
 
     private final int capacity;
     private final long room = MessageSize.room();
@@ -46,6 +50,21 @@ public abstract class Outgoing {
     /** @param capacity messages held in memory, beyond which they wait in the table for the sweep */
     protected Outgoing(int capacity) {
         this.capacity = capacity;
+    }
+
+    /** Queues messages that are committed to the outbox for {@link Relay#publishNext}. Never blocks. */
+    public void send(List<Message> committed) {
+        offer(committed);
+        if (sweeps.messagesCommitted(this::isHalfEmpty)) {
+            sweeps.startRound();
+        }
+    }
+
+    /** Makes the sweep claim a committed message as soon as it is due, instead of at a regular poll. Never blocks. */
+    public void sendAt(Instant due) {
+        if (sweeps.claimAt(due)) {
+            sweeps.startRound();
+        }
     }
 
     /** Whether messages go out at this moment. */

@@ -16,14 +16,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The messages of one channel between publish and confirm, by publish sequence number. Numbers start again on every channel, so a
- * flight ends with its channel.
+ * The messages of one channel between publish and confirm, by publish sequence number. Numbers start again on every
+ * channel, so each channel has its own instance.
  *
- * <p>One thread publishes; the connection's thread confirms and returns. A return comes before the confirm of the same message.
+ * <p>One thread publishes; the connection's thread confirms and returns. A return comes before the confirm of the same
+ * message.
  */
 public final class PendingConfirms implements ConfirmListener {
 
-    /** Told once per message: sent means confirmed and not returned. */
+    /** Called once per message: sent means confirmed and not returned. */
     public interface Landing {
         void landed(Message message, boolean sent);
 
@@ -33,9 +34,9 @@ public final class PendingConfirms implements ConfirmListener {
         }
     }
 
-    private record Passenger(Message message, long since, Span span) {}
+    private record Pending(Message message, long since, Span span) {}
 
-    private final ConcurrentNavigableMap<Long, Passenger> outstanding = new ConcurrentSkipListMap<>();
+    private final ConcurrentNavigableMap<Long, Pending> outstanding = new ConcurrentSkipListMap<>();
 
     /** The copies of a message for several queues share its id, and only some of them may be returned. */
     private record Copy(String messageId, String exchange, String routingKey) {}
@@ -44,33 +45,33 @@ public final class PendingConfirms implements ConfirmListener {
     private final Map<Object, Integer> returned = new ConcurrentHashMap<>();
 
     private final int window;
-    private final Semaphore seats;
+    private final Semaphore permits;
     private final Landing landing;
-    private volatile long excusedUntil = System.nanoTime();
+    private volatile long blockedAt = System.nanoTime();
 
     public PendingConfirms(int window, Landing landing) {
         this.window = window;
-        this.seats = new Semaphore(window);
+        this.permits = new Semaphore(window);
         this.landing = landing;
     }
 
-    /** Whether somebody has to land before another message may board. */
+    /** Whether the next message must wait for a confirm. */
     public boolean isFull() {
-        return seats.availablePermits() == 0;
+        return permits.availablePermits() == 0;
     }
 
-    /** Waits for a free seat, for a message that is then published. */
+    /** Waits for room in the window, for a message that is then published. */
     public boolean board(long time, TimeUnit unit) throws InterruptedException {
-        return seats.tryAcquire(time, unit);
+        return permits.tryAcquire(time, unit);
     }
 
     /**
      * Called before the message is published: its confirm may come before the call that publishes it returns.
      *
-     * @param span of the flight, ended with it
+     * @param span ends with the confirm
      */
     public void add(long number, Message message, Span span) {
-        outstanding.put(number, new Passenger(message, System.nanoTime(), span));
+        outstanding.put(number, new Pending(message, System.nanoTime(), span));
     }
 
     public void returned(String messageId) {
@@ -83,34 +84,34 @@ public final class PendingConfirms implements ConfirmListener {
 
     @Override
     public void handleAck(long number, boolean multiple) {
-        land(number, multiple, true);
+        settle(number, multiple, true);
     }
 
     @Override
     public void handleNack(long number, boolean multiple) {
-        land(number, multiple, false);
+        settle(number, multiple, false);
     }
 
-    private void land(long number, boolean multiple, boolean confirmed) {
+    private void settle(long number, boolean multiple, boolean confirmed) {
         var landed = multiple ? outstanding.headMap(number, true).keySet() : Set.of(number);
-        landed.forEach(each -> landOne(each, confirmed));
+        landed.forEach(each -> settleOne(each, confirmed));
     }
 
-    private void landOne(long number, boolean confirmed) {
-        Passenger passenger = outstanding.remove(number);
-        if (passenger != null) {
-            boolean cameBack = cameBack(passenger.message());
-            if (cameBack) {
-                landing.returned(passenger.message());
+    private void settleOne(long number, boolean confirmed) {
+        Pending pending = outstanding.remove(number);
+        if (pending != null) {
+            boolean wasReturned = wasReturned(pending.message());
+            if (wasReturned) {
+                landing.returned(pending.message());
             } else {
-                landing.landed(passenger.message(), confirmed);
+                landing.landed(pending.message(), confirmed);
             }
-            seats.release();
-            Tracing.end(passenger.span(), cameBack ? "returned" : confirmed ? null : "refused");
+            permits.release();
+            Tracing.end(pending.span(), wasReturned ? "returned" : confirmed ? null : "refused");
         }
     }
 
-    private boolean cameBack(Message message) {
+    private boolean wasReturned(Message message) {
         String id = String.valueOf(message.properties().getMessageId());
         return !returned.isEmpty()
                 && (takeReturn(new Copy(id, message.exchange(), message.routingKey())) || takeReturn(id));
@@ -124,10 +125,10 @@ public final class PendingConfirms implements ConfirmListener {
 
     /** Removes a message that the client could not encode. */
     void withdraw(long number) {
-        Passenger passenger = outstanding.remove(number);
-        if (passenger != null) {
-            seats.release();
-            Tracing.end(passenger.span(), "refused");
+        Pending pending = outstanding.remove(number);
+        if (pending != null) {
+            permits.release();
+            Tracing.end(pending.span(), "refused");
         }
     }
 
@@ -137,13 +138,13 @@ public final class PendingConfirms implements ConfirmListener {
 
     /** What is neither confirmed nor refused, in the order of publishing; to be asked for when the channel is gone. */
     public List<Message> unconfirmed() {
-        outstanding.values().forEach(passenger -> Tracing.fail(passenger.span(), "unconfirmed"));
-        return outstanding.values().stream().map(Passenger::message).toList();
+        outstanding.values().forEach(pending -> Tracing.fail(pending.span(), "unconfirmed"));
+        return outstanding.values().stream().map(Pending::message).toList();
     }
 
     /** The broker takes nothing at the moment: no message is late because of that. */
-    public void excuse() {
-        excusedUntil = System.nanoTime();
+    public void brokerIsBlocked() {
+        blockedAt = System.nanoTime();
     }
 
     public void failIfOlderThan(Duration limit) throws TimeoutException {
@@ -152,17 +153,17 @@ public final class PendingConfirms implements ConfirmListener {
             return;
         }
         long now = System.nanoTime();
-        if (now - first.getValue().since() > limit.toNanos() && now - excusedUntil > limit.toNanos()) {
+        if (now - first.getValue().since() > limit.toNanos() && now - blockedAt > limit.toNanos()) {
             throw new TimeoutException("no publisher confirm arrived within %s; %s messages are unconfirmed"
                     .formatted(limit, outstanding.size()));
         }
     }
 
-    /** Whether everything has landed, or does so in time. */
+    /** Whether all messages are confirmed or refused within the time. */
     public boolean isEmptyWithin(Duration time) throws InterruptedException {
-        boolean empty = seats.tryAcquire(window, time.toNanos(), TimeUnit.NANOSECONDS);
+        boolean empty = permits.tryAcquire(window, time.toNanos(), TimeUnit.NANOSECONDS);
         if (empty) {
-            seats.release(window);
+            permits.release(window);
         }
         return empty;
     }

@@ -35,7 +35,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
@@ -65,30 +64,25 @@ public final class Publisher {
             Ordering ordering,
             Function<String, @Nullable UUID> commandIds) {}
 
+    final Relay relay;
+    final CommitWatcher commits;
+    final CallersTransaction checks;
+
+    /** By identity, because a pool's proxies need not implement equals. */
+    final Map<Connection, TransactionEvents> reported = Collections.synchronizedMap(new IdentityHashMap<>());
+
     private final EventMessages<Object> messages;
-    private final Set<Class<?>> ordered;
-    private final Ordering ordering;
-    private final Function<String, @Nullable UUID> commandIds;
+    private final Declared service;
     private final Contract<Object> contract;
-    private final CommitWatcher commits;
-    private final CallersTransaction checks;
     private final Schema schema;
     private final Clock clock;
     private final Duration claimAge;
-    private final Consumer<List<Message>> relay;
-    private final List<PublishInterceptor> interceptors;
     private final Outbox outbox = new Outbox();
     private final TimeBasedEpochGenerator ids;
     private final SentVersions versions;
-    private final AtomicLong last = new AtomicLong();
+    private final AtomicLong lastSequence = new AtomicLong();
 
-    /** By identity, because a pool's proxies need not implement equals. */
-    private final Map<Connection, TransactionEvents> reported = Collections.synchronizedMap(new IdentityHashMap<>());
-
-    /**
-     * @param claimAge at which the outbox's sweep takes what nobody has relayed
-     * @param relay takes over what is committed; never blocks
-     */
+    /** @param claimAge at which the sweep claims a message that no instance has sent */
     public Publisher(
             EventMessages<Object> messages,
             Declared service,
@@ -96,12 +90,9 @@ public final class Publisher {
             CallersTransaction checks,
             Clock clock,
             Duration claimAge,
-            Consumer<List<Message>> relay) {
-        this.interceptors = List.copyOf(service.interceptors());
+            Relay relay) {
         this.messages = messages;
-        this.ordered = service.ordered();
-        this.ordering = service.ordering();
-        this.commandIds = service.commandIds();
+        this.service = service;
         this.contract = service.contract();
         this.versions = new SentVersions(contract.types());
         this.commits = commits;
@@ -119,11 +110,70 @@ public final class Publisher {
         this.relay = relay;
     }
 
-    /** Collects the events that are published on the connection from now on. Returns empty if they already are. */
-    public Optional<TransactionEvents> reportCommit(Connection connection) {
-        var transaction =
-                new TransactionEvents(schema.on(connection), relay, commits, it -> reported.remove(connection, it));
-        return reported.putIfAbsent(connection, transaction) == null ? Optional.of(transaction) : Optional.empty();
+    /**
+     * Stores an event in the caller's transaction, and has it sent after the commit.
+     *
+     * @param cause the handler call that publishes it, if any
+     */
+    public void publish(Connection transaction, Object event, Map<String, String> headers, @Nullable Causation cause)
+            throws SQLException {
+        Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+        long sequence = lastSequence.updateAndGet(last -> Math.max(last + 1, micros(now)));
+        var published = new PublishedEvent(event, sequence, now);
+        UUID id = ids.construct(now.toEpochMilli());
+        Message message = encode(transaction, id, published, intercepted(event, headers), origin(cause, headers));
+        checks.write(transaction, it -> {
+            var named = service.ordered().contains(event.getClass())
+                    ? service.ordering().name(schema.on(it), contract.subject().apply(event), message, now)
+                    : message;
+            storeAndSend(it, named, published, cause);
+            return named;
+        });
+    }
+
+    /** Inserts the outbox row. Each branch leads to {@link Relay#send} after the commit. */
+    @SuppressWarnings("ReferenceEquality") // a pool's proxies need not implement equals
+    private void storeAndSend(Connection transaction, Message encoded, PublishedEvent event, @Nullable Causation cause)
+            throws SQLException {
+        Message message = versions.add(schema.on(transaction), encoded);
+        eraseSubjects(transaction, message, event);
+        TransactionEvents events = reported.get(Schema.unwrap(transaction));
+        if (events != null) {
+            // The owner of the transaction reports its commit, as transact does.
+            events.insert(message, event.at());
+            FailPoint.BEFORE_CALLERS_COMMIT.reached();
+        } else if (cause != null && cause.transaction() == Schema.unwrap(transaction)) {
+            // The transaction is that of a handler, so Warren commits it.
+            checks.insert(transaction, message, event.at(), "true");
+            cause.stored(message);
+        } else {
+            // Only the outbox can show whether this transaction commits.
+            checks.insert(transaction, message, event.at(), "true");
+            FailPoint.BEFORE_CALLERS_COMMIT.reached();
+            commits.relayOnceCommitted(message);
+        }
+    }
+
+    private void eraseSubjects(Connection transaction, Message message, PublishedEvent event) throws SQLException {
+        var erased = messages.erasedIds(message.properties().getType(), event.event());
+        if (!erased.isEmpty()) {
+            TransactionLease.begin(transaction);
+            new Erasures(contract.privacy()).erase(schema.on(transaction), erased, event.at());
+        }
+    }
+
+    /** Stores an event of a saga's decision in the caller's transaction, as the engine would in its own. */
+    public void publish(
+            Connection transaction,
+            EventScope scope,
+            UnaryOperator<Message> address,
+            PublishedEvent event,
+            @Nullable Causation cause)
+            throws SQLException {
+        var message = address.apply(
+                correlated(messages.writeInScope(scope.scope(), event, causation(cause), trace(cause)), cause));
+        MessageSize.check(message.properties(), message.body());
+        storeAndSend(transaction, message, event, cause);
     }
 
     /** Runs the work in a new transaction, and relays its events after the commit. */
@@ -143,67 +193,10 @@ public final class Publisher {
         return done.result();
     }
 
-    /**
-     * Stores an event in the caller's transaction, and relays it after the commit.
-     *
-     * @param cause the handler call that publishes it, if any
-     */
-    public void publish(Connection transaction, Object event, Map<String, String> headers, @Nullable Causation cause)
-            throws SQLException {
-        Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
-        long sequence = last.updateAndGet(before -> Math.max(before + 1, micros(now)));
-        var said = new PublishedEvent(event, sequence, now);
-        var message = write(
-                transaction,
-                ids.construct(now.toEpochMilli()),
-                said,
-                intercepted(event, headers),
-                origin(cause, headers));
-        checks.write(transaction, it -> {
-            var named = ordered.contains(event.getClass())
-                    ? ordering.name(schema.on(it), contract.subject().apply(event), message, now)
-                    : message;
-            store(it, named, said, cause);
-            return named;
-        });
-    }
-
-    /** Stores an event of a saga's decision in the caller's transaction, as the engine would in its own. */
-    public void publish(
-            Connection transaction,
-            EventScope scope,
-            UnaryOperator<Message> address,
-            PublishedEvent event,
-            @Nullable Causation cause)
-            throws SQLException {
-        var message = address.apply(
-                correlated(messages.writeInScope(scope.scope(), event, causation(cause), trace(cause)), cause));
-        MessageSize.check(message.properties(), message.body());
-        store(transaction, message, event, cause);
-    }
-
-    @SuppressWarnings("ReferenceEquality") // a pool's proxies need not implement equals
-    private void store(Connection transaction, Message written, PublishedEvent event, @Nullable Causation cause)
-            throws SQLException {
-        var message = versions.add(schema.on(transaction), written);
-        var erased = messages.erasedIds(message.properties().getType(), event.event());
-        if (!erased.isEmpty()) {
-            TransactionLease.begin(transaction);
-        }
-        new Erasures(contract.privacy()).erase(schema.on(transaction), erased, event.at());
-        TransactionEvents report = reported.get(Schema.unwrap(transaction));
-        if (report != null) {
-            report.insert(checks, message, event.at());
-            FailPoint.BEFORE_CALLERS_COMMIT.reached();
-            return;
-        }
-        checks.insert(transaction, message, event.at(), "true");
-        if (cause != null && cause.transaction() == Schema.unwrap(transaction)) {
-            cause.stored(message);
-        } else {
-            FailPoint.BEFORE_CALLERS_COMMIT.reached();
-            commits.relayOnceCommitted(message);
-        }
+    /** Collects the events that are published on the connection from now on. Returns empty if they already are. */
+    public Optional<TransactionEvents> reportCommit(Connection connection) {
+        var transaction = new TransactionEvents(this, connection);
+        return reported.putIfAbsent(connection, transaction) == null ? Optional.of(transaction) : Optional.empty();
     }
 
     /** As {@code publish}, for an event that goes out once it is due. Returns what {@link #cancel} takes. */
@@ -234,7 +227,7 @@ public final class Publisher {
     /** Applications use the header for ids of their own too, and those do not replace the cause. */
     private Origin origin(@Nullable Causation cause, Map<String, String> headers) {
         String named = headers.isEmpty() ? null : headers.get(IN_REPLY_TO);
-        UUID command = named == null ? null : commandIds.apply(named);
+        UUID command = named == null ? null : service.commandIds().apply(named);
         return new Origin(command != null ? command : causation(cause), cause, trace(cause));
     }
 
@@ -249,13 +242,13 @@ public final class Publisher {
 
     private Map<String, String> intercepted(Object event, Map<String, String> given) {
         var headers = new HashMap<>(given);
-        interceptors.forEach(interceptor -> interceptor.intercept(event, headers));
+        service.interceptors().forEach(interceptor -> interceptor.intercept(event, headers));
         ApplicationHeaders.check(headers);
         return headers;
     }
 
     /** Stores an occurrence of a recurring event, which begins a new trace. Of several with one id there is one. */
-    public void storeOccurrence(Instant due, Connection transaction, UUID id, Object event, Map<String, String> headers)
+    void storeOccurrence(Instant due, Connection transaction, UUID id, Object event, Map<String, String> headers)
             throws SQLException {
         storeUntil(due, transaction, id, event, headers, new Origin(null, null, Traces.next(SpanContext.getInvalid())));
     }
@@ -264,7 +257,7 @@ public final class Publisher {
             Instant due, Connection transaction, UUID id, Object event, Map<String, String> headers, Origin origin)
             throws SQLException {
         Instant time = due.truncatedTo(ChronoUnit.MILLIS);
-        var message = write(transaction, id, new PublishedEvent(event, micros(time), time), headers, origin);
+        var message = encode(transaction, id, new PublishedEvent(event, micros(time), time), headers, origin);
         String type = message.properties().getType();
         if (messages.erasesOnlyWhenPublished(type)) {
             throw new IllegalArgumentException(
@@ -274,8 +267,8 @@ public final class Publisher {
         }
         Connection tables = schema.on(transaction);
         outbox.insertUntil(tables, versions.add(tables, message), time, claimAge);
-        // Nothing goes out yet, but a service at rest would look too late.
-        relay.accept(List.of());
+        // Nothing goes out yet, but an idle sweep would poll too late.
+        relay.send(List.of());
         return id;
     }
 
@@ -284,7 +277,7 @@ public final class Publisher {
      *
      * @throws RuntimeException if the service does not publish the event, or it cannot be written
      */
-    public String requirePublishable(Object event) {
+    String requirePublishable(Object event) {
         var trial = messages.write(
                 ids.generate(), new PublishedEvent(event, 1, clock.instant()), null, SpanContext.getInvalid());
         MessageSize.check(trial.properties(), trial.body());
@@ -296,16 +289,16 @@ public final class Publisher {
         return checked(transaction, it -> outbox.cancel(schema.on(it), id, clock.instant()));
     }
 
-    private Message write(
-            Connection transaction, UUID id, PublishedEvent said, Map<String, String> headers, Origin origin)
+    private Message encode(
+            Connection transaction, UUID id, PublishedEvent event, Map<String, String> headers, Origin origin)
             throws SQLException {
         if (transaction.getAutoCommit()) {
             throw new IllegalStateException(
                     ("%s must be published in a transaction, but the connection is in auto-commit mode. Call"
                                     + " setAutoCommit(false) before publishing")
-                            .formatted(said.event().getClass().getSimpleName()));
+                            .formatted(event.event().getClass().getSimpleName()));
         }
-        var message = correlated(messages.write(id, said, origin.causation(), origin.trace()), origin.cause())
+        var message = correlated(messages.write(id, event, origin.causation(), origin.trace()), origin.cause())
                 .withHeaders(headers);
         MessageSize.check(message.properties(), message.body());
         return message;

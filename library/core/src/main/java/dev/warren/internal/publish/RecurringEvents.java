@@ -18,9 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,21 +39,14 @@ public final class RecurringEvents implements AutoCloseable {
 
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
-    /** Writes an event to the outbox, where it waits until it is due. */
-    public interface Store {
-        void until(Instant due, Connection transaction, UUID id, Object event, Map<String, String> headers)
-                throws SQLException;
-    }
-
     /** @param nanos the value of {@link System#nanoTime} at that time */
     private record Checked(RecurringPlanner planner, Plan plan, Instant at, long nanos) {}
 
     private final ProblemLog problems = new ProblemLog(log);
     private final RecurringFailures failures = new RecurringFailures();
     private final String service;
-    private final List<RecurringEvent> repeats;
-    private final Function<Object, String> types;
-    private final Store store;
+    private final List<RecurringEvent> events;
+    private final Publisher publisher;
     private final DataSource database;
     private final Clock clock;
     private final CompletableFuture<Void> closing = new CompletableFuture<>();
@@ -66,16 +57,10 @@ public final class RecurringEvents implements AutoCloseable {
     private volatile long checkDueAt = System.nanoTime();
 
     public RecurringEvents(
-            String service,
-            List<RecurringEvent> repeats,
-            Function<Object, String> types,
-            Store store,
-            DataSource database,
-            Clock clock) {
+            String service, List<RecurringEvent> events, Publisher publisher, DataSource database, Clock clock) {
         this.service = service;
-        this.repeats = repeats;
-        this.types = types;
-        this.store = store;
+        this.events = events;
+        this.publisher = publisher;
         this.database = database;
         this.clock = clock;
     }
@@ -85,14 +70,14 @@ public final class RecurringEvents implements AutoCloseable {
         peers = instances::read;
         try {
             Checked first = check(null);
-            if (!repeats.isEmpty()) {
+            if (!events.isEmpty()) {
                 instances.declare(first.plan().upcoming().stream()
                         .map(it -> new Declared(Declared.Kind.RECURRING, it.name()))
                         .toList());
                 instances.refresh();
             }
             // If the last recurring event was removed, an instance of the previous release may store it again.
-            if (!repeats.isEmpty()
+            if (!events.isEmpty()
                     || !first.plan().deletes().isEmpty()
                     || !first.plan().kept().isEmpty()) {
                 Thread checker = Waits.thread("repeats", () -> run(first));
@@ -100,7 +85,7 @@ public final class RecurringEvents implements AutoCloseable {
                 checker.start();
             }
         } catch (SQLException e) {
-            if (!repeats.isEmpty()) {
+            if (!events.isEmpty()) {
                 throw e;
             }
             log.warn(
@@ -113,7 +98,7 @@ public final class RecurringEvents implements AutoCloseable {
     /** After the clock was set back, the pending occurrences are too far ahead, and are taken over as at a start. */
     private RecurringPlanner plannerAfter(@Nullable Checked last, Instant now, long nanos) {
         if (last == null) {
-            return new RecurringPlanner(service, repeats, types, now);
+            return new RecurringPlanner(service, events, publisher::requirePublishable, now);
         }
         return now.plus(DatabaseClock.TOLERATED).isBefore(last.at().plusNanos(nanos - last.nanos()))
                 ? last.planner().restartedAt(now)
@@ -186,11 +171,12 @@ public final class RecurringEvents implements AutoCloseable {
 
     private void apply(Connection transaction, Plan plan, Instant start) throws SQLException {
         for (var row : plan.deletes()) {
-            RecurringRows.delete(transaction, row.id());
+            Sql.update(transaction, OutboxTable.DELETE_ONE, row.id());
         }
         for (var insert : plan.inserts()) {
             var next = insert.occurrence();
-            store.until(next.due(), transaction, insert.id(), next.event(), RecurringRows.headers(next.name(), start));
+            var headers = RecurringRows.headers(next.name(), start);
+            publisher.storeOccurrence(next.due(), transaction, insert.id(), next.event(), headers);
         }
     }
 

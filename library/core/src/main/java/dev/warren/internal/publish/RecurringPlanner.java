@@ -68,7 +68,7 @@ final class RecurringPlanner {
     }
 
     private final String service;
-    private final List<RecurringEvent> repeats;
+    private final List<RecurringEvent> events;
     private final Function<Object, String> types;
     private final Instant start;
     private List<Next> upcoming = List.of();
@@ -82,16 +82,16 @@ final class RecurringPlanner {
      * @param types returns an event's type, and throws if the event cannot be published
      * @param start when this instance started, by the database's clock
      */
-    RecurringPlanner(String service, List<RecurringEvent> repeats, Function<Object, String> types, Instant start) {
+    RecurringPlanner(String service, List<RecurringEvent> events, Function<Object, String> types, Instant start) {
         this.types = types;
         this.service = service;
-        this.repeats = List.copyOf(repeats);
+        this.events = List.copyOf(events);
         this.start = start;
     }
 
     /** Returns a planner that takes the pending occurrences over as at a start, but isolates failures. */
     RecurringPlanner restartedAt(Instant now) {
-        var restarted = new RecurringPlanner(service, repeats, types, now);
+        var restarted = new RecurringPlanner(service, events, types, now);
         restarted.beforeRestart = upcoming;
         return restarted;
     }
@@ -147,7 +147,7 @@ final class RecurringPlanner {
         if (!isFromOlderInstance(row, now)) {
             return isDueAt(row, next) ? next : at(next, row.due());
         }
-        Schedule schedule = repeats.get(next.position()).schedule();
+        Schedule schedule = events.get(next.position()).schedule();
         Next moved = at(next, starting ? schedule.takeOver(row.due(), now) : schedule.correct(row.due(), now));
         plan.deletes().add(row);
         plan.inserts().add(new Insert(isDueAt(row, moved) ? row.id() : newId(moved, taken), moved));
@@ -191,19 +191,19 @@ final class RecurringPlanner {
                                 plan,
                                 () -> at(
                                         it,
-                                        repeats.get(it.position()).schedule().after(now))))
+                                        events.get(it.position()).schedule().after(now))))
                 .toList();
     }
 
     private List<Next> first(Instant now) {
         var first = new ArrayList<Next>();
         var unnamed = new HashMap<String, Integer>();
-        for (RecurringEvent repeat : repeats) {
-            Instant due = repeat.schedule().after(now);
-            Object event = repeat.event().apply(due);
+        for (RecurringEvent recurring : events) {
+            Instant due = recurring.schedule().after(now);
+            Object event = recurring.event().apply(due);
             String type = types.apply(event);
             String name =
-                    repeat.name() != null ? repeat.name() : type + GENERATED + unnamed.merge(type, 1, Integer::sum);
+                    recurring.name() != null ? recurring.name() : type + GENERATED + unnamed.merge(type, 1, Integer::sum);
             first.add(new Next(first.size(), name, due, type, event));
         }
         return first;
@@ -213,7 +213,7 @@ final class RecurringPlanner {
         if (due.equals(next.due())) {
             return next;
         }
-        Object event = repeats.get(next.position()).event().apply(due);
+        Object event = events.get(next.position()).event().apply(due);
         // An event that cannot be written must fail here, and not in the transaction that stores the others.
         types.apply(event);
         return new Next(next.position(), next.name(), due, next.type(), event);

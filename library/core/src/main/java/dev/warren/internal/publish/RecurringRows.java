@@ -83,8 +83,4 @@ final class RecurringRows {
         return properties.getTimestamp() != null
                 && properties.getTimestamp().toInstant().getEpochSecond() == due.getEpochSecond();
     }
-
-    static void delete(Connection transaction, UUID id) throws SQLException {
-        Sql.update(transaction, OutboxTable.DELETE_ONE, id);
-    }
 }

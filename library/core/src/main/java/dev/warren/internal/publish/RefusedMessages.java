@@ -3,7 +3,6 @@ package dev.warren.internal.publish;
 import dev.warren.internal.jdbc.Availability;
 import dev.warren.internal.jdbc.Failures;
 import dev.warren.internal.support.ProblemLog;
-import dev.warren.messaging.database.Transactions;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,31 +18,27 @@ final class RefusedMessages {
 
     private static final Logger log = LoggerFactory.getLogger(OutboxSweep.class);
 
-    private final Transactions transactions;
-    private final Outbox outbox;
-    private final Outgoing outgoing;
+    private final SweepTransactions sweep;
     private final OutboxSweep.Parking parking;
     private final ProblemLog problems = new ProblemLog(log);
     private final Map<UUID, Duration> postponed = new HashMap<>();
     private final Map<UUID, String> unpublishable = new HashMap<>();
 
-    RefusedMessages(Transactions transactions, Outbox outbox, Outgoing outgoing, OutboxSweep.Parking parking) {
-        this.transactions = transactions;
-        this.outbox = outbox;
-        this.outgoing = outgoing;
+    RefusedMessages(SweepTransactions sweep, OutboxSweep.Parking parking) {
+        this.sweep = sweep;
         this.parking = parking;
     }
 
-    void store(SweepTransactions sweep, Instant now) {
-        unpublishable.putAll(outgoing.takeUnpublishable());
-        postponed.putAll(outgoing.takePostponed());
+    void store(Instant now) {
+        unpublishable.putAll(sweep.outgoing.takeUnpublishable());
+        postponed.putAll(sweep.outgoing.takePostponed());
         if (!postponed.isEmpty()) {
             sweep.attempt(() -> {
                 sweep.run(transaction -> {
-                    outbox.postpone(transaction, postponed, now);
+                    sweep.outbox.postpone(transaction, postponed, now);
                     return true;
                 });
-                outgoing.forget(List.copyOf(postponed.keySet()));
+                sweep.outgoing.forget(List.copyOf(postponed.keySet()));
                 postponed.clear();
             });
         }
@@ -56,7 +51,7 @@ final class RefusedMessages {
     /** After a failure, the row is published and refused again when its delay has passed. */
     private void park(UUID id, String reason, Instant now) {
         try {
-            Availability.call(transactions, transaction -> {
+            Availability.call(sweep.transactions, transaction -> {
                 parking.park(transaction, id, reason, now);
                 return true;
             });

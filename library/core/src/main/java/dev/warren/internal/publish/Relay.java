@@ -9,6 +9,7 @@ import dev.warren.internal.amqp.Connections;
 import dev.warren.internal.amqp.MessageSize;
 import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.events.Message;
+import dev.warren.internal.events.Traces;
 import dev.warren.internal.events.Tracing;
 import dev.warren.internal.jdbc.MessagingConfiguration.OutboxConfiguration;
 import dev.warren.internal.support.Backoff;
@@ -58,7 +59,7 @@ public final class Relay extends Outgoing implements AutoCloseable {
     /** A channel that lived for less counts as a failed attempt. */
     private static final Duration STEADY = Duration.ofSeconds(5);
 
-    private record Lane(Channel channel, PendingConfirms flight) {}
+    private record Lane(Channel channel, PendingConfirms confirms) {}
 
     private final Duration pause = ProcessPause.longest();
     private final ReconnectingConnection link;
@@ -81,7 +82,7 @@ public final class Relay extends Outgoing implements AutoCloseable {
     private boolean wasRefused;
 
     /** Messages at the head of those waiting, one of which made the broker close the last channel. Only on the relay's thread. */
-    private int doubtful;
+    private int suspects;
 
     /** That of the journal and that of all others; none between two connections. */
     private volatile List<Lane> lanes = List.of();
@@ -140,7 +141,7 @@ public final class Relay extends Outgoing implements AutoCloseable {
     }
 
     private int inFlight() {
-        return lanes.stream().mapToInt(lane -> lane.flight().size()).sum();
+        return lanes.stream().mapToInt(lane -> lane.confirms().size()).sum();
     }
 
     private void run() throws InterruptedException {
@@ -189,17 +190,17 @@ public final class Relay extends Outgoing implements AutoCloseable {
         }
     }
 
-    /** Returns when the service stops, or when the doubtful messages are through and wider channels are due. */
+    /** Returns when the service stops, or when the suspects are published and the full window can be used again. */
     private void publishOn(Connection connection) throws IOException, InterruptedException, TimeoutException {
-        boolean careful = doubtful > 0;
+        boolean oneByOne = suspects > 0;
         var opened = new ArrayList<Lane>();
         try {
-            opened.add(open(connection, careful ? 1 : settings.window()));
-            opened.add(open(connection, careful ? 1 : settings.window()));
+            opened.add(open(connection, oneByOne ? 1 : settings.window()));
+            opened.add(open(connection, oneByOne ? 1 : settings.window()));
             releaseExpired();
             lanes = List.copyOf(opened);
             long openedAt = System.nanoTime();
-            while (careful ? doubtful > 0 : !closing.isDone() || hasWaiting()) {
+            while (oneByOne ? suspects > 0 : !closing.isDone() || hasWaiting()) {
                 publishNext();
                 // An open channel proves little: it has to outlast the wait for a confirm.
                 if (System.nanoTime() - openedAt
@@ -208,9 +209,9 @@ public final class Relay extends Outgoing implements AutoCloseable {
                     problems.ended("relay", "The outbox relay is publishing again");
                 }
             }
-            // After the last doubtful message others wait, for which it may have stayed here.
+            // The last suspect may still be in the buffer, because other messages were waiting.
             awaitConfirms(connection);
-            if (!careful) {
+            if (!oneByOne) {
                 link.close();
             }
         } catch (TimeoutException e) {
@@ -221,7 +222,7 @@ public final class Relay extends Outgoing implements AutoCloseable {
             lanes = List.of();
             // A confirm that comes late must find no channel: on a reused one it would confirm another message.
             opened.forEach(lane -> ReconnectingConnection.abort(lane.channel()));
-            salvage(opened);
+            takeBackUnconfirmed(opened);
         }
     }
 
@@ -229,7 +230,7 @@ public final class Relay extends Outgoing implements AutoCloseable {
         Connections.gather(connection, false);
         Connections.flush(connection);
         for (Lane lane : lanes) {
-            while (!lane.flight().isEmptyWithin(TICK)) {
+            while (!lane.confirms().isEmptyWithin(TICK)) {
                 check();
             }
         }
@@ -237,19 +238,20 @@ public final class Relay extends Outgoing implements AutoCloseable {
 
     private Lane open(Connection connection, int window) throws IOException {
         Channel channel = ReconnectingConnection.channel(connection);
-        var flight = new PendingConfirms(window, refusals);
+        var confirms = new PendingConfirms(window, refusals);
         channel.addShutdownListener(reason -> wake());
         channel.confirmSelect();
-        channel.addConfirmListener(flight);
+        channel.addConfirmListener(confirms);
         channel.addReturnListener(back -> {
             returned.incrementAndGet();
-            flight.returned(
+            confirms.returned(
                     String.valueOf(back.getProperties().getMessageId()), back.getExchange(), back.getRoutingKey());
         });
-        return new Lane(channel, flight);
+        return new Lane(channel, confirms);
     }
 
-    private void publishNext() throws IOException, InterruptedException, TimeoutException {
+    /** Publishes the next message that {@link #send} has queued. */
+    void publishNext() throws IOException, InterruptedException, TimeoutException {
         releaseExpired();
         if (link.isBlocked()) {
             // Written on, messages would fill the socket until the write blocks, and with it every attempt to close.
@@ -261,18 +263,18 @@ public final class Relay extends Outgoing implements AutoCloseable {
         refusals.expire();
         Message message = next(IDLE_TICK.toMillis());
         if (message == null) {
-            doubtful = 0;
+            suspects = 0;
         } else if (!admit(message)) {
-            doubtful = Math.max(0, doubtful - 1);
+            suspects = Math.max(0, suspects - 1);
             Connections.flush(lanes.getFirst().channel().getConnection());
         } else {
             Lane lane = lanes.get(journalled.test(message) ? 0 : 1);
-            if (lane.flight().isFull()) {
+            if (lane.confirms().isFull()) {
                 Connections.flush(lane.channel().getConnection());
             }
-            if (lane.flight().board(TICK.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (lane.confirms().board(TICK.toMillis(), TimeUnit.MILLISECONDS)) {
                 publish(lane, message);
-                doubtful = Math.max(0, doubtful - 1);
+                suspects = Math.max(0, suspects - 1);
             } else {
                 takeBack(List.of(message));
             }
@@ -324,26 +326,28 @@ public final class Relay extends Outgoing implements AutoCloseable {
             }
             // This thread may have spent the whole alarm in a write.
             if (link.wasBlockedWithin(settings.confirmTimeout())) {
-                lane.flight().excuse();
+                lane.confirms().brokerIsBlocked();
             }
-            lane.flight().failIfOlderThan(settings.confirmTimeout().plus(pause));
+            lane.confirms().failIfOlderThan(settings.confirmTimeout().plus(pause));
         }
     }
 
+    /** RabbitMQ then delivers the message to {@code Deliveries.receive}, in each service that consumes it. */
     private void publish(Lane lane, Message message) throws IOException, InterruptedException, TimeoutException {
         long number = lane.channel().getNextPublishSeqNo();
         Span span = tracing.publishing(message);
-        lane.flight().add(number, message, span);
-        // Whoever hears it goes on from here; unrecorded, the step in which it was said is as good.
-        Message sent = span.isRecording() ? message.sentBy(span.getSpanContext()) : message;
-        // The last of many sends them all.
+        lane.confirms().add(number, message, span);
+        // The consumer's span continues this one, or the publishing span if this one is not recorded.
+        Message sent =
+                span.isRecording() ? message.withHeader(Traces.HEADER, Traces.header(span.getSpanContext())) : message;
+        // Consecutive messages share one write to the socket.
         Connections.gather(lane.channel().getConnection(), hasWaiting());
         try {
             lane.channel()
                     .basicPublish(sent.exchange(), sent.routingKey(), true, Outbox.storedProperties(sent), sent.body());
         } catch (IllegalArgumentException e) {
             // The client has counted a number that the broker never saw, so later confirms would not match.
-            lane.flight().withdraw(number);
+            lane.confirms().withdraw(number);
             park(message, String.valueOf(e.getMessage()));
             wasRefused = true;
             awaitConfirms(lane.channel().getConnection());
@@ -357,13 +361,13 @@ public final class Relay extends Outgoing implements AutoCloseable {
     /**
      * Takes back what is not confirmed. When the broker has closed a channel because of a message (no such exchange, no right to it, too
      * large), it does not say which: all of them are published again one by one, and the one that does it again is left to
-     * the outbox for a while. Otherwise it would hold up everything that the service says.
+     * the outbox for a while. Otherwise it would hold up all other messages.
      */
-    private void salvage(List<Lane> closed) {
+    private void takeBackUnconfirmed(List<Lane> closed) {
         boolean refused = false;
         int back = 0;
         for (Lane lane : closed) {
-            List<Message> unconfirmed = lane.flight().unconfirmed();
+            List<Message> unconfirmed = lane.confirms().unconfirmed();
             ShutdownSignalException reason = lane.channel().getCloseReason();
             int refusal = BrokerFailures.refusal(reason);
             if (refusal != 0 && unconfirmed.size() == 1) {
@@ -380,7 +384,7 @@ public final class Relay extends Outgoing implements AutoCloseable {
             refused |= refusal != 0;
             wasRefused |= refusal != 0 && !unconfirmed.isEmpty();
         }
-        doubtful = refused ? doubtful + back : 0;
+        suspects = refused ? suspects + back : 0;
     }
 
     @Override

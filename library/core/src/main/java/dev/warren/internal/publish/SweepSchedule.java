@@ -4,7 +4,10 @@ import dev.warren.internal.jdbc.DatabaseClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.NavigableSet;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -34,18 +37,19 @@ final class SweepSchedule {
     /** Limits the memory. The regular polls find the retries of later slots. */
     private static final int MOST_SLOTS = 100_000;
 
+    final PollSchedule polls = new PollSchedule();
     private final NavigableSet<Instant> slots = new ConcurrentSkipListSet<>();
 
-    private final PollSchedule polls = new PollSchedule();
+    private final BlockingQueue<Boolean> wakeUps = new ArrayBlockingQueue<>(1);
     private Instant lastRound = Instant.MIN;
     private int busyRounds;
     private boolean wasPublishing;
 
     /** At the start as well, because the clock may have been set back while no instance ran. */
-    private boolean mayHaveFutureClaims = true;
+    boolean mayHaveFutureClaims = true;
 
     /** Whether the table probably has more messages to claim. */
-    private boolean expectsRows;
+    boolean expectsRows;
 
     /** Whether confirms arrive all the time, and so slowly that each poll can delete their rows. */
     private volatile boolean isSteady;
@@ -69,22 +73,19 @@ final class SweepSchedule {
         return isFirst;
     }
 
-    boolean isIdle() {
-        return polls.isIdle();
+    /** Ends the current or the next {@link #awaitRound}. */
+    void startRound() {
+        wakeUps.offer(true);
+    }
+
+    /** Returns true as soon as the next round is needed, and false after the pause. */
+    boolean awaitRound(Duration pause) throws InterruptedException {
+        return wakeUps.poll(pause.toNanos(), TimeUnit.NANOSECONDS) != null;
     }
 
     /** Another job has found the outbox empty, which saves an idle sweep's next poll. */
     void foundEmpty(Instant now) {
         foundEmptyAt = now;
-    }
-
-    void wake() {
-        polls.wake();
-    }
-
-    /** Makes the next poll due at once. */
-    void hurry() {
-        polls.hurry();
     }
 
     /** Begins a round, and returns whether it polls the table. */
@@ -120,31 +121,6 @@ final class SweepSchedule {
         busyRounds = hasNew ? Math.min(busyRounds + 1, STEADY_ROUNDS) : 0;
         isSteady = isPoll && busyRounds == STEADY_ROUNDS && confirmed <= MOST_CONFIRMS_WHILE_STEADY;
         return expectsRows || !hasRoom || confirmed >= OutboxSweep.MOST_CLAIMED || (!hasNew && !isPoll);
-    }
-
-    boolean expectsRows() {
-        return expectsRows;
-    }
-
-    void expectRows(boolean more) {
-        expectsRows = more;
-    }
-
-    boolean mayHaveFutureClaims() {
-        return mayHaveFutureClaims;
-    }
-
-    void futureClaimsCorrected() {
-        mayHaveFutureClaims = false;
-    }
-
-    /** Begins a poll, and returns whether nothing has happened since the one before. */
-    boolean beginPoll() {
-        return polls.begin();
-    }
-
-    void becomeIdle() {
-        polls.foundNothing();
     }
 
     /** Returns how long the next round can wait. */

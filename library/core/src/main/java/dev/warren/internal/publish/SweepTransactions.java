@@ -30,9 +30,9 @@ final class SweepTransactions {
         void run() throws SQLException;
     }
 
-    private final Transactions transactions;
-    private final Outbox outbox;
-    private final Outgoing outgoing;
+    final Transactions transactions;
+    final Outbox outbox;
+    final Outgoing outgoing;
     private final Consumer<Action> onFailure;
     private final ProblemLog problems = new ProblemLog(log);
     private final List<UUID> confirmed = new ArrayList<>();

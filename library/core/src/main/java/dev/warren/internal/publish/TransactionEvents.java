@@ -11,7 +11,6 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.postgresql.core.BaseConnection;
 import org.slf4j.Logger;
@@ -42,32 +41,24 @@ public final class TransactionEvents implements AutoCloseable {
     /** Events beyond this number, or beyond the relay's room in bytes, are left to the outbox's sweep. */
     private static final int MAX_KEPT = 10_000;
 
+    private final Publisher publisher;
     private final Connection connection;
-    private final Consumer<List<Message>> relay;
-    private final CommitWatcher commits;
-    private final Consumer<TransactionEvents> unregister;
     private final List<Message> messages = new ArrayList<>();
     private long bytes;
     private long firstAt;
     private boolean intact = true;
     private boolean checked;
 
-    TransactionEvents(
-            Connection connection,
-            Consumer<List<Message>> relay,
-            CommitWatcher commits,
-            Consumer<TransactionEvents> unregister) {
+    TransactionEvents(Publisher publisher, Connection connection) {
+        this.publisher = publisher;
         this.connection = connection;
-        this.relay = relay;
-        this.commits = commits;
-        this.unregister = unregister;
     }
 
-    /** Stores a message in the outbox, and keeps it until the commit. */
-    void insert(CallersTransaction checks, Message message, Instant now) throws SQLException {
+    /** Stores a message in the outbox, and keeps it for {@link #relay}. */
+    void insert( Message message, Instant now) throws SQLException {
         firstAt = messages.isEmpty() ? System.nanoTime() : firstAt;
         intact &= hasMarker(messages.isEmpty() ? "off" : "on");
-        intact &= checks.insert(connection, message, now, RETURNING);
+        intact &= publisher.checks.insert(connection, message, now, RETURNING);
         bytes += message.body().length;
         if (messages.size() < MAX_KEPT && bytes <= MessageSize.room()) {
             messages.add(message);
@@ -94,11 +85,11 @@ public final class TransactionEvents implements AutoCloseable {
     void relay() {
         if (!messages.isEmpty()) {
             FailPoint.AFTER_CALLERS_COMMIT.reached();
-            boolean isFresh = System.nanoTime() - firstAt < commits.freshFor.toNanos();
+            boolean isFresh = System.nanoTime() - firstAt < publisher.commits.freshFor.toNanos();
             if (intact && checked && isFresh) {
-                relay.accept(messages);
+                publisher.relay.send(messages);
             } else {
-                commits.relayIfCommitted(messages);
+                publisher.commits.relayIfCommitted(messages);
             }
         }
     }
@@ -106,7 +97,7 @@ public final class TransactionEvents implements AutoCloseable {
     /** Stops collecting the connection's events. Call it however the transaction ends. */
     @Override
     public void close() {
-        unregister.accept(this);
+        publisher.reported.remove(connection, this);
     }
 
     private boolean hasMarker(String value) {

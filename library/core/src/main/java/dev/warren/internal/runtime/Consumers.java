@@ -1,6 +1,5 @@
 package dev.warren.internal.runtime;
 
-import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.QueueDepths;
 import dev.warren.internal.amqp.QueueReader;
 import dev.warren.internal.amqp.ReconnectingConnection;
@@ -12,10 +11,10 @@ import dev.warren.internal.consume.ServicePauses;
 import dev.warren.internal.decider.DeadlineBarrier;
 import dev.warren.internal.decider.DeciderPause;
 import dev.warren.internal.decider.EffectRunner;
-import dev.warren.internal.decider.QueueConsumer;
 import dev.warren.internal.decider.Resources;
 import dev.warren.internal.decider.RestoreStatus;
 import dev.warren.internal.decider.ServiceStatus;
+import dev.warren.internal.handlers.Handlers;
 import dev.warren.internal.health.ProgressMonitor;
 import dev.warren.internal.health.Unfinished.Kind;
 import dev.warren.internal.jdbc.MessagingConfiguration;
@@ -27,7 +26,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,11 +41,11 @@ public final class Consumers {
     private final Deliveries deliveries;
     private final ReconnectingConnection consuming;
     private final QueueReader listener;
-    private final Optional<? extends QueueConsumer> handlers;
+    private final Optional<Handlers> handlers;
     private final Optional<DeciderPause> pause;
 
     /** @param handlers have added their routes to the path; empty if the decider consumes all events */
-    public Consumers(MessagePath path, Optional<? extends QueueConsumer> handlers) {
+    public Consumers(MessagePath path, Optional<Handlers> handlers) {
         this.path = path;
         this.handlers = handlers;
         participant = path.participant;
@@ -64,8 +62,7 @@ public final class Consumers {
                 participant.queue(),
                 configuration.prefetch(),
                 resources.bindings(),
-                handlers.<Consumer<Delivery>>map(it -> it::receive)
-                        .orElse(it -> deliveries.receive(participant.queue(), it)));
+                it -> deliveries.receive(participant.queue(), it));
         var journal = new CatchUp.Surroundings(
                 resources.links(),
                 resources.bindings(),
@@ -75,7 +72,7 @@ public final class Consumers {
         catchUp = Optional.of(participant)
                 .filter(it -> it.catchesUp() && !onlyPublishes())
                 .map(it -> new CatchUp(
-                        it, journal, handlers.map(QueueConsumer::journal).orElseGet(deliveries::journal)));
+                        it, journal, handlers.map(Handlers::journal).orElseGet(deliveries::journal)));
         depths = new QueueDepths(
                 consuming,
                 Stream.concat(resources.bindings().queues().stream(), participant.routes().queues().stream())
@@ -124,7 +121,7 @@ public final class Consumers {
 
     void start() {
         // The service's queue comes last, so that its notification finds the others started.
-        handlers.ifPresent(QueueConsumer::start);
+        handlers.ifPresent(Handlers::start);
         listener.start(
                 onlyPublishes()
                         ? path.gate.closed()
@@ -141,7 +138,7 @@ public final class Consumers {
         String listening = late != null ? late : listener.trouble();
         String connecting = consuming.trouble();
         String own = connecting != null ? connecting : listening;
-        return own != null ? own : handlers.map(QueueConsumer::consumerProblem).orElse(null);
+        return own != null ? own : handlers.map(Handlers::consumerProblem).orElse(null);
     }
 
     /** Blocks until the service consumes from all its queues. Returns why it does not when the timeout expires, or null. */

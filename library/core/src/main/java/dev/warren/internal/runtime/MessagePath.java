@@ -25,8 +25,8 @@ import dev.warren.internal.jdbc.Failures;
 import dev.warren.internal.jdbc.MessagingConfiguration;
 import dev.warren.internal.jdbc.Migrations;
 import dev.warren.internal.jdbc.TableOwner;
+import dev.warren.internal.publish.CommitWatcher;
 import dev.warren.internal.publish.OutboxDrain;
-import dev.warren.internal.publish.OutboxMeters;
 import dev.warren.internal.publish.OutboxSweep;
 import dev.warren.internal.publish.Relay;
 import dev.warren.internal.publish.SweptOutbox;
@@ -43,9 +43,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,7 +63,8 @@ public final class MessagePath {
     public final Participant participant;
     public final Deliveries deliveries;
     final Resources resources;
-    final Relay relay;
+    public final Relay relay;
+    public final CommitWatcher commits;
     final OutboxSweep sweep;
     final WaitingRetries waitingRetries;
     final ConsumerGate gate;
@@ -80,14 +81,12 @@ public final class MessagePath {
 
     /**
      * @param service its decider, which executes the sagas if there are handlers; empty if it needs none
-     * @param consumedByPeer whether another instance of the service consumes a type
      */
     public <E, K extends Comparable<K>, S, I, F> MessagePath(
             Participant participant,
             Contract<E> contract,
             Optional<Service<E, K, S, I, F>> service,
-            Resources resources,
-            Predicate<String> consumedByPeer) {
+            Resources resources) {
         MessagingConfiguration configuration = resources.configuration();
         Machine machine = resources.machine();
         Database database = Database.of(resources.transactions());
@@ -103,6 +102,7 @@ public final class MessagePath {
                         && participant.isJournalled(message.routingKey(), contract.privacy()),
                 configuration.outbox(),
                 machine.tracing());
+        commits = new CommitWatcher(resources.database(), relay, configuration.outbox().claimAge());
         sweep = new OutboxSweep(
                 database.transactions(),
                 new SweptOutbox(machine.clock(), configuration.outbox().claimAge(), () -> restore.holdsDelayedEvents()),
@@ -114,9 +114,8 @@ public final class MessagePath {
                 "outbox-sweep", this::isStopping, () -> new OutboxDrain(sweep, machine).until(sweep.run(machine)));
         waitingRetries = new WaitingRetries(participant, resources.database(), machine.clock(), sweep);
         deliveries = new Deliveries(
-                database.contextOf(participant, machine, sweep),
+                database.contextOf(participant, machine, relay),
                 new EventMessages<>(participant, contract),
-                new UnknownTypes(participant, consumedByPeer),
                 configuration,
                 resources.meters(),
                 new Background.Threads());
@@ -139,7 +138,7 @@ public final class MessagePath {
                 .register(meters);
         relay.measure(meters);
         resources.bindings().measure(meters);
-        OutboxMeters.register(sweep, meters, resources.machine().clock());
+        sweep.measure( meters, resources.machine().clock());
         waitingRetries.measure(meters);
         Gauge.builder(
                         "warren.deadlines.overdue",
@@ -150,7 +149,7 @@ public final class MessagePath {
     }
 
     public Route deciderRoute(Recipient recipient, String queue) {
-        return decider.orElseThrow(MessagePath::noDecider).route(recipient, queue);
+        return decider.orElseThrow(MessagePath::noDecider).route(recipient, queue, Set.of());
     }
 
     private static IllegalStateException noDecider() {
@@ -219,7 +218,7 @@ public final class MessagePath {
 
     /** Takes over messages that somebody else has committed to the outbox; never blocks. */
     public void relay(List<Message> messages) {
-        sweep.relay(messages);
+        relay.send(messages);
     }
 
     /** Makes the service look for deadlines, because one may have been stored outside its batches. */

@@ -9,8 +9,6 @@ import dev.warren.internal.consume.RetryQueueMigration;
 import dev.warren.internal.deadletters.JdbcDeadLetters;
 import dev.warren.internal.decider.Resources;
 import dev.warren.internal.events.Machine;
-import dev.warren.internal.handlers.HandlerDefinition;
-import dev.warren.internal.handlers.HandlerEnvironment;
 import dev.warren.internal.handlers.Handlers;
 import dev.warren.internal.health.Declared;
 import dev.warren.internal.health.InstanceDeclarations;
@@ -139,9 +137,10 @@ public final class RunningService {
         var machine = new Machine.Real(clock, dependencies.tracing());
         var resources = new Resources(
                 configuration, dependencies.database(), dependencies.transactions(), links, bindings, meters, machine);
-        path = new MessagePath(participant, definition.contract(), definition.decider(), resources, type -> false);
+        path = new MessagePath(participant, definition.contract(), definition.decider(), resources);
         retryQueues = path.deliveries.retryQueueMigration(links.consuming());
-        handlers = Optional.ofNullable(definition.handlers()).map(it -> newHandlers(it, machine));
+        handlers = Optional.ofNullable(definition.handlers())
+                .map(it -> new Handlers(it, resources, settings.handlers(), path.deliveries, path.commits, path.decider));
         consumers = new Consumers(path, handlers);
         deadLetters = new JdbcDeadLetters(
                 participant,
@@ -209,30 +208,6 @@ public final class RunningService {
                 instances,
                 connector.deliveries(),
                 path::relay);
-    }
-
-    private Handlers newHandlers(Handlers.Application application, Machine machine) {
-        var environment = new HandlerEnvironment(
-                participant,
-                dependencies.database(),
-                dependencies.transactions(),
-                machine,
-                path::relay,
-                application.relayIfCommitted());
-        var source = new Handlers.Source(links.consuming(), bindings);
-        return new Handlers(
-                application,
-                environment,
-                source,
-                settings.messaging(),
-                settings.handlers(),
-                dependencies.meters(),
-                path.deliveries,
-                (saga, queue) -> path.deciderRoute(saga, queue)
-                        .inOrder(application.handlers().stream()
-                                .filter(it -> it.ordered() && it.name().equals(saga.name()))
-                                .map(HandlerDefinition::type)
-                                .collect(Collectors.toSet())));
     }
 
     private boolean mayConsume() {

@@ -9,6 +9,7 @@ import dev.warren.internal.consume.FailedMessages.Failure;
 import dev.warren.internal.events.UnreadableMessageException;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.Participant;
+import dev.warren.messaging.Retries;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -75,7 +76,7 @@ class FailedMessagesTest {
         var delays = new ArrayList<Long>();
         FailedMessages.Copy last = null;
         for (int attempt = 1; attempt <= 10; attempt++) {
-            last = copy(properties, Failure.passing("failure " + attempt));
+            last = copy(properties, new Failure("failure " + attempt, Retries.DEFAULT));
             assertThat(last.attempt()).isEqualTo(attempt);
             assertThat(last.message().properties().getMessageId()).isEqualTo("m-1");
             if (!last.parked()) {
@@ -93,17 +94,17 @@ class FailedMessagesTest {
 
     @Test
     void whether_trying_again_may_help_is_told_by_the_type() {
-        assertThat(Failure.of(new UnreadableMessageException("no JSON")).permanent())
+        assertThat(Outcome.Failed.thrown(new UnreadableMessageException("no JSON"), Retries.DEFAULT).isCausedByMessage())
                 .isTrue();
-        assertThat(Failure.of(new NonRetryableException("no")).permanent()).isTrue();
-        assertThat(Failure.of(new IllegalStateException("a defect")).permanent())
+        assertThat(Outcome.Failed.thrown(new NonRetryableException("no"), Retries.DEFAULT).isCausedByMessage()).isTrue();
+        assertThat(Outcome.Failed.thrown(new IllegalStateException("a defect"), Retries.DEFAULT).isCausedByMessage())
                 .isFalse();
-        assertThat(Failure.of(new StackOverflowError()).permanent()).isFalse();
+        assertThat(Outcome.Failed.thrown(new StackOverflowError(), Retries.DEFAULT).isCausedByMessage()).isFalse();
     }
 
     @Test
     void a_message_from_the_dead_letters_that_fails_again_goes_back_at_once() {
-        var copy = copy(with(Map.of("warren-redriven", true, "warren-attempts", 3L)), Failure.passing("still"));
+        var copy = copy(with(Map.of("warren-redriven", true, "warren-attempts", 3L)), new Failure("still", Retries.DEFAULT));
         assertThat(copy.parked()).isTrue();
         assertThat(copy.attempt()).isEqualTo(4);
     }
@@ -111,10 +112,10 @@ class FailedMessagesTest {
     @ParameterizedTest
     @ValueSource(longs = {-1_000_000, Long.MIN_VALUE, Long.MAX_VALUE})
     void forged_attempts_neither_retry_for_ever_nor_overflow(long forged) {
-        var copy = copy(with(Map.of("warren-attempts", forged, "warren-history", "forged")), Failure.passing("no"));
+        var copy = copy(with(Map.of("warren-attempts", forged, "warren-history", "forged")), new Failure("no", Retries.DEFAULT));
         assertThat(copy.attempt()).isPositive();
         assertThat((List<?>) headersOf(copy).get("warren-history")).hasSize(1);
-        assertThat(copy(with(Map.of("warren-attempts", "many")), Failure.passing("no"))
+        assertThat(copy(with(Map.of("warren-attempts", "many")), new Failure("no", Retries.DEFAULT))
                         .attempt())
                 .isEqualTo(1);
     }
@@ -162,7 +163,7 @@ class FailedMessagesTest {
                 "warren-reason", "another",
                 "warren-exchange", "where.it.came.from",
                 "warren-routing-key", "as.what");
-        assertThat(headersOf(copy(with(before), Failure.passing("now this"))))
+        assertThat(headersOf(copy(with(before), new Failure("now this", Retries.DEFAULT))))
                 .containsEntry("warren-first-failed-at", "earlier")
                 .containsEntry("warren-last-failed-at", NOW.toString())
                 .containsEntry("warren-reason", "now this")

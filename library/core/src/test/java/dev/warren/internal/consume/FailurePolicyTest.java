@@ -203,7 +203,7 @@ class FailurePolicyTest {
                 return "outage " + call;
             }
             if (verdict.action() == Action.FAIL) {
-                String alone = FailedMessages.isDeadLetter(verdict.cause(), RETRIES) ? "dead " : "attempt ";
+                String alone = Outcome.Failed.thrown(verdict.cause(), RETRIES).isCausedByMessage() ? "dead " : "attempt ";
                 return (isBatch ? "split " : alone) + call;
             }
         }

@@ -13,6 +13,7 @@ import dev.warren.internal.events.ReceivedEvent;
 import dev.warren.internal.events.Replays;
 import dev.warren.internal.jdbc.Forwarding;
 import dev.warren.internal.publish.Outbox;
+import dev.warren.internal.publish.Outgoing;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.Retries;
@@ -73,6 +74,22 @@ class SettlementTest implements Route {
         public void insertUntil(Connection transaction, Message message, Instant due, Duration age) {
             insert(transaction, List.of(message), due);
             delayed.put(message.routingKey(), due);
+        }
+    };
+    private final Outgoing relay = new Outgoing(1) {
+        @Override
+        public boolean isPublishing() {
+            return true;
+        }
+
+        @Override
+        public void send(List<Message> committed) {
+            relayed.addAll(committed);
+        }
+
+        @Override
+        public void sendAt(Instant due) {
+            sweeps.add(due);
         }
     };
     private int prefetch = 512;
@@ -172,8 +189,7 @@ class SettlementTest implements Route {
                     outbox,
                     new CrashCounters(),
                     time,
-                    relayed::addAll,
-                    sweeps::add);
+                    relay);
             var copies = new MessageCopies(context, new Outages(context), time, Duration.ofSeconds(5));
             acknowledgements = new Acknowledgements(time, prefetch);
             settlement = new Settlement(context, time, acknowledgements, copies, new MessageMeters(registry, ECHO));
@@ -182,7 +198,7 @@ class SettlementTest implements Route {
         var delivery = new Delivery(channel, new Envelope(++tag, false, "", ""), properties, new byte[bytes]);
         acknowledgements.expect(delivery, false);
         var event = new ReceivedEvent(new UUID(0, tag), TYPE, "asked", 1, at);
-        return new IncomingEvent(this, delivery, event, event.id(), Span.getInvalid(), settlement::settle);
+        return new IncomingEvent(this, delivery, event, event.id(), Span.getInvalid(), settlement);
     }
 
     @Override

@@ -28,16 +28,15 @@ class UnknownTypesTest {
     }
 
     /** Returns how long the message waits in all, up to an hour. */
-    private static Duration postponedFor(Delivery first, boolean consumedByPeer) {
-        var unknownTypes = new UnknownTypes(SHOP, type -> consumedByPeer);
+    private static Duration postponedFor(Delivery first) {
         Duration total = Duration.ZERO;
         Delivery delivery = first;
-        while (total.toHours() == 0 && unknownTypes.postponement(delivery).isPresent()) {
+        while (total.toHours() == 0 && UnknownTypes.postponement(delivery).isPresent()) {
             var copy = FailedMessages.copy(
                     new Recipient(SHOP, null),
                     SHOP.queue(),
                     delivery,
-                    unknownTypes.postponement(delivery).get(),
+                    UnknownTypes.postponement(delivery).get(),
                     Instant.EPOCH);
             assertThat(copy.attempt()).isZero();
             total = total.plus(copy.delay());
@@ -48,17 +47,12 @@ class UnknownTypesTest {
 
     @Test
     void a_type_that_is_bound_to_the_queue_waits_a_minute_for_an_instance_that_handles_it() {
-        assertThat(postponedFor(published("order.events", NEW_TYPE), false)).isEqualTo(Duration.ofMinutes(1));
-    }
-
-    @Test
-    void it_keeps_waiting_while_such_an_instance_is_alive() {
-        assertThat(postponedFor(published("order.events", NEW_TYPE), true)).isEqualTo(Duration.ofHours(1));
+        assertThat(postponedFor(published("order.events", NEW_TYPE))).isEqualTo(Duration.ofMinutes(1));
     }
 
     @Test
     void a_type_that_came_under_another_routing_key_does_not_wait() {
-        assertThat(postponedFor(published("order.events", "order.placed.v1"), false))
+        assertThat(postponedFor(published("order.events", "order.placed.v1")))
                 .isZero();
     }
 }

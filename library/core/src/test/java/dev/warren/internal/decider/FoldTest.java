@@ -19,6 +19,7 @@ import dev.warren.messaging.Contract;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.Participant;
+import dev.warren.messaging.Retries;
 import dev.warren.messaging.States.Change;
 import dev.warren.messaging.broker.MessageTooLargeException;
 import io.opentelemetry.api.trace.Span;
@@ -133,7 +134,7 @@ class FoldTest {
         var told = (BatchInput.Event<Append, String>) event(key, word);
         var delivery = told.incoming().delivery();
         var properties = Replays.marked(delivery.properties(), "a run");
-        return event(new Delivery(null, delivery.envelope(), properties, delivery.body()), told.heard(), told.input());
+        return event(new Delivery(null, delivery.envelope(), properties, delivery.body()), told.received(), told.input());
     }
 
     private static BatchInput<Append, String> command(String key, String word) {
@@ -161,7 +162,7 @@ class FoldTest {
         fold.add(command("a", tooMuch));
         fold.add(event("a", "y"));
         assertThat(withoutSteps(fold)).containsExactly(new Change<>("x", "xy"));
-        assertThat(failures(fold).getFirst().permanent()).isTrue();
+        assertThat(failures(fold).getFirst().retries()).isSameAs(Retries.NONE);
         assertThat(fold.outcomes.get(1).failure())
                 .isInstanceOf(MessageTooLargeException.class)
                 .hasMessageContainingAll("MESSAGE_TOO_LARGE", "echo.heard.v1", "16777217", "16777216");
@@ -227,11 +228,11 @@ class FoldTest {
         assertThat(withoutSteps(fold)).containsExactly(new Change<>(null, "12"));
         assertThat(fold.unhandled).containsExactly(id(poison), id(contradiction), id(bottomless));
         assertThat(failures(fold))
-                .filteredOn(Failure::permanent)
+                .filteredOn(failure -> failure.retries() == Retries.NONE)
                 .extracting(Failure::reason)
                 .containsExactly("nobody says that");
         assertThat(failures(fold))
-                .filteredOn(failure -> !failure.permanent())
+                .filteredOn(failure -> failure.retries() != Retries.NONE)
                 .extracting(Failure::reason)
                 .satisfiesExactly(
                         reason -> assertThat(reason).contains("indigestible"),
@@ -278,7 +279,7 @@ class FoldTest {
     }
 
     private static UUID id(BatchInput<Append, String> arrival) {
-        return ((BatchInput.Event<Append, String>) arrival).heard().id();
+        return ((BatchInput.Event<Append, String>) arrival).received().id();
     }
 
     private static String body(Message message) {
@@ -295,7 +296,7 @@ class FoldTest {
         assertThat(fold.effects).isEmpty();
         assertThat(fold.unhandled)
                 .as("the inbox must not hold it: told for the first time it is handled")
-                .containsExactly(((BatchInput.Event<?, ?>) told).heard().id());
+                .containsExactly(((BatchInput.Event<?, ?>) told).received().id());
         assertThat(fold.settlements).extracting(Map.Entry::getValue).containsExactly(Outcome.Done.REPLAY_IGNORED);
     }
 

@@ -122,7 +122,7 @@ class IdlePollingTest implements States<String, String, String> {
         assertThat(extension).as("idle time that was taken for an outage").isZero();
 
         deadlines.decided();
-        sweep.relay(List.of());
+        broker.send(List.of());
 
         pass(1);
         assertThat(List.of(sweeps, deadlinePolls)).containsOnly(1);

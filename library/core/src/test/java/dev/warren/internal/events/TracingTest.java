@@ -82,7 +82,8 @@ class TracingTest {
     @Test
     void a_message_is_processed_by_a_consumer_whose_parent_is_the_producer() {
         Span producer = tracing.publishing(message(Traces.next(SpanContext.getInvalid())));
-        Message sent = message(SpanContext.getInvalid()).sentBy(producer.getSpanContext());
+        Message sent =
+                message(SpanContext.getInvalid()).withHeader(Traces.HEADER, Traces.header(producer.getSpanContext()));
         tracing.processing("user-service.events", delivery(sent, "order.events", "order.placed.v2"))
                 .end();
 

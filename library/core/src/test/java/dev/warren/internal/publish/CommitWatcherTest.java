@@ -18,6 +18,12 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 
 class CommitWatcherTest {
+    private final Outgoing relay = new Outgoing(1) {
+        @Override
+        public boolean isPublishing() {
+            return true;
+        }
+    };
 
     @Test
     void without_messages_its_thread_waits_for_no_timer() throws InterruptedException {
@@ -27,7 +33,7 @@ class CommitWatcherTest {
                     queries.add(Thread.currentThread());
                     throw new SQLException("the database is unavailable");
                 });
-        var watcher = new CommitWatcher(unavailable, messages -> {}, Duration.ofSeconds(5));
+        var watcher = new CommitWatcher(unavailable, relay, Duration.ofSeconds(5));
         for (int messages : List.of(1, 2)) {
             watcher.relayOnceCommitted(
                     new Message(UUID.randomUUID(), "exchange", "key", new BasicProperties(), new byte[0]));
@@ -47,7 +53,7 @@ class CommitWatcherTest {
                     testEnded.await();
                     throw new SQLException("the test has ended");
                 });
-        var watcher = new CommitWatcher(unresponsive, messages -> {}, Duration.ofSeconds(5));
+        var watcher = new CommitWatcher(unresponsive, relay, Duration.ofSeconds(5));
         watcher.relayIfCommitted(
                 List.of(new Message(UUID.randomUUID(), "exchange", "key", new BasicProperties(), new byte[0])));
         try {

@@ -94,7 +94,7 @@ class OutboxSweepTest {
         assertThat(polls).isEqualTo(10);
 
         publish(1);
-        assertThat(sweep.awaitWork(Duration.ZERO)).isTrue();
+        assertThat(broker.sweeps.awaitRound(Duration.ZERO)).isTrue();
         rounds(1, 0);
         assertThat(rows).isZero();
     }
@@ -103,9 +103,9 @@ class OutboxSweepTest {
     void retries_that_are_due_together_are_claimed_once_and_within_50_ms() throws InterruptedException {
         sweep.runOnce(now);
         for (int millis = 300; millis < 350; millis++) {
-            sweep.claimAt(now.plusMillis(millis));
+            broker.sendAt(now.plusMillis(millis));
         }
-        assertThat(sweep.awaitWork(Duration.ZERO)).isTrue();
+        assertThat(broker.sweeps.awaitRound(Duration.ZERO)).isTrue();
         assertThat(sweep.pause(now)).isEqualTo(Duration.ofMillis(350));
 
         for (int millis = 0; millis < 900; millis += 10) {
@@ -127,11 +127,11 @@ class OutboxSweepTest {
     @Test
     void a_burst_wakes_it_before_the_memory_is_full() throws InterruptedException {
         rounds(5, 10);
-        assertThat(sweep.awaitWork(Duration.ZERO)).isFalse();
+        assertThat(broker.sweeps.awaitRound(Duration.ZERO)).isFalse();
 
         publish(MEMORY / 2);
 
-        assertThat(sweep.awaitWork(Duration.ZERO)).isTrue();
+        assertThat(broker.sweeps.awaitRound(Duration.ZERO)).isTrue();
     }
 
     @Test
@@ -145,7 +145,7 @@ class OutboxSweepTest {
     void it_renews_the_claims_of_only_those_messages_that_stay_unconfirmed() throws InterruptedException {
         var slow = new Message(UUID.randomUUID(), "", "", new BasicProperties(), new byte[0]);
         rounds(3, 10);
-        sweep.relay(List.of(slow));
+        broker.send(List.of(slow));
 
         rounds(3, 0);
 
@@ -159,7 +159,7 @@ class OutboxSweepTest {
             sweep.runOnce(now);
             Duration pause = sweep.pause(now);
             publish((int) (messagesPerSecond * pause.toMillis() / 1000));
-            sweep.awaitWork(Duration.ZERO);
+            broker.sweeps.awaitRound(Duration.ZERO);
             now = now.plus(pause);
         }
         return rounds;
@@ -172,7 +172,7 @@ class OutboxSweepTest {
                             () -> new Message(UUID.randomUUID(), "", "", new BasicProperties(), new byte[0]))
                     .limit(messages)
                     .toList();
-            sweep.relay(committed);
+            broker.send(committed);
             broker.confirmAll();
         }
     }

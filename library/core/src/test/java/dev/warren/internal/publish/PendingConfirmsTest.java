@@ -144,7 +144,7 @@ class PendingConfirmsTest {
     void a_confirm_that_does_not_come_is_noticed_unless_the_broker_is_excused() throws Exception {
         publish(1);
         assertThatThrownBy(() -> flight.failIfOlderThan(Duration.ofNanos(1))).isInstanceOf(TimeoutException.class);
-        flight.excuse();
+        flight.brokerIsBlocked();
         assertThatCode(() -> flight.failIfOlderThan(Duration.ofMinutes(1))).doesNotThrowAnyException();
         assertThat(flight.isEmptyWithin(Duration.ofMillis(1))).isFalse();
         flight.handleAck(1, false);

@@ -54,9 +54,9 @@ class SweepScheduleTest {
         assertThat(schedule.pause(START, false, true)).isEqualTo(ofMillis(350));
 
         schedule.beginRound(START.plusMillis(349), true);
-        assertThat(schedule.expectsRows()).isFalse();
+        assertThat(schedule.expectsRows).isFalse();
         schedule.beginRound(START.plusMillis(350), true);
-        assertThat(schedule.expectsRows()).isTrue();
+        assertThat(schedule.expectsRows).isTrue();
     }
 
     @Test
@@ -69,10 +69,10 @@ class SweepScheduleTest {
     @Test
     void a_clock_that_is_set_back_makes_it_correct_the_claims() {
         schedule.beginRound(START, true);
-        schedule.futureClaimsCorrected();
+        schedule.mayHaveFutureClaims = false;
 
         assertThat(schedule.beginRound(START.minusSeconds(3600), true)).isTrue();
-        assertThat(schedule.mayHaveFutureClaims()).isTrue();
+        assertThat(schedule.mayHaveFutureClaims).isTrue();
     }
 
     @Test
@@ -87,8 +87,8 @@ class SweepScheduleTest {
 
     private void becomeIdle() {
         schedule.beginRound(START, true);
-        schedule.beginPoll();
-        schedule.becomeIdle();
+        schedule.polls.begin();
+        schedule.polls.foundNothing();
     }
 
     private IntStream pollsUntil(int second) {
