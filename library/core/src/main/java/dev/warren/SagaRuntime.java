@@ -59,7 +59,7 @@ final class SagaRuntime {
                 effectConcurrency,
                 programs.definitions(),
                 new SagaInterceptors(service.publishInterceptors, service.consumeInterceptors));
-        service.sagas.effects().forEach(it -> services.calls().limit(it.name(), it.limits()));
+        service.sagas.effects().forEach(services.calls()::limit);
         services.calls().guards().forEach(it -> it.measure(infrastructure.meters()));
         engine = new SagaEngine(programs, infrastructure.clock(), services);
         release = new SagaReleaseCheck(

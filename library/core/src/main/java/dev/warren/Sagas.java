@@ -13,7 +13,6 @@ import dev.warren.internal.support.Settings;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.database.Sql;
 import dev.warren.saga.DeciderDefinition;
-import dev.warren.saga.Pivots;
 import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.SagaForecast;
 import dev.warren.saga.SagaInput;
@@ -193,7 +192,7 @@ public final class Sagas {
         return stored.state() instanceof SagaState<?> state && state.status().isActive()
                 ? programs()
                         .model(stored.key().saga())
-                        .flatMap(it -> Pivots.passed(it, state.steps(), state.reason()))
+                        .flatMap(it -> it.sentPivot(state.steps(), state.reason()))
                         .map(" and has sent its pivot %s, so it can only go forward"::formatted)
                         .orElse("")
                 : "";

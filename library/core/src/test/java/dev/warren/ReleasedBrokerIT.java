@@ -72,12 +72,17 @@ class ReleasedBrokerIT {
         "LATEST, true",
         "LATEST, false"
     })
-    void both_releases_run_together_before_and_after_the_policies_are_replaced(
+    void its_queues_are_used_before_and_after_the_policies_are_replaced(
             ReleasedLibrary release, boolean imported) throws Exception {
         String uri = imported ? importDefinitionsOf(release) : vhost.amqpUri().toString();
         Process released = ReleasedDepot.start(release, tables.jdbcUrl(), tables.owner(), tables.password(), uri);
         try {
             awaitDone(1);
+            boolean isRolling = release == ReleasedLibrary.LATEST;
+            if (!isRolling) {
+                released.getOutputStream().close();
+                released.waitFor();
+            }
             try (var warren = start(uri)) {
                 publish(warren, "before", 10);
                 awaitDone(11);
@@ -90,7 +95,7 @@ class ReleasedBrokerIT {
                 awaitDone(21);
 
                 assertThat(texts("select distinct release from attempts where name like 'after%'"))
-                        .containsExactlyInAnyOrder("released", "current");
+                        .hasSameElementsAs(isRolling ? List.of("released", "current") : List.of("current"));
                 await().ignoreException(ExecutionException.class)
                         .until(() -> warren.ask(ReleasedDepot.ECHO, new Crate("a"), Duration.ofSeconds(5))
                                 .get()
@@ -155,7 +160,7 @@ class ReleasedBrokerIT {
         Warren warren = start(uri);
         assertThat(broker.names("queues")).doesNotContainAnyElementsOf(RETRY_QUEUES);
         Process released = ReleasedDepot.start(
-                ReleasedLibrary.FORMAT_10, tables.jdbcUrl(), tables.owner(), tables.password(), uri);
+                ReleasedLibrary.LATEST, tables.jdbcUrl(), tables.owner(), tables.password(), uri);
         try {
             try (warren) {
                 awaitDone(1);

@@ -8,18 +8,18 @@ import dev.warren.local.Await;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
 import dev.warren.local.WithBrokerAndDatabase;
+import dev.warren.messaging.database.Sql;
 import dev.warren.saga.SagaDefinition;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** The release of format 6 runs the same definition beside this one, and knows no snapshots. */
+/** The latest release runs the same definition beside this one, and reads the snapshots that this one stores. */
 @Tag("slow")
 @WithBrokerAndDatabase
 class ReleasedSagaSnapshotsIT {
@@ -49,8 +49,6 @@ class ReleasedSagaSnapshotsIT {
                                 .sleep("month", ofDays(30)))
                 .updatesOn(Raised.class, (it, raised) -> new Member(it.id(), raised.fee()));
 
-        static final List<Refund> refunds = new CopyOnWriteArrayList<>();
-
         static WarrenBuilder service(DataSource database, String broker) {
             return Warren.service("gym")
                     .database(database)
@@ -58,7 +56,10 @@ class ReleasedSagaSnapshotsIT {
                     .publishes(Raised.class)
                     .saga(MEMBER)
                     .on(Charge.class, (it, transaction) -> {})
-                    .on(Refund.class, (it, transaction) -> refunds.add(it));
+                    .on(
+                            Refund.class,
+                            (it, transaction) -> Sql.update(
+                                    transaction.connection(), "insert into refunds values (?)", it.fee()));
         }
 
         public static void main(String[] arguments) throws Exception {
@@ -67,28 +68,21 @@ class ReleasedSagaSnapshotsIT {
             database.setUser(arguments[1]);
             database.setPassword(arguments[2]);
             try (var warren = service(database, arguments[3]).start()) {
-                for (String member : List.of("plain", "raised")) {
-                    try {
-                        warren.sagas().cancel("member", member, "leaves", "operator");
-                        System.out.println(member + ": cancelled");
-                    } catch (RuntimeException e) {
-                        System.out.println(member + ": " + e.getClass().getSimpleName());
-                    }
-                }
+                warren.sagas().cancel("member", "raised", "leaves", "operator");
             }
         }
     }
 
     @Test
-    void it_leaves_only_the_instances_with_snapshots_to_this_release(
+    void it_compensates_with_the_data_from_before_an_update(
             TestDatabase tables, TestVhost vhost, @TempDir Path folder) throws Exception {
         DataSource database = tables.pool();
         String broker = vhost.amqpUri().toString();
+        Sql.transact(database, it -> Sql.update(it, "create table refunds (fee int)"));
         try (var pool = (AutoCloseable) database;
                 var warren = Gym.service(database, broker).start()) {
             warren.awaitBroker(Await.LIMIT);
             warren.transact(it -> {
-                warren.startSaga(it, Gym.MEMBER, new Gym.Member("plain", 20));
                 warren.startSaga(it, Gym.MEMBER, new Gym.Member("raised", 20));
                 warren.publish(it, new Gym.Raised("raised", 25));
                 return true;
@@ -97,16 +91,16 @@ class ReleasedSagaSnapshotsIT {
                     warren.sagas().find("member", "raised").orElseThrow().data().contains("25"));
 
             Path output = folder.resolve("output");
-            ReleasedLibrary.FORMAT_6
+            int exitCode = ReleasedLibrary.LATEST
                     .program(Gym.class, tables.jdbcUrl(), tables.owner(), tables.password(), broker)
                     .redirectErrorStream(true)
                     .redirectOutput(output.toFile())
                     .start()
                     .waitFor();
-            assertThat(Files.readString(output)).contains("plain: cancelled", "raised: PostponedException");
+            assertThat(exitCode).as(Files.readString(output)).isZero();
 
-            warren.sagas().cancel("member", "raised", "leaves", "operator");
-            await().untilAsserted(() -> assertThat(Gym.refunds).contains(new Gym.Refund("raised", 20)));
+            await().until(() -> Sql.select(database, "select fee from refunds", row -> row.number("fee"))
+                    .equals(List.of(20L)));
         }
     }
 }

@@ -215,13 +215,13 @@ class RestoredRepliesIT {
     }
 
     @Test
-    void format_11_continues_an_instance_that_keeps_a_reply(@TempDir Path folder) throws Exception {
+    void the_latest_release_continues_an_instance_that_keeps_a_reply(@TempDir Path folder) throws Exception {
         runAndRestore(Shape.BY_COMMAND);
         assertThat(stored()).contains("earlyReplies");
 
         var database = warehouse.database;
         Path output = folder.resolve("output");
-        int exitCode = ReleasedLibrary.FORMAT_11
+        int exitCode = ReleasedLibrary.LATEST
                 .program(
                         Cancel.class,
                         database.getJdbcUrl(),

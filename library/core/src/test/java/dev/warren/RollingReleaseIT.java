@@ -20,11 +20,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
-/** Rolls out a release on this library beside a released one, and rolls it back, while events are published. */
+/** Rolls out this library beside its latest release, and rolls it back, while events are published. */
 @Order(3)
 @Tag("slow")
 class RollingReleaseIT {
@@ -58,14 +57,13 @@ class RollingReleaseIT {
         processes.forEach(Process::destroyForcibly);
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"FORMAT_8", "FORMAT_10", "FORMAT_10_WITH_ADDITIONS", "FORMAT_11", "FORMAT_12", "LATEST"})
-    void nothing_is_lost_or_reordered_and_no_gap_is_reported(ReleasedLibrary release) throws Exception {
+    @Test
+    void nothing_is_lost_or_reordered_and_no_gap_is_reported() throws Exception {
         workshop.execute(
                 "create table lines (account text, number int, release text, position serial); create table filed (id text, key text)");
         Warren bank = workshop.start(
                 workshop.service().set("messaging.schema", "bank").publishes(Booked.class, Corrected.class));
-        startReleased(release, "old", 0);
+        startReleased("old", 0);
         try (var timer = Executors.newSingleThreadScheduledExecutor()) {
             Future<?> load = timer.scheduleWithFixedDelay(() -> publish(bank), 0, 100, TimeUnit.MILLISECONDS);
             awaitWorkOf("old", BATCH);
@@ -81,7 +79,7 @@ class RollingReleaseIT {
             processes.getLast().getOutputStream().close();
             await().until(() -> !processes.getLast().isAlive());
             awaitWorkOf("new", BATCH);
-            startReleased(release, "rolled back", 2 * BATCH);
+            startReleased("rolled back", 2 * BATCH);
             awaitWorkOf("rolled back", 4 * BATCH);
             usesNewType = false;
             await().until(() -> count("lines") == requested.get());
@@ -127,9 +125,9 @@ class RollingReleaseIT {
         requested.addAndGet(events);
     }
 
-    private void startReleased(ReleasedLibrary release, String name, int eventsMeanwhile) throws Exception {
+    private void startReleased(String name, int eventsMeanwhile) throws Exception {
         Path ready = folder.resolve(name);
-        processes.add(release.program(
+        processes.add(ReleasedLibrary.LATEST.program(
                         ReleasedLedger.class,
                         tables.jdbcUrl(),
                         tables.owner(),

@@ -66,6 +66,17 @@ class SagaReleasesIT {
     }
 
     @Test
+    void the_start_is_refused_while_a_process_of_format_6_runs_the_saga() throws Exception {
+        run(old).close();
+        workshop.execute("insert into warren_saga_definitions values ('of format 6', 'order', '{pay}', now(), now())");
+
+        assertThatThrownBy(() -> run(old)).hasMessageContainingAll("data format 6", "Stop all instances");
+
+        ageHeartbeats();
+        run(old);
+    }
+
+    @Test
     void an_old_process_leaves_a_deadline_to_a_new_one_and_reports_that_none_runs() throws Exception {
         var next = saga("order")
                 .step(

@@ -31,11 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DeciderDefinition<S, I, F> {
 
-    /**
-     * The content of a definition, for the store.
-     *
-     * @hidden
-     */
+    /** The content of a definition, as the store reads it. */
     public record Model<S, I, F>(
             String name,
             Class<S> type,
@@ -126,7 +122,7 @@ public final class DeciderDefinition<S, I, F> {
         return name;
     }
 
-    /** @hidden */
+    /** Returns the content of this definition. */
     public Model<S, I, F> model() {
         return new Model<>(
                 name,

@@ -14,17 +14,14 @@ import java.time.Duration;
  * step then fails immediately. After any other exception the outcome is unknown: the call is retried, and finally
  * compensated.
  *
+ * @param calls the most in each period; 0 without a {@linkplain #rateLimit rate limit}
  * @since 0.1.0
  */
-public record EffectHandler(String name, Effect.Call<Object, Object> call) {
+public record EffectHandler(
+        String name, Effect.Call<Object, Object> call, int calls, Duration period, boolean hasCircuitBreaker) {
 
-    /** Carries the limits, because the components of the record are released. */
-    private record Limited(Effect.Call<Object, Object> code, Limits limits) implements Effect.Call<Object, Object> {
-
-        @Override
-        public Object perform(Object request, String idempotencyKey) throws Exception {
-            return code.perform(request, idempotencyKey);
-        }
+    public EffectHandler(String name, Effect.Call<Object, Object> call) {
+        this(name, call, 0, Duration.ZERO, false);
     }
 
     /**
@@ -36,7 +33,8 @@ public record EffectHandler(String name, Effect.Call<Object, Object> call) {
      * @throws IllegalArgumentException if a value is out of range
      */
     public EffectHandler rateLimit(int calls, Duration period) {
-        return new EffectHandler(name, new Limited(call, limits().withRate(calls, period)));
+        Limits checked = Limits.NONE.withRate(calls, period);
+        return new EffectHandler(name, call, checked.calls(), checked.period(), hasCircuitBreaker);
     }
 
     /**
@@ -45,24 +43,15 @@ public record EffectHandler(String name, Effect.Call<Object, Object> call) {
      * seconds until one succeeds. A {@link dev.warren.messaging.NonRetryableException} never opens the breaker.
      */
     public EffectHandler circuitBreaker() {
-        return new EffectHandler(name, new Limited(call, limits().withCircuitBreaker()));
+        return new EffectHandler(name, call, calls, period, true);
     }
 
-    /** @hidden */
-    public Limits limits() {
-        return call instanceof Limited it ? it.limits() : Limits.NONE;
-    }
-
-    /**
-     * Returns a copy that runs a task before each call.
-     *
-     * @hidden
-     */
+    /** Returns a copy that runs a task before each call, such as a wait for the start of the application. */
     public EffectHandler after(Runnable task) {
         Effect.Call<Object, Object> both = (request, idempotencyKey) -> {
             task.run();
             return call.perform(request, idempotencyKey);
         };
-        return new EffectHandler(name, new Limited(both, limits()));
+        return new EffectHandler(name, both, calls, period, hasCircuitBreaker);
     }
 }

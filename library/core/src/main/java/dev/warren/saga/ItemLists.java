@@ -1,5 +1,6 @@
 package dev.warren.saga;
 
+import dev.warren.saga.StepFlow.InvalidListException;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,13 +14,6 @@ final class ItemLists {
     private static final int MOST_ITEMS = 200;
 
     private static final int LONGEST_KEY = 100;
-
-    /** The list cannot be used. Unlike an exception from the application's functions, no reply can change that. */
-    static final class InvalidListException extends IllegalArgumentException {
-        InvalidListException(String message) {
-            super(message);
-        }
-    }
 
     private ItemLists() {}
 

@@ -87,10 +87,6 @@ final class Mermaid<T> {
                                 .collect(Collectors.joining()));
     }
 
-    private String describe(Step.Action<T> action) {
-        return (action instanceof Step.Call<T> ? "call " : "publish ") + action.label();
-    }
-
     private Stream<String> arrowsFrom(Step<T> step) {
         Class<?> reply = step.completedBy();
         String success = id("step", step) + (reply == null ? " -->" : " -->|\"%s\"|".formatted(reply.getSimpleName()));
@@ -114,7 +110,7 @@ final class Mermaid<T> {
                             undo,
                             label(
                                     "compensate " + step.name(),
-                                    describe(step.compensation().action())));
+                                    step.compensation().action().describe()));
                     line("%s -.-> %s", undo, earlier);
                     earlier = undo;
                 }

@@ -1,9 +1,7 @@
 package dev.warren.saga;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.warren.internal.events.Subjects;
 import dev.warren.internal.support.Settings;
-import dev.warren.messaging.Decider;
 import dev.warren.saga.StepFlow.Trait;
 import java.time.Duration;
 import java.time.Instant;
@@ -354,18 +352,9 @@ public final class SagaDefinition<T> {
         return name;
     }
 
-    /** Returns the input that starts an instance, for a test of the {@link #decider()}. */
+    /** Returns the input that starts an instance, for a {@code Story} or a simulation. */
     public SagaInput start(T data) {
         return new SagaInput.Start(SagaModel.keyText(name, key.apply(data)), data);
-    }
-
-    /**
-     * Returns the saga as a decider, for a {@code Story} or a simulation. It takes the first field of an event as the
-     * key, unless {@link #correlate} names another.
-     */
-    public Decider<String, SagaState<T>, SagaInput, SagaCall> decider() {
-        return new SagaDecider<>(
-                model(), event -> Subjects.first(event.getClass()).apply(event));
     }
 
     /** Returns the saga as a Mermaid flowchart. */
@@ -374,8 +363,9 @@ public final class SagaDefinition<T> {
     }
 
     /**
+     * Returns the content of this definition, which the store and the verifier read.
+     *
      * @throws IllegalArgumentException if the saga has no step, or refers to a step or event that it does not have
-     * @hidden
      */
     public SagaModel<T> model() {
         var model = unchecked();

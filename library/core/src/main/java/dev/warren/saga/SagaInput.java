@@ -1,7 +1,7 @@
 package dev.warren.saga;
 
 /**
- * What can happen to an instance of a saga. Tests pass these to {@link SagaDefinition#decider()}.
+ * What can happen to an instance of a saga. Tests pass these to a {@code Story}.
  *
  * @since 0.1.0
  */

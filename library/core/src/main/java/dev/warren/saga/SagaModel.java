@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of a {@link SagaDefinition}, for the decider, the store and the verifier.
+ * The content of a {@link SagaDefinition}, as the store, the console and the verifier read it.
  *
  * @param stages the steps in order; those of one stage run in parallel
  * @param starts the events that start the saga, each with a function that returns its data
@@ -93,8 +94,22 @@ public record SagaModel<T>(
                 .toList();
     }
 
+    /** Returns the saga as a Mermaid flowchart. */
     public String mermaid() {
         return Mermaid.of(this);
+    }
+
+    /**
+     * Returns the name of the pivot if it may have taken effect, so that the instance can only go forward.
+     *
+     * @param failure why the instance failed or was cancelled, or null
+     */
+    public Optional<String> sentPivot(Map<String, StepState> states, @Nullable String failure) {
+        return steps().stream()
+                .filter(it -> failure == null && it.flow().is(StepFlow.Trait.PIVOT))
+                .map(Step::name)
+                .filter(it -> states.getOrDefault(it, StepState.PENDING).isBeyondReturn())
+                .findFirst();
     }
 
     /**

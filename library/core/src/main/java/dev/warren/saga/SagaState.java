@@ -1,8 +1,6 @@
 package dev.warren.saga;
 
-import java.time.Duration;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -55,12 +53,5 @@ public record SagaState<T>(
                 .filter(name -> step(name).due() != null)
                 .min(Comparator.comparing(
                         name -> Objects.requireNonNull(step(name).due())));
-    }
-
-    /** Returns a copy in which every timer expires later. */
-    public SagaState<T> postponed(Duration by) {
-        var later = new HashMap<>(steps);
-        later.replaceAll((name, step) -> step.postponed(by));
-        return new SagaState<>(status, data, later, reason, ended, sequence);
     }
 }

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One step of a saga, as a {@link StepBuilder} describes it.
+ * One step of a {@link SagaModel}, as the store and the verifier read it. A {@link StepBuilder} creates it.
  *
  * @param condition null if the step always runs
  * @param action null if the step only waits for an event
@@ -51,9 +51,17 @@ public record Step<T>(
 
         /** Returns the name of the event's class or of the effect. */
         String label();
+
+        /** Returns the function that creates the event, or the request of the call, from the saga's data. */
+        Function<? super T, ?> request();
+
+        /** Returns a text such as {@code publish ReserveRoom} or {@code call refund}. */
+        default String describe() {
+            return (this instanceof Call<T> ? "call " : "publish ") + label();
+        }
     }
 
-    public record Publish<T>(Class<?> type, Function<? super T, ?> event) implements Action<T> {
+    public record Publish<T>(Class<?> type, Function<? super T, ?> request) implements Action<T> {
         @Override
         public String label() {
             return type.getSimpleName();
@@ -97,26 +105,15 @@ public record Step<T>(
         if (isControl()) {
             return flow.wakes() != null ? "sleep" : "repeat";
         }
-        String does = action == null
-                ? onlyCompensates() ? "only compensates" : "wait"
-                : (isCall() ? "call " : "publish ") + action.label();
+        String does = action == null ? onlyCompensates() ? "only compensates" : "wait" : action.describe();
         return does
                 + (flow.items() == null ? "" : " for each item")
                 + (flow.is(StepFlow.Trait.PIVOT) ? " (pivot)" : "");
     }
 
-    Step<T> with(String newName, StepFlow<T> newFlow) {
-        return new Step<>(
-                newName,
-                condition,
-                action,
-                success,
-                failures,
-                timeout,
-                retries,
-                compensation,
-                needsNoCompensation,
-                newFlow);
+    /** Returns a copy with another name and flow. */
+    public Step<T> with(String newName, StepFlow<T> newFlow) {
+        return copy(newName, retries, compensation, newFlow);
     }
 
     /** Returns whether the step waits for a reply or for the end of a call. */
@@ -158,12 +155,17 @@ public record Step<T>(
         return isCall() || success == null ? null : success.type();
     }
 
+    /** Returns the class of the event that confirms the step's compensation, or null. */
+    public @Nullable Class<?> confirmedBy() {
+        return compensation == null ? null : compensation.confirmedBy();
+    }
+
     /** Returns the classes of all events that the step consumes. */
     public Stream<Class<?>> replies() {
         return Stream.of(
                         Stream.<Class<?>>ofNullable(completedBy()),
                         failures.keySet().stream(),
-                        Stream.<Class<?>>ofNullable(compensation == null ? null : compensation.confirmedBy()))
+                        Stream.<Class<?>>ofNullable(confirmedBy()))
                 .flatMap(it -> it);
     }
 
@@ -180,16 +182,11 @@ public record Step<T>(
                         compensation.action(),
                         compensation.confirmedBy(),
                         compensation.retries().limit(most));
+        return copy(name, retries.limit(most), limited, flow);
+    }
+
+    private Step<T> copy(String name, Retries retries, @Nullable Compensation<T> compensation, StepFlow<T> flow) {
         return new Step<>(
-                name,
-                condition,
-                action,
-                success,
-                failures,
-                timeout,
-                retries.limit(most),
-                limited,
-                needsNoCompensation,
-                flow);
+                name, condition, action, success, failures, timeout, retries, compensation, needsNoCompensation, flow);
     }
 }

@@ -12,7 +12,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a step departs from the plain sequence of a saga.
+ * How a {@link Step} departs from the plain sequence of a saga, as the store and the verifier read it.
  *
  * @param onTimeout changes the data when the step has timed out and the saga continues; null if the saga then fails
  * @param wakes returns the end of a sleep from the data and the time at which it begins; null for any other step
@@ -51,7 +51,14 @@ public record StepFlow<T>(
     public record Items<T>(
             Function<T, List<String>> keys, BiFunction<T, String, Object> view, Function<Object, T> data) {}
 
-    public static <T> StepFlow<T> plain() {
+    /** The list cannot be used. Unlike an exception from the application's functions, no reply can change that. */
+    public static final class InvalidListException extends IllegalArgumentException {
+        InvalidListException(String message) {
+            super(message);
+        }
+    }
+
+    static <T> StepFlow<T> plain() {
         return new StepFlow<>(Set.of(), null, null, List.of(), null, null, null);
     }
 
@@ -69,17 +76,17 @@ public record StepFlow<T>(
         return items != null || loop != null;
     }
 
-    public StepFlow<T> with(Trait trait) {
+    StepFlow<T> with(Trait trait) {
         var more = EnumSet.of(trait);
         more.addAll(traits);
         return new StepFlow<>(more, onTimeout, wakes, reminders, items, loop, entry);
     }
 
-    public StepFlow<T> forEach(Items<T> list) {
+    StepFlow<T> forEach(Items<T> list) {
         return new StepFlow<>(traits, onTimeout, wakes, reminders, list, loop, entry);
     }
 
-    public StepFlow<T> in(String name) {
+    StepFlow<T> in(String name) {
         return new StepFlow<>(traits, onTimeout, wakes, reminders, items, name, entry);
     }
 

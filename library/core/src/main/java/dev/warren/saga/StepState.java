@@ -1,6 +1,5 @@
 package dev.warren.saga;
 
-import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *     its call waits for a free place
  * @param reply the event or result that will complete the step; it arrived early, or its function has thrown
  * @param problem the reason of an early refusal, the last failure of the compensation, or the stack trace of a function
- * @param snapshots for Warren's own use
+ * @param snapshots the earlier versions of the data that the step still needs
  * @since 0.1.0
  */
 public record StepState(
@@ -31,27 +30,9 @@ public record StepState(
         @Nullable String problem,
         Snapshots snapshots) {
 
-    /** The problems of a step whose call a shutdown has interrupted. The texts are stored. */
-    static final String FIRST_INTERRUPTED = "the first call was interrupted by a shutdown";
-
-    static final String RETRY_INTERRUPTED = "a retry was interrupted by a shutdown";
-
-    static final String LOST = "a call was lost with its process";
-
-    static final StepState PENDING = new StepState(Status.PENDING, 0, false, 0, 0, false, null, null, null);
-
-    public StepState(
-            Status status,
-            int attempts,
-            boolean succeeded,
-            int round,
-            int compensations,
-            boolean sent,
-            @Nullable Instant due,
-            @Nullable Object reply,
-            @Nullable String problem) {
-        this(status, attempts, succeeded, round, compensations, sent, due, reply, problem, Snapshots.NONE);
-    }
+    /** The state of a step that has not begun. */
+    public static final StepState PENDING =
+            new StepState(Status.PENDING, 0, false, 0, 0, false, null, null, null, Snapshots.NONE);
 
     /**
      * Earlier versions of the saga's data that a step still needs. Null stands for the current data.
@@ -59,7 +40,6 @@ public record StepState(
      * @param request from which every attempt of the open action or compensation is created
      * @param compensation from which the next compensation is created
      * @param beforeReply which still gives the sent request, if the step's own reply has changed what it would request
-     * @hidden
      */
     public record Snapshots(
             @Nullable Object request,
@@ -67,18 +47,6 @@ public record StepState(
             @Nullable Object beforeReply) {
 
         public static final Snapshots NONE = new Snapshots(null, null, null);
-
-        Snapshots withRequest(@Nullable Object data) {
-            return data == null && request == null ? this : new Snapshots(data, compensation, beforeReply);
-        }
-
-        Snapshots withCompensation(@Nullable Object data) {
-            return new Snapshots(request, data, beforeReply);
-        }
-
-        Snapshots withBeforeReply(Object data) {
-            return new Snapshots(request, compensation, data);
-        }
     }
 
     /** The names are stored. */
@@ -104,14 +72,6 @@ public record StepState(
         }
     }
 
-    /** Returns this state with another status and no timer. */
-    StepState in(Status next) {
-        Snapshots needed = next == Status.PENDING || next == Status.SKIPPED
-                ? Snapshots.NONE
-                : next.isWaiting() ? snapshots : snapshots.withRequest(null);
-        return new StepState(next, attempts, succeeded, round, compensations, false, null, reply, problem, needed);
-    }
-
     /** Returns whether the step's next attempt is a call that waits for a free place. */
     public boolean isQueued() {
         return !sent && due == null && (status == Status.RUNNING || status == Status.COMPENSATING);
@@ -122,149 +82,36 @@ public record StepState(
         return status == Status.PARKED && round == 0;
     }
 
-    /**
-     * Returns the number of the step's current request: the round of a compensation, or else 0 or less.
-     *
-     * @hidden
-     */
+    /** Returns the number of the step's current request: the round of a compensation, or else 0 or less. */
     public int request() {
         return round > 0 ? round : -compensations;
     }
 
-    /**
-     * Returns whether the step has failed, or is or was to be compensated.
-     *
-     * @hidden
-     */
+    /** Returns whether the step has failed, or is or was to be compensated. */
     public boolean isGivenUp() {
         return round > 0 || status == Status.FAILED || status == Status.TO_COMPENSATE;
     }
 
-    /**
-     * For a pivot: whether it may have taken effect, or the saga has passed it.
-     *
-     * @hidden
-     */
+    /** For a pivot: whether it may have taken effect, or the saga has passed it. */
     public boolean isBeyondReturn() {
         return !isGivenUp() && (attempts > 0 || status == Status.COMPLETED || status == Status.SKIPPED);
     }
 
-    /** The other system may still be working on such a call, so it is repeated before it is compensated. */
-    boolean repeatsInterruptedCall() {
-        return isQueued()
-                && (FIRST_INTERRUPTED.equals(problem) || RETRY_INTERRUPTED.equals(problem) || LOST.equals(problem));
-    }
-
-    boolean awaitsAnswer() {
+    public boolean awaitsAnswer() {
         return status == Status.RUNNING || (isParkedBeforeCompensation() && attempts > 0);
     }
 
-    boolean isBeingCompensated() {
+    public boolean isBeingCompensated() {
         return status == Status.COMPENSATING || (status == Status.PARKED && round > 0);
     }
 
-    /** The next attempt is a new request, because the participant would skip a repetition of the refused one. */
-    StepState refusedOnceMore() {
-        return new StepState(status, attempts, succeeded, round, compensations + 1, sent, due, reply, problem);
-    }
-
     /** Returns whether it is parked by a refusal. The request that an operator sends after that has a snapshot. */
-    boolean isRefusedAfterPivot() {
+    public boolean isRefusedAfterPivot() {
         return isParkedBeforeCompensation() && compensations > 0 && reply == null && snapshots.request() == null;
     }
 
     /** Returns whether the content of the step's request is fixed. */
-    boolean hasBegun() {
+    public boolean hasBegun() {
         return (status == Status.RUNNING || attempts > 0 || succeeded) && !isRefusedAfterPivot();
-    }
-
-    StepState with(Snapshots next) {
-        return new StepState(status, attempts, succeeded, round, compensations, sent, due, reply, problem, next);
-    }
-
-    /** For the head of a loop. */
-    StepState inIteration(int number) {
-        return new StepState(Status.COMPLETED, number, false, 0, 0, false, null, null, null);
-    }
-
-    /** Takes back an attempt whose call did not start. */
-    StepState unsent() {
-        return status == Status.RUNNING
-                ? new StepState(
-                        status, attempts - 1, succeeded, round, compensations, false, null, reply, problem, snapshots)
-                : new StepState(
-                        status, attempts, succeeded, round, compensations - 1, false, null, reply, problem, snapshots);
-    }
-
-    StepState withDue(Instant time) {
-        return new StepState(status, attempts, succeeded, round, compensations, sent, time, reply, problem, snapshots);
-    }
-
-    StepState attemptAt(Instant time) {
-        return new StepState(status, attempts, succeeded, round, compensations, false, time, reply, problem, snapshots);
-    }
-
-    /** Counts an attempt of the action or, while the step is being compensated, of the compensation. */
-    StepState sentUntil(@Nullable Instant timeout) {
-        return status == Status.RUNNING
-                ? new StepState(
-                        status, attempts + 1, succeeded, round, compensations, true, timeout, reply, problem, snapshots)
-                : new StepState(
-                        status,
-                        attempts,
-                        succeeded,
-                        round,
-                        compensations + 1,
-                        true,
-                        timeout,
-                        reply,
-                        problem,
-                        snapshots);
-    }
-
-    StepState withSuccess() {
-        return new StepState(status, attempts, true, round, compensations, sent, due, null, null, snapshots);
-    }
-
-    StepState nextRound() {
-        return new StepState(
-                Status.COMPENSATING,
-                attempts,
-                succeeded,
-                round + 1,
-                0,
-                false,
-                null,
-                null,
-                null,
-                snapshots.withRequest(null));
-    }
-
-    StepState withReply(Object early) {
-        return new StepState(status, attempts, succeeded, round, compensations, sent, due, early, null, snapshots);
-    }
-
-    StepState withoutReply() {
-        return new StepState(status, attempts, succeeded, round, compensations, sent, due, null, null, snapshots);
-    }
-
-    StepState withProblem(@Nullable String text) {
-        return new StepState(status, attempts, succeeded, round, compensations, sent, due, reply, text, snapshots);
-    }
-
-    StepState postponed(Duration by) {
-        return due == null
-                ? this
-                : new StepState(
-                        status,
-                        attempts,
-                        succeeded,
-                        round,
-                        compensations,
-                        sent,
-                        due.plus(by),
-                        reply,
-                        problem,
-                        snapshots);
     }
 }

@@ -1,4 +1,4 @@
-/** Sagas that are defined by steps. Everything in this package is pure: it needs no database and no broker. */
+/** Defines sagas, and describes their instances. Nothing in this package needs a database or a broker. */
 @NullMarked
 package dev.warren.saga;
 

@@ -3,7 +3,6 @@ package dev.warren.saga;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.internal.consume.Limits;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
 
@@ -21,6 +20,6 @@ class EffectHandlerTest {
         effect.call().perform("hello", "key");
 
         assertThat(calls).containsExactly("wait", "hello key");
-        assertThat(effect.limits()).isEqualTo(new Limits(5, ofSeconds(1), true));
+        assertThat(effect).isEqualTo(new EffectHandler("mail", effect.call(), 5, ofSeconds(1), true));
     }
 }

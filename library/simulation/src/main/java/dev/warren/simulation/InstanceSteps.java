@@ -1,6 +1,6 @@
 package dev.warren.simulation;
 
-import dev.warren.saga.SagaDecider;
+import dev.warren.internal.saga.SagaDecider;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.Step;
 import dev.warren.saga.StepFlow;
@@ -12,7 +12,7 @@ import java.util.Set;
 /** The steps of an instance, which change with its items and iterations, and the answers to each. Not thread-safe. */
 final class InstanceSteps<T> {
 
-    private final SagaDecider<T> decider;
+    final SagaDecider<T> decider;
     private final StepAnswers.Source samples;
     private final Set<String> earlySteps;
     private final Map<List<String>, List<Step<T>>> lists = new HashMap<>();
@@ -53,13 +53,5 @@ final class InstanceSteps<T> {
     StepParticipant idle(Step<T> step) {
         return StepParticipant.idle(
                 (step.action() == null && step.completedBy() != null) || earlySteps.contains(step.name()));
-    }
-
-    boolean isCommitted(SagaState<T> state) {
-        return decider.isCommitted(state);
-    }
-
-    boolean isShared(Class<?> reply) {
-        return decider.isShared(reply);
     }
 }

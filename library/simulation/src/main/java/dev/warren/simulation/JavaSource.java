@@ -2,7 +2,6 @@ package dev.warren.simulation;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
@@ -75,14 +74,9 @@ final class JavaSource {
                         .formatted(
                                 name(it.getClass()),
                                 it.getClass().getTypeParameters().length == 0 ? "" : "<>",
-                                all(Stream.of(it.getClass().getRecordComponents())
-                                        .map(component -> read(it, component))));
+                                all(Values.components(it).values().stream()));
             default -> fromText(value);
         };
-    }
-
-    private static @Nullable Object read(Record record, RecordComponent component) {
-        return Values.component(record, component).orElse(null);
     }
 
     private String all(Stream<?> values) {

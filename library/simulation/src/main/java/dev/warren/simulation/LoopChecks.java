@@ -83,7 +83,7 @@ final class LoopChecks<T> {
             if (accepted.contains(loop)) {
                 return;
             }
-            boolean isCommitted = setting.instance().isCommitted(state);
+            boolean isCommitted = setting.decider().isCommitted(state);
             String fault = measured.add(loop) ? longRunFault(loop, state) : null;
             if (fault == null && (isCommitted || !mayBeCancelled) && !canEnd(loop, state)) {
                 fault = "Loop %s never ends from the data %s, because no answer or update makes its condition false. %s"

@@ -5,7 +5,7 @@ import dev.warren.saga.SagaInput;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.Step;
-import dev.warren.saga.StepNames;
+import dev.warren.internal.saga.StepNames;
 import dev.warren.saga.StepState;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,8 +24,8 @@ final class RequestChecks<T> {
     private static final Duration INBOX_RETENTION = Duration.ofDays(30);
 
     private final SagaModel<T> model;
-    final InstanceSteps<T> instance;
-    final DataChecks json;
+    private final InstanceSteps<T> instance;
+    private final DataChecks json;
     final Warnings<T> warnings;
     private final Set<String> accepted;
     private final Set<List<?>> checked = new HashSet<>();
@@ -208,10 +208,7 @@ final class RequestChecks<T> {
     /** Returns null if the function throws, which the search reports where that can happen. */
     static <T> @Nullable Object create(Step.Action<T> action, T data) {
         try {
-            return switch (action) {
-                case Step.Publish<T> it -> it.event().apply(data);
-                case Step.Call<T> it -> it.request().apply(data);
-            };
+            return action.request().apply(data);
         } catch (RuntimeException reportedByTheSearch) {
             return null;
         }

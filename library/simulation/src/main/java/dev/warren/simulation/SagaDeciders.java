@@ -4,34 +4,20 @@ import dev.warren.Event;
 import dev.warren.EventCodec;
 import dev.warren.internal.codec.Jackson2Codec;
 import dev.warren.internal.events.Subjects;
-import dev.warren.internal.saga.JsonCodec;
-import dev.warren.internal.saga.StepsProgram;
+import dev.warren.internal.saga.EffectCalls;
+import dev.warren.internal.saga.SagaDecider;
 import dev.warren.messaging.Effects;
 import dev.warren.saga.EffectHandler;
 import dev.warren.saga.SagaCall;
-import dev.warren.saga.SagaDecider;
 import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.SagaInput;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Turns a saga definition into the decider and the effects that a service would run. */
 final class SagaDeciders {
-
-    private static final JsonCodec NOT_STORED = new JsonCodec() {
-        @Override
-        public String write(Object value) {
-            throw new UnsupportedOperationException("A simulation keeps its states in memory");
-        }
-
-        @Override
-        public <T> T read(String json, Class<T> type) {
-            throw new UnsupportedOperationException("A simulation keeps its states in memory");
-        }
-    };
 
     private SagaDeciders() {}
 
@@ -50,7 +36,6 @@ final class SagaDeciders {
         };
     }
 
-    /** Unlike {@link SagaDefinition#decider()}, this respects {@link Event#subject()}. */
     static <T> SagaDecider<T> of(SagaDefinition<T> saga) {
         return new SagaDecider<>(saga.model(), SagaDeciders::subject);
     }
@@ -77,8 +62,6 @@ final class SagaDeciders {
                                 .formatted(saga.name(), effect));
             }
         }
-        var program = new StepsProgram<>(saga.model(), NOT_STORED, SagaDeciders::subject, byName);
-        return call ->
-                program.perform(call.key(), call, Map.of(), call.timeout()).orElseThrow();
+        return new EffectCalls(saga.name(), of(saga), byName)::perform;
     }
 }

@@ -1,35 +1,15 @@
 package dev.warren.simulation;
 
-import dev.warren.EventCodec;
-import dev.warren.messaging.Decider;
-import dev.warren.saga.SagaCall;
 import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.SagaInput;
 import dev.warren.saga.SagaModel;
-import dev.warren.saga.SagaState;
 import dev.warren.saga.StepFlow.Trait;
 import dev.warren.simulation.StepsKeys.Reduction;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.function.UnaryOperator;
 
 /** Runs the searches of one {@link SagaVerifier#verify()}. Not thread-safe. */
 final class SagaSearch<T> {
-
-    record Samples(
-            SagaInput.Start start,
-            List<Object> replies,
-            Map<String, List<Object>> results,
-            Set<String> earlySteps,
-            boolean isCancelled) {}
-
-    record Rules<T>(
-            Invariants<T> invariants,
-            Set<String> accepted,
-            EventCodec codec,
-            UnaryOperator<Decider<String, SagaState<T>, SagaInput, SagaCall>> mutation) {}
 
     private static final List<String> ASSUMPTIONS = List.of(
             "Each compensation undoes its step: the search checks when it is sent, and not what it means.",
@@ -42,17 +22,15 @@ final class SagaSearch<T> {
 
     private final SagaDefinition<T> saga;
     private final SagaModel<T> model;
-    private final Samples samples;
-    private final Rules<T> rules;
+    private final SagaVerifier<T> given;
     private final boolean mayBeCancelled;
     private long work;
 
-    SagaSearch(SagaDefinition<T> saga, Samples samples, Rules<T> rules) {
-        this.saga = saga;
-        this.samples = samples;
-        this.rules = rules;
+    SagaSearch(SagaVerifier<T> given) {
+        this.given = given;
+        saga = given.saga;
         model = saga.model();
-        mayBeCancelled = samples.isCancelled() || !model.cancellations().isEmpty();
+        mayBeCancelled = given.isCancelled || !model.cancellations().isEmpty();
     }
 
     Verification run(SearchBounds bounds, Budget budget, Reduction reduction) {
@@ -88,28 +66,28 @@ final class SagaSearch<T> {
     }
 
     private Verification search(SearchBounds bounds, Budget budget, Reduction reduction) {
-        SagaInput.Start start = samples.start();
+        SagaInput.Start start = given.start;
         var decider = SagaDeciders.of(saga.limitRetries(bounds.retries()));
-        var source = new StepAnswers.Source(decider, start, samples.replies(), samples.results());
-        var data = new DataChecks(rules.codec(), new WorkMeter(model));
+        var source = new StepAnswers.Source(decider, start, given.replies, given.results);
+        var data = new DataChecks(given.codec, new WorkMeter(model));
         var inputs = inputs(source, data);
         model.steps().forEach(source::answers);
-        ReplySubjects.check(model, model.type().cast(start.data()), start.key(), samples.replies());
+        ReplySubjects.check(model, model.type().cast(start.data()), start.key(), given.replies);
         DefinitionChecks.requireRemindersInTime(model);
 
-        var instance = new InstanceSteps<>(decider, source, samples.earlySteps());
-        var updates = new UpdateChecks<>(model, data, rules.accepted());
-        var requests = new RequestChecks<>(model, instance, data, rules.accepted());
+        var instance = new InstanceSteps<>(decider, source, given.earlySteps);
+        var updates = new UpdateChecks<>(model, data, given.accepted);
+        var requests = new RequestChecks<>(model, instance, data, given.accepted);
         var checks = new StepsSpace.Checks<>(
-                new StepsChecks<>(model, rules.invariants()),
+                new StepsChecks<>(model, given.invariants),
                 new LoopChecks<>(new LoopRun.Setting<>(decider, instance, start.key(), inputs.updates()), data),
-                new DeadEnds<>(rules.mutation().apply(DeadEnds.parking(decider)), instance, data, start.key()),
-                new FailureReasons<>(model, rules.invariants()));
+                new DeadEnds<>(given.mutation.apply(DeadEnds.parking(decider)), instance, data, start.key()),
+                new FailureReasons<>(model, given.invariants));
         var space = new StepsSpace<>(
                 saga,
                 bounds,
                 inputs,
-                new StepsDecisions<>(model, rules.mutation().apply(decider), requests, updates),
+                new StepsDecisions<>(model, instance, given.mutation.apply(decider), data, requests, updates),
                 new StepsKeys<>(model, bounds, reduction),
                 checks);
         var limits = new ArrayList<>(bounds.describe(model, mayBeCancelled));
@@ -121,7 +99,7 @@ final class SagaSearch<T> {
             return search(bounds, budget, Reduction.COVERED_STATES);
         }
         DefinitionChecks.requireCompensations(model);
-        checks.loops().check(saga.name(), mayBeCancelled, rules.accepted());
+        checks.loops().check(saga.name(), mayBeCancelled, given.accepted);
         if (!checks.steps().hasCompleted()) {
             limits.add("The saga never completed within these bounds.");
         }
@@ -136,15 +114,15 @@ final class SagaSearch<T> {
 
     private StepsSpace.Inputs inputs(StepAnswers.Source source, DataChecks json) {
         var cancellations = new ArrayList<>(source.inputs(model.cancellations().stream()));
-        if (samples.isCancelled()) {
-            cancellations.add(new SagaInput.Cancel(samples.start().key(), "cancelled"));
+        if (given.isCancelled) {
+            cancellations.add(new SagaInput.Cancel(given.start.key(), "cancelled"));
         }
         var updates = new ArrayList<SagaInput>();
-        T data = model.type().cast(samples.start().data());
+        T data = model.type().cast(given.start.data());
         model.updates()
                 .forEach((type, update) -> updates.addAll(source.updates(
-                        type, new UpdateSamples<>(data, samples.start().key(), update, json))));
-        return new StepsSpace.Inputs(samples.start(), cancellations, updates);
+                        type, new UpdateSamples<>(data, given.start.key(), update, json))));
+        return new StepsSpace.Inputs(given.start, cancellations, updates);
     }
 
     private List<String> assumptions() {

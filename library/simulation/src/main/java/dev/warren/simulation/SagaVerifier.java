@@ -48,17 +48,17 @@ public final class SagaVerifier<T> {
     /** Up to this many steps, a search in which all are faulty takes seconds. */
     private static final int SMALL_SAGA = 3;
 
-    private final SagaDefinition<T> saga;
+    final SagaDefinition<T> saga;
     private final SagaModel<T> model;
-    private final SagaInput.Start start;
-    private final List<Object> replies = new ArrayList<>();
-    private final Map<String, List<Object>> results = new HashMap<>();
-    private final Set<String> earlySteps = new LinkedHashSet<>();
-    private final Invariants<T> invariants = new Invariants<>(new ArrayList<>(), new ArrayList<>());
-    private UnaryOperator<Decider<String, SagaState<T>, SagaInput, SagaCall>> mutation = UnaryOperator.identity();
-    private final Set<String> accepted = new HashSet<>();
-    private EventCodec codec = SagaDeciders.defaultCodec();
-    private boolean isCancelled;
+    final SagaInput.Start start;
+    final List<Object> replies = new ArrayList<>();
+    final Map<String, List<Object>> results = new HashMap<>();
+    final Set<String> earlySteps = new LinkedHashSet<>();
+    final Invariants<T> invariants = new Invariants<>(new ArrayList<>(), new ArrayList<>());
+    UnaryOperator<Decider<String, SagaState<T>, SagaInput, SagaCall>> mutation = UnaryOperator.identity();
+    final Set<String> accepted = new HashSet<>();
+    EventCodec codec = SagaDeciders.defaultCodec();
+    boolean isCancelled;
     private int operatorActions;
     private int retries = 1;
     private int iterations = 3;
@@ -109,7 +109,7 @@ public final class SagaVerifier<T> {
             if (!model.consumed().contains(event.getClass())
                     || (model.starts().containsKey(event.getClass())
                             && !model.updates().containsKey(event.getClass())
-                            && !has(it -> event.getClass().equals(it.completedBy())))) {
+                            && model.steps().stream().noneMatch(it -> event.getClass().equals(it.completedBy())))) {
                 throw new IllegalArgumentException("%s is neither a reply nor a cancellation of saga %s"
                         .formatted(event.getClass().getName(), saga.name()));
             }
@@ -237,18 +237,10 @@ public final class SagaVerifier<T> {
      * @throws IllegalArgumentException if a reply or result cannot be created, or a sample reply has another key
      */
     public Verification verify() {
-        var search = new SagaSearch<>(
-                saga,
-                new SagaSearch.Samples(start, replies, results, earlySteps, isCancelled),
-                new SagaSearch.Rules<>(invariants, accepted, codec, mutation));
-        var result = search.run(
-                new SearchBounds(retries, updates, iterations, operatorActions, faultySteps), budget, reduction);
+        var bounds = new SearchBounds(retries, updates, iterations, operatorActions, faultySteps);
+        var result = new SagaSearch<>(this).run(bounds, budget, reduction);
         System.out.println(result);
         return result;
-    }
-
-    private boolean has(Predicate<Step<T>> construct) {
-        return model.steps().stream().anyMatch(construct);
     }
 
     private Step<T> step(String name) {

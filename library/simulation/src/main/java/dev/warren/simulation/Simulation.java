@@ -4,7 +4,6 @@ import dev.warren.WarrenBuilder;
 import dev.warren.internal.spi.FrameworkHooks;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Decider;
-import dev.warren.messaging.Participant;
 import dev.warren.saga.EffectHandler;
 import dev.warren.saga.SagaCall;
 import dev.warren.saga.SagaDefinition;
@@ -114,15 +113,9 @@ public final class Simulation {
     public <K extends Comparable<K>, S, I, F> SimulatedService<K, S, I, F> service(
             WarrenBuilder service, Decider<K, S, I, F> decider) {
         var declared = service.unwrap(FrameworkHooks.class);
-        return service(declared.participant(), declared.contract(), decider);
-    }
-
-    /** Adds a service that is described by a {@link Participant} and a {@link Contract} instead of a builder. */
-    public <K extends Comparable<K>, S, I, F> SimulatedService<K, S, I, F> service(
-            Participant participant, Contract<?> contract, Decider<K, S, I, F> decider) {
-        var service = new SimulatedService<>(world, participant, contract, decider);
-        services.add(service);
-        return service;
+        var added = new SimulatedService<>(world, declared.participant(), declared.contract(), decider);
+        services.add(added);
+        return added;
     }
 
     /**

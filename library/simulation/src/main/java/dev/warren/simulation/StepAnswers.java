@@ -1,9 +1,9 @@
 package dev.warren.simulation;
 
-import dev.warren.saga.SagaDecider;
+import dev.warren.internal.saga.SagaDecider;
 import dev.warren.saga.SagaInput;
 import dev.warren.saga.Step;
-import dev.warren.saga.StepNames;
+import dev.warren.internal.saga.StepNames;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -40,11 +40,10 @@ record StepAnswers(List<SagaInput> successes, List<SagaInput> refusals, List<Sag
             SagaDecider<?> decider, SagaInput.Start start, List<Object> replies, Map<String, List<Object>> results) {
 
         StepAnswers answers(Step<?> step) {
-            var compensation = step.compensation();
             return new StepAnswers(
                     step.isCall() ? results(step) : replies(step, Stream.ofNullable(step.completedBy())),
                     replies(step, step.failures().keySet().stream()),
-                    inputs(Stream.ofNullable(compensation == null ? null : compensation.confirmedBy())));
+                    inputs(Stream.ofNullable(step.confirmedBy())));
         }
 
         /** A service learns from its cause which step a shared reply answers. */

@@ -57,7 +57,7 @@ record StepMoves<T>(
     private List<SagaInput> confirmations() {
         return answers.confirmations().stream()
                 .map(input -> input instanceof SagaInput.Received it
-                                && decisions.instance.isShared(it.event().getClass())
+                                && decisions.instance().decider.isShared(it.event().getClass())
                         ? new SagaInput.CompensationSucceeded(key, step.name(), state().round())
                         : input)
                 .toList();
@@ -124,7 +124,8 @@ record StepMoves<T>(
     }
 
     private boolean isRetriedWithoutLimit() {
-        return decisions.instance.isCommitted(world.saga()) && !step.flow().is(StepFlow.Trait.HAS_ALTERNATIVE);
+        return decisions.instance().decider.isCommitted(world.saga())
+                && !step.flow().is(StepFlow.Trait.HAS_ALTERNATIVE);
     }
 
     private void addTimer(int retries) {
@@ -179,7 +180,7 @@ record StepMoves<T>(
                     (state.round() > 0 ? participant() : participant().answeredAll()).undone();
             addOperatorAction("is undone by an operator", new SagaInput.MarkCompensated(key, step.name()), undone);
         }
-        if (step.maySkip(state, decisions.instance.isCommitted(world.saga()))) {
+        if (step.maySkip(state, decisions.instance().decider.isCommitted(world.saga()))) {
             addOperatorAction(
                     "is skipped by an operator",
                     new SagaInput.Skip(key, step.name()),

@@ -9,7 +9,7 @@ import dev.warren.saga.SagaState;
 import dev.warren.saga.SagaStatus;
 import dev.warren.saga.Step;
 import dev.warren.saga.StepFlow;
-import dev.warren.saga.StepNames;
+import dev.warren.internal.saga.StepNames;
 import dev.warren.saga.StepState;
 import java.util.LinkedHashSet;
 import java.util.List;

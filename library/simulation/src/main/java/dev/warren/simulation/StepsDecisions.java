@@ -13,36 +13,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Passes an input to a definition's decider, and hands the events and calls of the decision to the participants. */
-final class StepsDecisions<T> {
-
-    private final SagaModel<T> model;
-    final InstanceSteps<T> instance;
-    private final Decider<String, SagaState<T>, SagaInput, SagaCall> decider;
-
-    private final DataChecks data;
-    private final RequestChecks<T> requests;
-    private final UpdateChecks<T> updates;
-
-    StepsDecisions(
-            SagaModel<T> model,
-            Decider<String, SagaState<T>, SagaInput, SagaCall> decider,
-            RequestChecks<T> requests,
-            UpdateChecks<T> updates) {
-        this.instance = requests.instance;
-        this.data = requests.json;
-        this.updates = updates;
-        this.requests = requests;
-        this.model = model;
-        this.decider = decider;
-    }
-
-    Decider<String, SagaState<T>, SagaInput, SagaCall> decider() {
-        return decider;
-    }
-
-    WorkMeter meter() {
-        return data.meter;
-    }
+record StepsDecisions<T>(
+        SagaModel<T> model,
+        InstanceSteps<T> instance,
+        Decider<String, SagaState<T>, SagaInput, SagaCall> decider,
+        DataChecks data,
+        RequestChecks<T> requests,
+        UpdateChecks<T> updates) {
 
     Decision<SagaState<T>, SagaCall> decide(StepsWorld<T> world, SagaInput input) {
         data.meter.countDecision(world.saga());

@@ -6,7 +6,7 @@ import dev.warren.saga.SagaInput;
 import dev.warren.saga.SagaStatus;
 import dev.warren.saga.Step;
 import dev.warren.saga.StepFlow;
-import dev.warren.saga.StepNames;
+import dev.warren.internal.saga.StepNames;
 import dev.warren.saga.StepState;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,37 +16,22 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The states of a saga definition with participants that are derived from its steps. */
-final class StepsSpace<T> implements StateSpace<StepsWorld<T>> {
+record StepsSpace<T>(
+        SagaDefinition<T> definition,
+        SearchBounds bounds,
+        Inputs inputs,
+        StepsDecisions<T> decisions,
+        StepsKeys<T> keys,
+        Checks<T> checks)
+        implements StateSpace<StepsWorld<T>> {
 
     record Inputs(SagaInput start, List<SagaInput> cancellations, List<SagaInput> updates) {}
 
     record Checks<T>(StepsChecks<T> steps, LoopChecks<T> loops, DeadEnds<T> deadEnds, FailureReasons<T> reasons) {}
 
-    private final SagaDefinition<T> definition;
-    private final SearchBounds bounds;
-    private final Inputs inputs;
-    private final StepsDecisions<T> decisions;
-    private final StepsKeys<T> keys;
-    private final Checks<T> checks;
-
-    StepsSpace(
-            SagaDefinition<T> definition,
-            SearchBounds bounds,
-            Inputs inputs,
-            StepsDecisions<T> decisions,
-            StepsKeys<T> keys,
-            Checks<T> checks) {
-        this.definition = definition;
-        this.bounds = bounds;
-        this.inputs = inputs;
-        this.decisions = decisions;
-        this.keys = keys;
-        this.checks = checks;
-    }
-
     @Override
     public StepsWorld<T> initial() {
-        return StepsWorld.initial(decisions.instance);
+        return StepsWorld.initial(decisions.instance());
     }
 
     @Override
@@ -57,7 +42,7 @@ final class StepsSpace<T> implements StateSpace<StepsWorld<T>> {
 
     @Override
     public long work() {
-        return decisions.meter().units();
+        return decisions.data().meter.units();
     }
 
     @Override
@@ -109,7 +94,7 @@ final class StepsSpace<T> implements StateSpace<StepsWorld<T>> {
                     world,
                     index,
                     steps.get(index),
-                    decisions.instance.answers(steps.get(index)),
+                    decisions.instance().answers(steps.get(index)),
                     mayBeFaulty,
                     moves);
             step.addAll(bounds.retries());

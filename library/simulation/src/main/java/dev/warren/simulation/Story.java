@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -138,21 +137,6 @@ public final class Story<S, I, F> {
     public Story<S, I, F> expectFixed(String fault, String faultyState, String faultyOutputs) {
         if (describeState().equals(faultyState) && describeOutputs().equals(faultyOutputs)) {
             throw new AssertionError("%s. The state is %s".formatted(fault, faultyState));
-        }
-        return this;
-    }
-
-    /**
-     * Like {@link #expectFixed(String, String, String)}, with the outcome as objects.
-     *
-     * @param faultyOutputs the classes of all events and effects since the start of the story, in order
-     */
-    public Story<S, I, F> expectFixed(String fault, @Nullable S faultyState, Class<?>... faultyOutputs) {
-        var classes = outputs.stream()
-                .<Class<?>>map(it -> it instanceof Enum<?> constant ? constant.getDeclaringClass() : it.getClass())
-                .toList();
-        if (Objects.equals(state, faultyState) && classes.equals(List.of(faultyOutputs))) {
-            throw new AssertionError("%s. The state is %s".formatted(fault, state));
         }
         return this;
     }

@@ -1,6 +1,5 @@
 package dev.warren.simulation;
 
-import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -23,7 +22,7 @@ record UpdateSamples<T>(T data, String key, BiFunction<T, Object, T> update, Dat
 
     /** Returns the sample, and a variant that changes the data if there is one. */
     List<Object> of(Object sample) {
-        List<Object> known = components(data).toList();
+        var known = Values.components(data).values();
         var samples = new ArrayList<>(List.of(sample));
         varied(sample, known::contains, 1).filter(this::changesData).ifPresent(samples::add);
         if (samples.stream().noneMatch(this::changesData)) {
@@ -49,8 +48,7 @@ record UpdateSamples<T>(T data, String key, BiFunction<T, Object, T> update, Dat
 
     private Optional<Object> varied(Object record, Predicate<Object> isVaried, int step) {
         var values = new ArrayList<@Nullable Object>();
-        for (RecordComponent component : record.getClass().getRecordComponents()) {
-            Object value = Values.component(record, component).orElse(null);
+        for (Object value : Values.components(record).values()) {
             boolean isKept = value == null || key.equals(value.toString()) || !isVaried.test(value);
             values.add(isKept ? value : other(Objects.requireNonNull(value), step));
         }
@@ -76,11 +74,5 @@ record UpdateSamples<T>(T data, String key, BiFunction<T, Object, T> update, Dat
             case Record it -> varied(it, any -> true, step).orElse(it);
             default -> value;
         };
-    }
-
-    private static Stream<Object> components(Object record) {
-        return Stream.ofNullable(record.getClass().getRecordComponents())
-                .flatMap(Stream::of)
-                .flatMap(it -> Values.component(record, it).stream());
     }
 }

@@ -6,6 +6,8 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -31,6 +33,17 @@ final class Values {
         } catch (ReflectiveOperationException | IllegalArgumentException unsuitable) {
             return Optional.empty();
         }
+    }
+
+    /** Returns the components of a record by name and in order, with null for one that cannot be read. */
+    static Map<String, @Nullable Object> components(@Nullable Object record) {
+        var values = new LinkedHashMap<String, @Nullable Object>();
+        if (record instanceof Record) {
+            for (RecordComponent component : record.getClass().getRecordComponents()) {
+                values.put(component.getName(), component(record, component).orElse(null));
+            }
+        }
+        return values;
     }
 
     static Optional<Object> component(Object record, RecordComponent component) {

@@ -157,7 +157,7 @@ class ProcessesTest {
         Consumer<StepBuilder<CreateOrder.Order>> undone =
                 s -> card(s).compensate(CancelTicket.class, o -> new CancelTicket("7"));
         Map<String, Supplier<?>> refused = Map.of(
-                "follows the pivot", () -> CREATE_ORDER.step("more", undone).decider(),
+                "follows the pivot", () -> CREATE_ORDER.step("more", undone).model(),
                 "second pivot", () -> CREATE_ORDER.step("more", s -> card(s).pivot()),
                 "Make it a step of its own",
                         () -> meal().step("a", s -> card(s).pivot()).orElse("b", undone),

@@ -26,7 +26,7 @@ class ReadmeTest {
         "docs/library/recovery.md, library/core/src/test/java/dev/warren/Restore.java",
         "docs/library/requests.md, library/streams/src/test/java/dev/warren/extras/streams/Stock.java",
         "docs/library/frameworks.md, examples/micronaut/src/main/java/com/example/shop/Orders.java",
-        "docs/library/sagas.md, library/core/src/test/java/dev/warren/saga/MatchByCommandTest.java",
+        "docs/library/sagas.md, library/core/src/test/java/dev/warren/internal/saga/MatchByCommandTest.java",
         "docs/library/spring-boot.md, library/spring-boot/src/test/java/dev/warren/spring/trips/Trips.java",
         "docs/library/console.md, library/spring-boot/src/test/java/dev/warren/spring/console/ResourceServerConsole.java",
         "docs/library/saga-processes.md, library/simulation/src/test/java/dev/warren/simulation/processes/CreateOrder.java",

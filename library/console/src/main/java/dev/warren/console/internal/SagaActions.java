@@ -1,10 +1,9 @@
 package dev.warren.console.internal;
 
 import dev.warren.internal.spi.Operations;
-import dev.warren.saga.Pivots;
+import dev.warren.internal.saga.StepNames;
 import dev.warren.saga.SagaInstance;
 import dev.warren.saga.Step;
-import dev.warren.saga.StepNames;
 import dev.warren.saga.StepState;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +30,7 @@ record SagaActions(List<Progress> steps, @Nullable String pivot, boolean mayCanc
         var model = operations.sagaModel(instance.saga());
         var defined = new HashMap<String, Step<?>>();
         model.ifPresent(it -> it.steps().forEach(step -> defined.put(step.name(), step)));
-        String pivot = model.flatMap(it -> Pivots.passed(it, instance.steps(), instance.reason()))
+        String pivot = model.flatMap(it -> it.sentPivot(instance.steps(), instance.reason()))
                 .orElse(null);
         boolean hasFailed = instance.reason() != null;
         var steps = instance.steps().entrySet().stream()

@@ -103,16 +103,12 @@ final class SagaRoutes {
         return new StepView(
                 step.name(),
                 step.action() == null && step.waits() ? null : place(step) + step.describe(),
-                compensation == null ? null : describe(compensation.action()));
+                compensation == null ? null : compensation.action().describe());
     }
 
     private static String place(Step<?> step) {
         String loop = step.flow().loop() == null ? "" : "in " + step.flow().loop() + ": ";
         return loop + (step.flow().is(StepFlow.Trait.IS_ALTERNATIVE) ? "or else " : "");
-    }
-
-    private static String describe(Step.Action<?> action) {
-        return (action instanceof Step.Call<?> ? "call " : "publish ") + action.label();
     }
 
     private static Page<Waiting> waiting(Call call) throws SQLException {

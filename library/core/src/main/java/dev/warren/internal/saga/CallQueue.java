@@ -42,20 +42,20 @@ final class CallQueue {
     }
 
     /** Returns how many more calls can start soon. */
-    public synchronized int room() {
+    synchronized int room() {
         moveWindow();
         int places = concurrency - pending() + Math.max(endedInWindow, endedInLastWindow);
         return isStopped ? 0 : Math.max(0, Math.min(places, permitted.getAsInt() - waiting.size()));
     }
 
     /** Returns whether a new call may be offered. Otherwise it joins the backlog, which goes first unless no call runs. */
-    public synchronized boolean admits() {
+    synchronized boolean admits() {
         boolean admits = room() > 0 && (!hasBacklog || running == 0);
         hasBacklog |= !admits;
         return admits;
     }
 
-    public synchronized void backlogIsEmpty() {
+    synchronized void backlogIsEmpty() {
         hasBacklog = false;
     }
 
@@ -64,7 +64,7 @@ final class CallQueue {
     }
 
     /** Runs exactly one of the two tasks. Neither this method nor {@code giveBack} blocks. */
-    public synchronized void offer(Executor threads, Runnable call, Runnable giveBack) {
+    synchronized void offer(Executor threads, Runnable call, Runnable giveBack) {
         waiting.add(new Waiting(System.nanoTime(), threads, call, giveBack));
         startWaiting();
         expire();

@@ -6,6 +6,7 @@ import dev.warren.internal.health.Unfinished;
 import dev.warren.internal.support.ProblemLog;
 import dev.warren.internal.support.Settings;
 import dev.warren.messaging.NonRetryableException;
+import dev.warren.saga.EffectHandler;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Collection;
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
 public final class Calls {
 
     /** How long after a call's timeout the stored timer expires, so that the call can end when it is interrupted. */
-    public static final Duration MARGIN = Duration.ofSeconds(1);
+    static final Duration MARGIN = Duration.ofSeconds(1);
 
     private static final Logger log = LoggerFactory.getLogger(Calls.class);
 
@@ -34,7 +35,7 @@ public final class Calls {
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(50);
 
     /** A call failed after it was interrupted at its timeout. */
-    public static final class TimedOutException extends Exception {
+    static final class TimedOutException extends Exception {
         TimedOutException(Throwable cause) {
             super(cause);
         }
@@ -52,14 +53,14 @@ public final class Calls {
     private volatile boolean isAborted;
 
     /** @param concurrency how many calls of each effect may run at a time */
-    public Calls(int concurrency) {
+    Calls(int concurrency) {
         this.concurrency = concurrency;
         // The thread ends when no call runs, so there is nothing to close.
         timer.setKeepAliveTime(1, TimeUnit.SECONDS);
         timer.allowCoreThreadTimeOut(true);
     }
 
-    public CallQueue of(String effect) {
+    CallQueue of(String effect) {
         return queues.computeIfAbsent(effect, it -> new CallQueue(concurrency, timer, () -> roomOf(it)));
     }
 
@@ -69,14 +70,16 @@ public final class Calls {
     }
 
     /** To be called before the first call. */
-    public void limit(String effect, Limits limits) {
+    public void limit(EffectHandler handler) {
+        String effect = handler.name();
+        var limits = new Limits(handler.calls(), handler.period(), handler.hasCircuitBreaker());
         if (!limits.isEmpty()) {
             guards.put(effect, new Guard("effect " + effect, limits, CHECK_INTERVAL, Clock.systemUTC()));
         }
     }
 
     /** Returns null for an effect without limits. */
-    public @Nullable Guard guard(String effect) {
+    @Nullable Guard guard(String effect) {
         return guards.get(effect);
     }
 
@@ -84,11 +87,11 @@ public final class Calls {
         return guards.values();
     }
 
-    public int pending() {
+    int pending() {
         return queues.values().stream().mapToInt(CallQueue::pending).sum();
     }
 
-    public void stop() {
+    void stop() {
         queues.values().forEach(CallQueue::stop);
     }
 
@@ -114,7 +117,7 @@ public final class Calls {
     }
 
     /** Makes a call on this thread, and interrupts it at its timeout. */
-    public <T> T within(Duration timeout, String effect, Callable<T> call) throws Exception {
+    <T> T within(Duration timeout, String effect, Callable<T> call) throws Exception {
         var watch = new Watch(effect, timeout);
         running.add(watch);
         watchRunning();
@@ -143,7 +146,7 @@ public final class Calls {
     }
 
     /** Returns the calls that have ignored their interruption, and so keep their places. */
-    public List<Unfinished> overdue() {
+    List<Unfinished> overdue() {
         return running.stream()
                 .filter(it -> it.isOverdue)
                 .map(it -> new Unfinished(

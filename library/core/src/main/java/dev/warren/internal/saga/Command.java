@@ -18,6 +18,6 @@ public sealed interface Command {
      */
     record SagaDeadline(SagaKey key, @Nullable Instant deadline) implements Command {}
 
-    /** An effect has no result, because it was too late for it or the process is stopping. */
+    /** An effect has no result, because the process is stopping. */
     record SagaCallSkipped(SagaKey key) implements Command {}
 }

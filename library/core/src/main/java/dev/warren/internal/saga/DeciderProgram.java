@@ -1,5 +1,6 @@
 package dev.warren.internal.saga;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.messaging.Decider;
 import dev.warren.saga.DeciderDefinition;
 import dev.warren.saga.SagaStatus;
@@ -7,7 +8,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A saga that is written as a decider. Its whole state is the column {@code data}. */
@@ -61,30 +61,22 @@ public final class DeciderProgram<S, I, F> implements Program<S, I, F> {
     }
 
     @Override
-    public Columns write(@Nullable S before, S state, Map<String, String> formerNames) {
+    public Columns write(S state, Map<String, String> formerNames) {
         return new Columns(format.write(state), "{\"version\":" + format.version() + "}");
     }
 
     @Override
-    public S read(Columns columns) {
-        return format.read(data(columns), version(columns));
+    public S read(@Nullable String json, JsonNode progress) {
+        return format.read(String.valueOf(json), StateFormat.version(progress));
     }
 
     @Override
-    public void requireNoLoss(Columns columns) {
-        format.requireNoLoss(data(columns), version(columns));
+    public void requireNoLoss(@Nullable String json, JsonNode progress) {
+        format.requireNoLoss(String.valueOf(json), StateFormat.version(progress));
     }
 
-    private static String data(Columns columns) {
-        return Objects.requireNonNullElse(columns.data(), "null");
-    }
-
-    private static int version(Columns columns) {
-        return StateFormat.version(DataFormat.parse(columns.progress()));
-    }
-
-    @Override
-    public Optional<I> perform(String key, F effect, Map<String, String> formerNames, Instant now) {
-        return Optional.of(Objects.requireNonNull(model.effects()).perform(effect));
+    @SuppressWarnings("unchecked") // the effect is one that this decider has requested
+    I perform(Object effect) {
+        return Objects.requireNonNull(Objects.requireNonNull(model.effects()).perform((F) effect));
     }
 }

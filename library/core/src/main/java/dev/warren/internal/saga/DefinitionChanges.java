@@ -4,35 +4,27 @@ import dev.warren.saga.SagaModel;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.Step;
 import dev.warren.saga.StepFlow.Trait;
-import dev.warren.saga.StepNames;
 import dev.warren.saga.StepState;
 import dev.warren.saga.StepState.Status;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** Finds the changes of a definition after which an active instance would go wrong. Thread-safe. */
 final class DefinitionChanges<T> {
 
     private final SagaModel<T> model;
-    private final Map<String, Step<T>> steps = new HashMap<>();
+    private final Occurrences<T> steps;
     private final Map<String, Integer> stages = new HashMap<>();
-    private @Nullable String pivot;
 
-    DefinitionChanges(SagaModel<T> model) {
+    DefinitionChanges(SagaModel<T> model, Occurrences<T> steps) {
         this.model = model;
+        this.steps = steps;
         for (int i = 0; i < model.stages().size(); i++) {
             for (Step<T> step : model.stages().get(i)) {
-                steps.put(step.name(), step);
                 stages.put(step.name(), i);
-                pivot = step.flow().is(Trait.PIVOT) ? step.name() : pivot;
             }
         }
-    }
-
-    boolean isCommitted(SagaState<?> state) {
-        return pivot != null && state.reason() == null && state.step(pivot).isBeyondReturn();
     }
 
     /**
@@ -40,12 +32,12 @@ final class DefinitionChanges<T> {
      * @throws UnreadableStateException if the instance cannot continue under this definition
      */
     void requireFit(SagaState<T> saga, boolean wasCommitted) {
-        if (wasCommitted && !isCommitted(saga)) {
+        if (wasCommitted && !steps.isCommitted(saga)) {
             throw new UnreadableStateException(
                     "has sent its pivot, and could be compensated now. Keep that step as the pivot until such instances have ended");
         }
         saga.steps().forEach((name, state) -> {
-            Step<T> step = steps.get(StepNames.base(name));
+            Step<T> step = steps.definedAs(name);
             if (step != null && StepNames.ownerOfReminder(name) == null) {
                 requireSameKind(step, state);
                 requireCurrentIteration(step, name, saga);
@@ -109,14 +101,14 @@ final class DefinitionChanges<T> {
         String formerLoop = null;
         for (String former : formerOrder) {
             String name = StepNames.renamed(former, model.renamedSteps());
-            Step<T> step = steps.get(name);
+            Step<T> step = steps.definedAs(name);
             String loop = step == null ? null : step.flow().loop();
             if (step == null ? saga.step(name).attempts() > 0 : step.flow().is(Trait.LOOP)) {
                 formerLoop = name;
             } else if (step != null && loop != null && formerLoop != null && !loop.equals(formerLoop)) {
                 // A loop that begins after another was removed continues its numbering.
                 boolean reusesNumbers =
-                        steps.containsKey(formerLoop) || saga.step(loop).attempts() > 0;
+                        steps.definedAs(formerLoop) != null || saga.step(loop).attempts() > 0;
                 if (reusesNumbers
                         && saga.step(formerLoop).attempts() > 0
                         && saga.step(loop).status() != Status.SKIPPED) {

@@ -95,9 +95,7 @@ final class DueSagas {
         this.calls = calls;
         this.clock = clock;
         sagas = new Sql.Values("text", programs.names().toArray());
-        programs.names().stream()
-                .flatMap(it -> programs.model(it).stream())
-                .forEach(it -> effects.addAll(it.effects()));
+        programs.withCalls().forEach(it -> effects.addAll(it.model().effects()));
     }
 
     /** @param time the present, or a later time to find out whether anything will be due by then */

@@ -6,7 +6,7 @@ import java.util.UUID;
 
 /**
  * A reply that waits until a restored instance has sent its command again, because the participant skips the repeated
- * command. It is stored in a field of {@code progress} that earlier releases ignore.
+ * command. It is stored in a field of {@code progress}.
  *
  * @param event the name of its type
  */

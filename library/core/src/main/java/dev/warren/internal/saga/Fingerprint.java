@@ -72,7 +72,7 @@ final class Fingerprint {
         return new KnownDefinitions.Own(saga.name(), fingerprint, List.of(), Set.of());
     }
 
-    /** Empty for a definition that an earlier version of Warren accepts, so that both give it the same fingerprint. */
+    /** Empty for a definition without these features, so that it keeps the fingerprint that is stored. */
     private static String newerFeatures(SagaModel<?> saga, @Nullable ReplyMatching matching) {
         var features = new TreeSet<String>();
         saga.updateSteps().forEach((event, steps) -> features.add(event.getSimpleName() + new TreeSet<>(steps)));

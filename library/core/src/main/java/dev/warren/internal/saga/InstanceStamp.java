@@ -1,11 +1,13 @@
 package dev.warren.internal.saga;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is stored about a saga instance besides its state.
+ * What is stored about a saga instance besides its state, as fields of the column {@code progress}.
  *
  * @param id null before the start, and for an instance of a release that had no ids
  * @param callId replaces the id in the idempotency keys of calls; null unless the start may have been a repeated one
@@ -32,4 +34,56 @@ record InstanceStamp(
 
     public static final InstanceStamp NONE =
             new InstanceStamp(null, null, null, null, null, null, null, false, null, Map.of());
+
+    static InstanceStamp read(JsonNode progress) {
+        JsonNode instance = progress.path("instance");
+        if (instance.isMissingNode()) {
+            return NONE;
+        }
+        var headers = new HashMap<String, String>();
+        for (var header : instance.path("headers").properties()) {
+            headers.put(header.getKey(), header.getValue().asText());
+        }
+        String rule = progress.path("replyRule").textValue();
+        return new InstanceStamp(
+                id(instance.path("id")),
+                id(progress.path("callId")),
+                id(progress.path("startedBy")),
+                id(progress.path("starterKey")),
+                progress.path("starterReplies").textValue(),
+                rule == null ? null : ReplyRule.valueOf(rule),
+                progress.path("startDigest").textValue(),
+                progress.has("detached"),
+                instance.path("definition").asText().replace(KnownDefinitions.SUFFIX, ""),
+                headers);
+    }
+
+    private static @Nullable UUID id(JsonNode text) {
+        return text.isMissingNode() ? null : UUID.fromString(text.asText());
+    }
+
+    /**
+     * Format 13 finds these fields by their distance from the end, so their order is fixed.
+     *
+     * @param progress a JSON object with at least one field
+     */
+    String addTo(String progress) {
+        return progress.substring(0, progress.length() - 1)
+                + field("replyRule", replyRule)
+                + field("startDigest", start)
+                + field("detached", isDetached ? true : null)
+                + field("starterReplies", starterReplies)
+                + field("starterKey", starterKey)
+                + field("startedBy", startedBy)
+                + field("callId", callId)
+                + ",\"instance\":{\"definition\":\"" + definition + "\""
+                + field("id", id)
+                + (headers.isEmpty() ? "" : ",\"headers\":" + DataFormat.generate(it -> it.writeObject(headers)))
+                + "}}";
+    }
+
+    /** @param value has no character that JSON escapes */
+    private static String field(String name, @Nullable Object value) {
+        return value == null ? "" : ",\"" + name + "\":\"" + value + "\"";
+    }
 }

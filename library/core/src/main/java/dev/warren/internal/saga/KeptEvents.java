@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.SagaStatus;
 import dev.warren.saga.Step;
-import dev.warren.saga.StepNames;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -67,11 +66,8 @@ record KeptEvents(SagaModel<?> model, DataFormat<?> data, SagaEventTypes types) 
     }
 
     /** @throws UnreadableStateException if reading the instance would lose a kept event or one of its fields */
-    void requireNoLoss(String progress) {
-        if (!progress.contains('"' + JSON + '"')) {
-            return;
-        }
-        for (var entry : DataFormat.parse(progress).path("steps").properties()) {
+    void requireNoLoss(JsonNode progress) {
+        for (var entry : progress.path("steps").properties()) {
             String step = StepNames.renamed(entry.getKey(), model.renamedSteps());
             JsonNode stored = entry.getValue();
             if (stored.has(JSON) && !model.removedSteps().contains(StepNames.base(step))) {

@@ -21,11 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class KnownDefinitions {
 
-    /**
-     * A definition is registered a second time with this suffix, which marks the instances that earlier versions of
-     * Warren cannot read. Their processes then take it for a newer release, and leave only those instances to it.
-     */
-    static final String NEWEST_FORMAT = "+";
+    /** Formats 8 to 15 registered each definition a second time with this suffix, and gave it to some instances. */
+    static final String SUFFIX = "+";
 
     private static final String REGISTER = """
             insert into /*warren.*/warren_saga_definitions values (?, ?, ?, clock_timestamp(), clock_timestamp())
@@ -46,6 +43,14 @@ final class KnownDefinitions {
             where own.fingerprint = any(?) and other.fingerprint <> own.fingerprint
                 and right(other.fingerprint, 1) <> '+'""";
 
+    /** Only format 6 registered a definition with neither its links nor the {@link #SUFFIX}. */
+    private static final String IN_FORMAT_6 = """
+            select from /*warren.*/warren_saga_definitions as it
+            where saga = ? and seen_at > now() - interval '30 seconds' and steps <> '{}' and links = '{}'
+                and not exists (
+                    select from /*warren.*/warren_saga_definitions
+                    where fingerprint = rtrim(it.fingerprint, '+') || '+')""";
+
     /** @param formerSteps those that it has renamed or removed */
     public record Own(String saga, String fingerprint, List<String> steps, Set<String> formerSteps) {}
 
@@ -63,22 +68,12 @@ final class KnownDefinitions {
 
     private final Map<String, Own> own;
     private final Sql.Values fingerprints;
-    private final Sql.Values inBothFormats;
     private volatile Map<String, Other> others = Map.of();
     private volatile Instant startedAt = Instant.MIN;
 
     public KnownDefinitions(List<Own> definitions) {
         own = definitions.stream().collect(Collectors.toUnmodifiableMap(Own::saga, it -> it));
         fingerprints = Sql.array("text", definitions, Own::fingerprint);
-        inBothFormats = new Sql.Values(
-                "text",
-                definitions.stream()
-                        .flatMap(it -> inBothFormats(it.fingerprint()))
-                        .toArray());
-    }
-
-    private static Stream<String> inBothFormats(String fingerprint) {
-        return Stream.of(fingerprint, fingerprint + NEWEST_FORMAT);
     }
 
     public String fingerprint(String saga) {
@@ -99,7 +94,7 @@ final class KnownDefinitions {
     public List<String> runningElsewhere() {
         return others.values().stream()
                 .filter(it -> it.isNewer() && it.isRunning())
-                .flatMap(it -> inBothFormats(it.fingerprint()))
+                .flatMap(it -> Stream.of(it.fingerprint(), it.fingerprint() + SUFFIX))
                 .toList();
     }
 
@@ -112,15 +107,17 @@ final class KnownDefinitions {
                 .containsAll(List.of(fingerprints.elements()));
     }
 
+    /** Such a process would drop an instance's snapshots and kept updates. Call it before {@link #register}. */
+    static boolean runsInFormat6(Connection connection, String saga) throws SQLException {
+        return !Sql.select(connection, IN_FORMAT_6, row -> true, saga).isEmpty();
+    }
+
     public void register(Connection transaction) throws SQLException {
         for (Own it : new TreeMap<>(own).values()) {
             var steps = Sql.array("text", it.steps(), step -> step);
             startedAt = Sql.select(
                             transaction, REGISTER, row -> row.time("seen_at"), it.fingerprint(), it.saga(), steps)
                     .getFirst();
-            if (!it.steps().isEmpty()) {
-                Sql.select(transaction, REGISTER, row -> true, it.fingerprint() + NEWEST_FORMAT, it.saga(), steps);
-            }
         }
         read(transaction);
     }
@@ -128,7 +125,7 @@ final class KnownDefinitions {
     /** Records that this process is running, and reads which others are. */
     public void heartbeat(Connection transaction) throws SQLException {
         keep(Sql.select(
-                transaction, HEARTBEAT + OTHERS.formatted("own.seen_at"), this::other, inBothFormats, fingerprints));
+                transaction, HEARTBEAT + OTHERS.formatted("own.seen_at"), this::other, fingerprints, fingerprints));
     }
 
     /** Reads the other definitions, and changes nothing. */

@@ -1,5 +1,6 @@
 package dev.warren.internal.saga;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.messaging.database.Sql;
 import dev.warren.saga.SagaState;
 import java.sql.Connection;
@@ -62,8 +63,9 @@ final class LinkCheck {
                     var program = programs.steps(row.text("saga"));
                     try {
                         if (program != null) {
-                            var unused = program.read(SagaRows.columns(row));
-                            program.keptEvents.requireNoLoss(row.text("progress"));
+                            JsonNode progress = DataFormat.parse(row.text("progress"));
+                            var unused = program.read(row.text("data"), progress);
+                            program.keptEvents.requireNoLoss(progress);
                         }
                     } catch (UnreadableStateException e) {
                         counts.merge(

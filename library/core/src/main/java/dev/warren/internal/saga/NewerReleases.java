@@ -46,8 +46,9 @@ record NewerReleases(Programs programs, SagaServices services) {
         }
         try {
             programs.get(saga.key().saga())
-                    .requireNoLoss(new Program.Columns(
-                            saga.details().data(), saga.details().progress()));
+                    .requireNoLoss(
+                            saga.details().data(),
+                            DataFormat.parse(saga.details().progress()));
             return null;
         } catch (UnreadableStateException e) {
             return e.getMessage();
@@ -63,7 +64,7 @@ record NewerReleases(Programs programs, SagaServices services) {
             return true;
         }
         try {
-            program.keptEvents.requireNoLoss(saga.details().progress());
+            program.keptEvents.requireNoLoss(DataFormat.parse(saga.details().progress()));
             return false;
         } catch (UnreadableStateException losesAnEvent) {
             return true;

@@ -8,7 +8,6 @@ import dev.warren.saga.StepState;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -29,7 +28,7 @@ public record PendingCalls(Programs programs, Clock clock) {
             select from /*warren.*/warren_saga_calls where saga = any(?) and not %s limit %s) as waiting""".formatted(RunningCalls.IS_RUNNING, MOST_COUNTED);
 
     public boolean arePossible() {
-        return !sagasWithCalls().isEmpty();
+        return !programs.withCalls().isEmpty();
     }
 
     /**
@@ -37,7 +36,7 @@ public record PendingCalls(Programs programs, Clock clock) {
      * call may follow it.
      */
     public Optional<String> findAny(Connection connection) throws SQLException {
-        for (StepsProgram<?> program : sagasWithCalls()) {
+        for (StepsProgram<?> program : programs.withCalls()) {
             for (SagaKey key : Sql.select(
                     connection,
                     CANDIDATES,
@@ -58,7 +57,7 @@ public record PendingCalls(Programs programs, Clock clock) {
 
     /** Counts the calls that wait for a process or a retry, up to 10,000. */
     public long countWaiting(Connection connection) throws SQLException {
-        var sagas = Sql.array("text", sagasWithCalls(), StepsProgram::name);
+        var sagas = Sql.array("text", programs.withCalls(), StepsProgram::name);
         return Sql.select(connection, WAITING, row -> row.number("calls"), sagas)
                 .getFirst();
     }
@@ -85,16 +84,5 @@ public record PendingCalls(Programs programs, Clock clock) {
 
     private static Sql.Values steps(StepsProgram<?> program, Predicate<Step<?>> which) {
         return Sql.array("text", program.model().steps().stream().filter(which).toList(), Step::name);
-    }
-
-    private List<StepsProgram<?>> sagasWithCalls() {
-        return programs.names().stream()
-                .<StepsProgram<?>>mapMulti((name, found) -> {
-                    var program = programs.steps(name);
-                    if (program != null && program.hasCalls) {
-                        found.accept(program);
-                    }
-                })
-                .toList();
     }
 }

@@ -1,5 +1,6 @@
 package dev.warren.internal.saga;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
 import dev.warren.saga.SagaStatus;
@@ -49,31 +50,25 @@ public interface Program<S, I, F> {
 
     Duration retention();
 
-    /**
-     * @param before ignored, because data that was changed in place cannot be told from it
-     * @param formerNames see {@link #formerNames}
-     */
-    Columns write(@Nullable S before, S state, Map<String, String> formerNames);
+    /** @param formerNames see {@link #formerNames} */
+    Columns write(S state, Map<String, String> formerNames);
 
     /** @throws UnreadableStateException if this release cannot read the columns */
-    S read(Columns columns);
+    S read(@Nullable String json, JsonNode progress);
 
     /**
      * Returns the names under which an instance stored the steps that were renamed since, by their current names. The
      * instance keeps them, because they are part of the idempotency keys of its calls.
      */
-    default Map<String, String> formerNames(Columns columns) {
+    default Map<String, String> formerNames(JsonNode progress) {
         return Map.of();
     }
 
     /** @throws UnreadableStateException if reading and writing the columns would lose a value */
-    void requireNoLoss(Columns columns);
-
-    /** Performs an effect. Returns empty if it is too late for it. */
-    Optional<I> perform(String key, F effect, Map<String, String> formerNames, Instant now);
+    void requireNoLoss(@Nullable String json, JsonNode progress);
 
     /** Names an input in the history, without its content. */
-    default String describeInput(I input) {
+    default String describeInput(Object input) {
         return input.getClass().getSimpleName();
     }
 

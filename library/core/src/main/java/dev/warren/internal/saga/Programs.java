@@ -2,6 +2,7 @@ package dev.warren.internal.saga;
 
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.SagaState;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -59,11 +60,9 @@ public final class Programs {
 
     public List<KnownDefinitions.Own> definitions() {
         return byName.values().stream()
-                .map(program -> switch (program) {
-                    case StepsProgram<?> it -> Fingerprint.of(it.model());
-                    case DeciderProgram<?, ?, ?> it -> Fingerprint.of(it.model());
-                    default -> new KnownDefinitions.Own(program.name(), program.name(), List.of(), Set.of());
-                })
+                .map(program -> program instanceof StepsProgram<?> it
+                        ? Fingerprint.of(it.model())
+                        : Fingerprint.of(((DeciderProgram<?, ?, ?>) program).model()))
                 .toList();
     }
 
@@ -77,5 +76,16 @@ public final class Programs {
                             .formatted(name, names()));
         }
         return (Program<Object, Object, Object>) program;
+    }
+
+    /** Returns the sagas that are defined by steps. */
+    List<StepsProgram<?>> withSteps() {
+        var all = new ArrayList<StepsProgram<?>>();
+        names().forEach(name -> Optional.ofNullable(steps(name)).ifPresent(all::add));
+        return all;
+    }
+
+    List<StepsProgram<?>> withCalls() {
+        return withSteps().stream().filter(it -> it.hasCalls).toList();
     }
 }

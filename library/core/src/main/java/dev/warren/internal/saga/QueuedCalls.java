@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Keeps {@code warren_saga_calls} in line with the instances whose calls wait for a free place or a retry. */
@@ -61,9 +62,8 @@ final class QueuedCalls {
                     Sql.array(
                             "text",
                             calls,
-                            it -> SagaRows.storedDefinition(
-                                    it.saga().details().progress(),
-                                    it.saga().details().stamp())),
+                            it -> Objects.requireNonNull(
+                                    it.saga().details().stamp().definition())),
                     Sql.array("int8", calls, it -> it.since().toEpochMilli()));
         }
     }

@@ -1,5 +1,6 @@
 package dev.warren.internal.saga;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import dev.warren.saga.SagaState;
@@ -181,29 +182,30 @@ public record ReleaseCheck(Programs programs, Set<String> abandoned) {
                     + " Add it again, or call removedSaga(\"%s\") on the builder".formatted(saga));
         }
         var program = programs.get(saga);
-        var columns = SagaRows.columns(row);
-        InstanceStamp stamp = SagaRows.stamp(columns.progress());
-        String fingerprint = stamp.definition();
-        var writer = definitions.other(fingerprint);
-        if (writer != null && writer.isNewer()) {
-            if (isStarting && writer.isRunning()) {
-                return Optional.empty();
-            }
-            if (!writer.unknownSteps().isEmpty()) {
-                return Optional.of(writer.skippedSteps());
-            }
-        }
         try {
-            Object state = program.read(columns);
+            JsonNode progress = DataFormat.parse(row.text("progress"));
+            InstanceStamp stamp = InstanceStamp.read(progress);
+            var writer = definitions.other(stamp.definition());
+            if (writer != null && writer.isNewer()) {
+                if (isStarting && writer.isRunning()) {
+                    return Optional.empty();
+                }
+                if (!writer.unknownSteps().isEmpty()) {
+                    return Optional.of(writer.skippedSteps());
+                }
+            }
+            String data = row.text("data");
+            Object state = program.read(data, progress);
             var stepsProgram = programs.steps(saga);
             if (stepsProgram != null && state instanceof SagaState<?> it) {
-                stepsProgram.requireSameLoops(it, formerSteps.getOrDefault(fingerprint, List.of()));
+                stepsProgram.format.changes.requireSameLoops(
+                        it, formerSteps.getOrDefault(stamp.definition(), List.of()));
             }
             steps.computeIfAbsent(new Group(saga, row.text("status"), row.text("step")), group -> new HashSet<>())
                     .add(Objects.requireNonNullElse(program.step(state), ""));
-            program.requireNoLoss(columns);
+            program.requireNoLoss(data, progress);
             if (stepsProgram != null && state instanceof SagaState<?> it) {
-                stepsProgram.keptEvents.requireNoLoss(columns.progress());
+                stepsProgram.keptEvents.requireNoLoss(progress);
                 return links.problem(stepsProgram, row.text("key"), stamp, it);
             }
             return Optional.empty();

@@ -3,7 +3,6 @@ package dev.warren.internal.saga;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.saga.Step;
-import dev.warren.saga.StepNames;
 import dev.warren.saga.StepState;
 import java.io.IOException;
 import java.time.Instant;
@@ -68,7 +67,7 @@ final class ReminderFormat {
                 Instant due = state.due() == null ? null : state.due().plusMillis(later);
                 moved.put(
                         StepNames.reminder(owner(name), to),
-                        new StepState(state.status(), 0, false, 0, 0, false, due, null, null));
+                        StepChange.from(state).withDue(due).build());
             }
         });
         return moved;

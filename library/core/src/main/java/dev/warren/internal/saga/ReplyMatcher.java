@@ -196,8 +196,7 @@ record ReplyMatcher(
     }
 
     private boolean isConfirmation(Step<?> step) {
-        var compensation = step.compensation();
-        return compensation != null && type().equals(compensation.confirmedBy());
+        return type().equals(step.confirmedBy());
     }
 
     private Class<?> type() {

@@ -5,7 +5,6 @@ import dev.warren.messaging.States;
 import dev.warren.messaging.database.Sql;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.Step;
-import dev.warren.saga.StepNames;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -23,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records which process makes each call, and repeats the calls of a process that is gone. Such a row of
- * {@code warren_saga_calls} names the attempt in {@code effect} and the process in {@code definition}. It is never due,
- * so earlier releases do not make the call, although they may delete the row. Thread-safe.
+ * {@code warren_saga_calls} names the attempt in {@code effect} and the process in {@code definition}. It is never due.
+ * Thread-safe.
  */
 public final class RunningCalls {
 
@@ -124,10 +123,7 @@ public final class RunningCalls {
     /** Submits a command for each call whose process is gone. Call it at each heartbeat. */
     public synchronized void repeatOrphaned(Connection transaction, Function<Command, CompletableFuture<?>> engine)
             throws SQLException {
-        var sagas = programs.names().stream()
-                .map(programs::steps)
-                .filter(it -> it != null && it.hasCalls)
-                .toList();
+        var sagas = programs.withCalls();
         if (sagas.isEmpty()) {
             return;
         }
@@ -148,7 +144,7 @@ public final class RunningCalls {
                         call,
                         engine.apply(new Command.SagaCommand(call.instance(), new StepsInput.Lost(call.attempt()))));
             } else if (result != null && result.isDone()) {
-                // An earlier release has ended the attempt, or its step was removed.
+                // The attempt has ended without deleting its row, for example because its step was removed.
                 outdated.add(call);
             }
         }

@@ -74,13 +74,12 @@ final class SagaChange {
                         effect -> withEffects && calls.of(effect).admits());
         boolean isDequeued = input instanceof StepsInput.FreePlace || input instanceof StepsInput.RetryDue;
         return switch (decide(run, input)) {
-            case Decision.Ignored<Object, Object> it
-            when steps != null && run != null && input instanceof StepsInput.Delivered -> {
+            case Decision.Ignored<Object, Object> it when run != null && input instanceof StepsInput.Delivered -> {
                 if (run.notes.isEmpty()) {
                     run.ignored("no step waits for it, or it leaves the data as it is");
                 }
                 StoredSaga same = before == null ? StoredSaga.absent(key, now) : before;
-                yield Decision.become(same.withHistory(now, steps.describe(input), run.notes));
+                yield Decision.become(same.withHistory(now, program.describeInput(input), run.notes));
             }
             case Decision.Ignored<Object, Object> it ->
                 isDequeued && before != null
@@ -100,7 +99,7 @@ final class SagaChange {
             case Decision.Decided<Object, Object> it -> {
                 var entry = new SagaInstance.HistoryEntry(
                         now,
-                        steps == null ? program.describeInput(input) : steps.describe(input),
+                        program.describeInput(input),
                         program.status(it.state()),
                         program.step(it.state()),
                         run == null || run.notes.isEmpty()
@@ -112,10 +111,8 @@ final class SagaChange {
                         next,
                         it.published(),
                         it.effects().stream()
-                                .map(effect -> run == null
-                                        ? new SagaEngine.SagaEffect(key, effect, next.formerNames())
-                                        : new SagaEngine.SagaEffect(
-                                                key, effect, next.formerNames(), it.state(), next.details()))
+                                .map(effect -> new SagaEngine.SagaEffect(
+                                        key, effect, next.formerNames(), it.state(), next.details()))
                                 .toList());
             }
         };
@@ -154,7 +151,7 @@ final class SagaChange {
                         .toList(),
                 details(
                         state,
-                        run == null ? program.write(null, state, formerNames) : run.write(state),
+                        run == null ? program.write(state, formerNames) : run.write(state),
                         run,
                         keepsDeadline,
                         isDequeued));
@@ -192,11 +189,11 @@ final class SagaChange {
         return new RowDetails(
                 stamp,
                 columns.data(),
-                SagaRows.stamped(EarlyReply.addAll(columns.progress(), early), stamp),
+                stamp.addTo(EarlyReply.addAll(columns.progress(), early)),
                 state instanceof SagaState<?> steps
                         ? Timers.timeoutSince(before, steps, now)
                         : keepsDeadline ? earlier.timeoutSince() : now,
-                state instanceof SagaState<?> steps ? Timers.firstOther(steps) : null,
+                state instanceof SagaState<?> steps ? Timers.first(steps, it -> !it.sent()) : null,
                 programs.queuedFor(key.saga(), state),
                 isDequeued || earlier.wasDequeued(),
                 run == null ? Map.of() : run.commands,

@@ -16,6 +16,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -30,19 +31,10 @@ public record SagaEngine(Programs programs, Clock clock, SagaServices services)
 
     /**
      * @param effect an effect of the saga's decider
-     * @param state that has requested a step's call; null for a hand-written decider
+     * @param state that has requested it
      */
     public record SagaEffect(
-            SagaKey key,
-            Object effect,
-            Map<String, String> formerNames,
-            @Nullable Object state,
-            RowDetails details) {
-
-        public SagaEffect(SagaKey key, Object effect, Map<String, String> formerNames) {
-            this(key, effect, formerNames, null, RowDetails.NONE);
-        }
-    }
+            SagaKey key, Object effect, Map<String, String> formerNames, Object state, RowDetails details) {}
 
     @Override
     public boolean isIntercepted(String handler, Object event) {
@@ -61,27 +53,17 @@ public record SagaEngine(Programs programs, Clock clock, SagaServices services)
     @Override
     public Command toInput(Object event, long sequence, Map<String, String> headers) {
         var routed = (SagaEvent) event;
-        Command command = convert(routed, sequence, headers);
-        return routed.origin() != null
-                        && programs.steps(command.key().saga()) != null
-                        && command instanceof Command.SagaCommand it
-                ? new Command.SagaCommand(it.key(), new StepsInput.Delivered(it.input(), routed.origin()))
-                : command;
-    }
-
-    private Command convert(SagaEvent routed, long sequence, Map<String, String> headers) {
         String saga = Programs.sagaOf(routed.handler());
         Object input = programs.get(saga).decider().toInput(routed.event(), sequence, headers);
-        if (routed.intercepted() != null
-                || ((input instanceof SagaInput.Start || input instanceof SagaInput.StartedBy)
-                        && programs.steps(saga) != null)) {
-            return start(saga, (SagaInput) input, routed.origin(), routed);
+        if (programs.steps(saga) == null) {
+            return command(saga, input);
         }
-        Command command = command(saga, input);
+        SagaOrigin origin = Objects.requireNonNull(routed.origin());
+        Object delivered = input instanceof SagaInput.Start || input instanceof SagaInput.StartedBy
+                ? startInput(saga, (SagaInput) input, origin, routed)
+                : input;
         UUID cause = CommandIds.parse(routed.causationId());
-        return cause != null && input instanceof SagaInput.Received reply && programs.steps(saga) != null
-                ? new Command.SagaCommand(command.key(), new StepsInput.Reply(reply, cause))
-                : command;
+        return new Command.SagaCommand(key(saga, input), new StepsInput.Delivered(delivered, cause, origin));
     }
 
     /**
@@ -90,29 +72,28 @@ public record SagaEngine(Programs programs, Clock clock, SagaServices services)
      * @param origin the message that is being handled, or null
      */
     public Command start(String saga, SagaInput start, @Nullable SagaOrigin origin) {
-        return start(saga, start, origin, null);
+        return new Command.SagaCommand(key(saga, start), startInput(saga, start, origin, null));
     }
 
     /** @param event null if the calling thread starts the instance */
-    private Command start(String saga, SagaInput start, @Nullable SagaOrigin origin, @Nullable SagaEvent event) {
+    private StepsInput startInput(
+            String saga, SagaInput start, @Nullable SagaOrigin origin, @Nullable SagaEvent event) {
         Object data = start instanceof SagaInput.StartedBy it ? it.data() : ((SagaInput.Start) start).data();
         MessageMetadata message = event == null ? null : event.intercepted();
         Map<String, String> headers = event != null && message == null
                 ? Map.of()
                 : services.interceptors().headers(saga, data, message);
-        return new Command.SagaCommand(
-                command(saga, start).key(),
-                new StepsInput.Start(
-                        start,
-                        headers,
-                        origin,
-                        event == null ? null : event.event().getClass()));
+        return new StepsInput.Start(
+                start, headers, origin, event == null ? null : event.event().getClass());
     }
 
     /** Addresses an input of a saga's decider to its instance. */
     public Command command(String saga, Object input) {
-        String key = SagaModel.keyText(saga, programs.get(saga).decider().key(input));
-        return new Command.SagaCommand(new SagaKey(saga, key), input);
+        return new Command.SagaCommand(key(saga, input), input);
+    }
+
+    private SagaKey key(String saga, Object input) {
+        return new SagaKey(saga, SagaModel.keyText(saga, programs.get(saga).decider().key(input)));
     }
 
     @Override
@@ -163,14 +144,10 @@ public record SagaEngine(Programs programs, Clock clock, SagaServices services)
     @Override
     public Command perform(SagaEffect effect) {
         SagaKey key = effect.key();
-        if (effect.effect() instanceof SagaCall call && programs.steps(key.saga()) != null) {
-            Object outcome = new StepCalls(programs, services, clock).perform(effect, call);
-            return outcome == null ? new Command.SagaCallSkipped(key) : new Command.SagaCommand(key, outcome);
-        }
-        return programs.get(key.saga())
-                .perform(key.key(), effect.effect(), effect.formerNames(), clock.instant())
-                .<Command>map(result -> new Command.SagaCommand(key, result))
-                .orElse(new Command.SagaCallSkipped(key));
+        Object outcome = programs.get(key.saga()) instanceof DeciderProgram<?, ?, ?> own
+                ? own.perform(effect.effect())
+                : new StepCalls(programs, services, clock).perform(effect, (SagaCall) effect.effect());
+        return outcome == null ? new Command.SagaCallSkipped(key) : new Command.SagaCommand(key, outcome);
     }
 
     @Override

@@ -16,8 +16,6 @@ public record SagaEventTypes(
         Map<Class<?>, Class<?>> upcasts,
         UnaryOperator<Object> upcast) {
 
-    static final SagaEventTypes NONE = new SagaEventTypes(Map.of(), Map.of(), Map.of(), it -> it);
-
     /** Returns the class that an event has after its upcasts, or {@code Void} if the name is unknown. */
     Class<?> current(String name) {
         Class<?> type = classes.getOrDefault(name, Void.class);

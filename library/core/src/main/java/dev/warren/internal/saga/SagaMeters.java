@@ -6,7 +6,6 @@ import dev.warren.messaging.States;
 import dev.warren.messaging.database.Sql;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.SagaStatus;
-import dev.warren.saga.StepNames;
 import dev.warren.saga.StepState;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;

@@ -145,7 +145,7 @@ public record SagaQueries(Programs programs, DataSource database, Clock clock) {
     private static StepState shown(String step, StepState state, List<SagaInstance.HistoryEntry> history) {
         return state.status() == StepState.Status.COMPLETED
                         && history.stream().anyMatch(it -> it.input().equals(step + ": skipped by an operator"))
-                ? new StepState(StepState.Status.SKIPPED, state.attempts(), false, 0, 0, false, null, null, null)
+                ? StepChange.counted(StepState.Status.SKIPPED, state.attempts())
                 : state;
     }
 }

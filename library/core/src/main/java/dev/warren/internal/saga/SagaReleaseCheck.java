@@ -98,16 +98,20 @@ public final class SagaReleaseCheck implements InstanceDeclarations.Observer {
     }
 
     public List<String> beforeStart(Connection transaction, Peers peers) throws SQLException {
+        for (StepsProgram<?> saga : check.programs().withSteps()) {
+            if (!saga.links.all().isEmpty() && KnownDefinitions.runsInFormat6(transaction, saga.name())) {
+                return List.of(
+                        "Saga %s also runs in an instance of data format 6. Stop all instances, and wait 30 seconds"
+                                .formatted(saga.name()));
+            }
+        }
         elsewhere.addAll(runningElsewhere(peers));
         ReleaseCheck.Result result = ofOwnSagas().sample(transaction, clock.instant());
         if (result.problems().isEmpty() && !check.programs().names().isEmpty()) {
             boolean isRestart = definitions.ranLast(transaction);
             definitions.register(transaction);
-            for (String saga : check.programs().names()) {
-                var steps = check.programs().steps(saga);
-                if (steps != null) {
-                    steps.links.record(transaction, definitions.fingerprint(saga));
-                }
+            for (StepsProgram<?> saga : check.programs().withSteps()) {
+                saga.links.record(transaction, definitions.fingerprint(saga.name()));
             }
             if (!result.isComplete() && !isRestart && isBegun.compareAndSet(false, true)) {
                 Waits.thread("saga-check", this::checkAll).start();

@@ -26,8 +26,7 @@ record SagaReplies(String saga, List<String> events) {
     }
 
     static SagaReplies ofCompensation(SagaModel<?> saga, Step<?> step, SagaEventTypes types) {
-        var compensation = step.compensation();
-        Class<?> confirmation = compensation == null ? null : compensation.confirmedBy();
+        Class<?> confirmation = step.confirmedBy();
         return of(
                 saga,
                 confirmation == null

@@ -1,10 +1,8 @@
 package dev.warren.internal.saga;
 
-import dev.warren.saga.SagaDecider;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.SagaStatus;
 import dev.warren.saga.Step;
-import dev.warren.saga.StepNames;
 import dev.warren.saga.StepState;
 import java.util.HashSet;
 import java.util.Map;
@@ -74,14 +72,13 @@ record SentCommands(@Nullable SagaState<?> state, @Nullable UUID instance, Map<S
         return state != null
                 && decider.steps(state).stream().anyMatch(step -> {
                     var current = state.step(step.name());
-                    var compensation = step.compensation();
                     boolean isLate = current.isGivenUp() && !current.succeeded() && reply.equals(step.completedBy());
                     if (isLate && current.status() != StepState.Status.FAILED) {
                         return true;
                     }
                     return current.status().isWaiting()
                             && (current.round() > 0
-                                    ? compensation != null && reply.equals(compensation.confirmedBy())
+                                    ? reply.equals(step.confirmedBy())
                                     : reply.equals(step.completedBy())
                                             || step.failures().containsKey(reply));
                 });

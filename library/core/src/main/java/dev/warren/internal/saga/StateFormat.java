@@ -2,12 +2,10 @@ package dev.warren.internal.saga;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.warren.saga.PassedSteps;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.SagaStatus;
 import dev.warren.saga.Step;
-import dev.warren.saga.StepNames;
 import dev.warren.saga.StepState;
 import java.io.IOException;
 import java.time.Instant;
@@ -21,47 +19,30 @@ import org.jspecify.annotations.Nullable;
 /** Converts a {@link SagaState} to its columns and back. Steps are stored by name, and default values are left out. */
 final class StateFormat<T> {
 
-    /**
-     * Earlier versions of Warren would drop snapshots and kept updates. They read the first or the second field as the
-     * version of the data, and so cannot read an instance that begins like this.
-     */
-    private static final String NEWEST_FORMAT = "{\"version\":2147483647,\"dataVersion\":2147483647,";
-
     final DefinitionChanges<T> changes;
     private final SagaModel<T> model;
     private final DataFormat<T> data;
     private final KeptEvents kept;
-    private final PassedSteps<T> passed;
-    private final Map<String, Step<T>> steps = new HashMap<>();
+    private final Occurrences<T> steps;
 
-    StateFormat(SagaModel<T> model, DataFormat<T> data, KeptEvents kept) {
+    StateFormat(SagaModel<T> model, Occurrences<T> steps, DataFormat<T> data, KeptEvents kept) {
         this.kept = kept;
         this.model = model;
         this.data = data;
-        changes = new DefinitionChanges<>(model);
-        passed = new PassedSteps<>(model);
-        model.steps().forEach(step -> steps.put(step.name(), step));
+        this.steps = steps;
+        changes = new DefinitionChanges<>(model, steps);
     }
 
     Program.Columns write(SagaState<T> state, Map<String, String> formerNames, @Nullable String readable) {
         T value = state.data();
         String progress = DataFormat.generate(json -> {
             json.writeStartObject();
-            if (needsNewestFormat(state)) {
-                json.writeNumberField("version", Integer.MAX_VALUE);
-                json.writeNumberField("dataVersion", Integer.MAX_VALUE);
-                json.writeNumberField("actualVersion", data.version());
-            } else if (needsThisFormat(state)) {
-                json.writeNumberField("version", Integer.MAX_VALUE);
-                json.writeNumberField("dataVersion", data.version());
-            } else {
-                json.writeNumberField("version", data.version());
-            }
+            json.writeNumberField("version", data.version());
             put(json, "status", state.status().name());
             put(json, "sequence", state.sequence());
             put(json, "ended", state.ended());
             put(json, "reason", state.reason());
-            put(json, "committed", state.status().isActive() && changes.isCommitted(state));
+            put(json, "committed", state.status().isActive() && steps.isCommitted(state));
             var snapshots = new SnapshotFormat(data);
             json.writeObjectFieldStart("steps");
             for (var step : state.steps().entrySet()) {
@@ -90,43 +71,11 @@ final class StateFormat<T> {
             json.writeObjectFieldStart("reminders");
             for (String owner : owners) {
                 json.writeArrayFieldStart(StepNames.renamed(owner, formerNames));
-                ReminderFormat.write(json, Objects.requireNonNull(steps.get(owner)), kept.types());
+                ReminderFormat.write(json, Objects.requireNonNull(steps.definedAs(owner)), kept.types());
                 json.writeEndArray();
             }
             json.writeEndObject();
         }
-    }
-
-    static boolean isNewestFormat(String progress) {
-        return progress.startsWith(NEWEST_FORMAT);
-    }
-
-    private static boolean needsNewestFormat(SagaState<?> saga) {
-        for (var entry : saga.steps().entrySet()) {
-            if (!entry.getValue().snapshots().equals(StepState.Snapshots.NONE)
-                    || StepNames.isLateMessage(entry.getKey())
-                    || (saga.status().isActive() && StepNames.eventOfEarlyUpdate(entry.getKey()) != null)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /**
-     * Still earlier versions of Warren would repeat a call with another idempotency key, and know neither queued calls nor parked
-     * functions. They leave an instance alone if its data has a higher version than theirs.
-     */
-    private boolean needsThisFormat(SagaState<T> saga) {
-        for (var entry : saga.steps().entrySet()) {
-            StepState state = entry.getValue();
-            Step<T> step = steps.get(StepNames.base(entry.getKey()));
-            if (state.isQueued()
-                    || state.isParkedBeforeCompensation()
-                    || (step != null && step.isCall() && state.status() == StepState.Status.RUNNING)) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private void write(JsonGenerator json, StepState step) throws IOException {
@@ -153,8 +102,7 @@ final class StateFormat<T> {
         }
     }
 
-    SagaState<T> read(Program.Columns columns) {
-        JsonNode progress = DataFormat.parse(columns.progress());
+    SagaState<T> read(@Nullable String json, JsonNode progress) {
         if (!progress.has("steps")) {
             throw new UnreadableStateException("was stored by a hand-written decider. Give the saga another name");
         }
@@ -165,7 +113,7 @@ final class StateFormat<T> {
         for (var stored : progress.path("steps").properties()) {
             String name = StepNames.renamed(stored.getKey(), model.renamedSteps());
             String base = StepNames.base(name);
-            Step<T> step = steps.get(base);
+            Step<T> step = steps.definedAs(base);
             String update = StepNames.eventOfEarlyUpdate(name);
             if (step != null && fits(step, name, stored.getValue())) {
                 var target = StepNames.ownerOfReminder(name) == null
@@ -182,9 +130,7 @@ final class StateFormat<T> {
             } else if (model.removedSteps().contains(name) && wasLoop(stored.getValue())) {
                 // Its count stays, so that no iteration gets a number, and with it an idempotency key, twice.
                 int iterations = stored.getValue().path("attempts").asInt();
-                states.put(
-                        name,
-                        new StepState(StepState.Status.SKIPPED, iterations, false, 0, 0, false, null, null, null));
+                states.put(name, StepChange.counted(StepState.Status.SKIPPED, iterations));
             } else if (status.isActive() && !model.removedSteps().contains(base)) {
                 boolean waits = stepStatus(stored.getValue()).isWaiting();
                 throw new UnreadableStateException((step == null
@@ -196,7 +142,7 @@ final class StateFormat<T> {
         reminders.forEach((owner, pending) -> states.putAll(readReminders(owner, pending, progress)));
         var saga = new SagaState<>(
                 status,
-                columns.data() == null ? null : data.read(columns.data(), version(progress)),
+                json == null ? null : data.read(json, version(progress)),
                 states,
                 progress.path("reason").textValue(),
                 progress.path("ended").asBoolean(),
@@ -205,7 +151,7 @@ final class StateFormat<T> {
             return saga;
         }
         changes.requireFit(saga, progress.path("committed").asBoolean());
-        return passed.resolve(saga, UnreadableStateException::new);
+        return new PassedSteps<>(model, steps).resolve(saga);
     }
 
     /** Any other step that was sent and has ended has succeeded or was given up. */
@@ -220,7 +166,7 @@ final class StateFormat<T> {
 
     private Map<String, StepState> readReminders(
             String storedOwner, Map<String, StepState> pending, JsonNode progress) {
-        Step<T> step = Objects.requireNonNull(steps.get(StepNames.renamed(storedOwner, model.renamedSteps())));
+        Step<T> step = Objects.requireNonNull(steps.definedAs(StepNames.renamed(storedOwner, model.renamedSteps())));
         JsonNode written = progress.path("reminders").path(storedOwner);
         if (!written.isMissingNode()) {
             return ReminderFormat.relocate(step, written, pending, kept.types());
@@ -242,11 +188,11 @@ final class StateFormat<T> {
         return isUnexpandedList || name.contains("[") == step.flow().recurs();
     }
 
-    Map<String, String> formerNames(Program.Columns columns) {
+    Map<String, String> formerNames(JsonNode progress) {
         if (model.renamedSteps().isEmpty()) {
             return Map.of();
         }
-        JsonNode stored = DataFormat.parse(columns.progress()).path("steps");
+        JsonNode stored = progress.path("steps");
         var names = new HashMap<String, String>();
         model.renamedSteps().forEach((former, current) -> {
             if (stored.properties().stream()
@@ -276,14 +222,14 @@ final class StateFormat<T> {
         return StepState.Status.valueOf(step.path("status").asText());
     }
 
-    void requireNoLoss(Program.Columns columns) {
-        if (columns.data() != null) {
-            JsonNode progress = DataFormat.parse(columns.progress());
-            data.requireNoLoss(columns.data(), version(progress));
+    void requireNoLoss(@Nullable String json, JsonNode progress) {
+        if (json != null) {
+            data.requireNoLoss(json, version(progress));
             progress.path(SnapshotFormat.FIELD).forEach(it -> data.requireNoLoss(it.asText(), version(progress)));
         }
     }
 
+    /** Up to format 15, an instance can have a false version in the first fields, which kept older releases from it. */
     static int version(JsonNode progress) {
         return progress.path("actualVersion")
                 .asInt(progress.path("dataVersion")

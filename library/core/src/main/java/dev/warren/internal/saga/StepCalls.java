@@ -38,7 +38,7 @@ record StepCalls(Programs programs, SagaServices services, Clock clock) {
                 return;
             }
             Guard guard = services.calls().guard(call.effect());
-            Instant timeout = now.plus(program(effect).timeout(call))
+            Instant timeout = now.plus(program(effect).calls.timeout(call))
                     .plus(
                             guard != null && guard.hasCircuitBreaker()
                                     ? longestUndecided(effect, call).plus(Calls.MARGIN)
@@ -74,18 +74,18 @@ record StepCalls(Programs programs, SagaServices services, Clock clock) {
         int request =
                 effect.state() instanceof SagaState<?> it ? it.step(call.step()).request() : call.round();
         UUID instance = stamp.callId() == null ? stamp.id() : stamp.callId();
-        UUID idempotencyKey = program.idempotencyKey(instance, call, request, effect.formerNames());
+        UUID idempotencyKey = program.calls.idempotencyKey(instance, call, request, effect.formerNames());
         Object snapshot = snapshot(effect, call);
         String snapshotBefore = snapshot == null ? null : program.data().toJson(snapshot);
         var after = new AtomicReference<String>();
         var thrown = new AtomicReference<Throwable>();
-        SagaInput outcome = program.perform(call, idempotencyKey, handler -> {
+        SagaInput outcome = program.calls.perform(call, idempotencyKey, handler -> {
             var message =
                     new MessageMetadata(idempotencyKey, call.effect(), null, call.attempt(), null, stamp.headers());
             try {
                 return services.calls()
                         .within(
-                                program.timeout(call),
+                                program.calls.timeout(call),
                                 call.effect(),
                                 stamp.headers().isEmpty()
                                         ? handler
@@ -143,7 +143,7 @@ record StepCalls(Programs programs, SagaServices services, Clock clock) {
 
     /** The calls that began just after this one must have time to fail as well. */
     private Duration longestUndecided(SagaEngine.SagaEffect effect, SagaCall call) {
-        return program(effect).timeout(call).plusSeconds(10);
+        return program(effect).calls.timeout(call).plusSeconds(10);
     }
 
     private StepsProgram<?> program(SagaEngine.SagaEffect effect) {

@@ -4,7 +4,6 @@ import dev.warren.messaging.database.Sql;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.Step;
-import dev.warren.saga.StepNames;
 import dev.warren.saga.StepState;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -51,29 +50,32 @@ record StepLinks<T>(SagaModel<T> model, SagaEventTypes types) {
         return all;
     }
 
-    void record(Connection transaction, String fingerprint) throws SQLException {
+    /** Returns the links as they are stored. */
+    List<String> all() {
         var links = new ArrayList<String>();
         for (Step<T> step : model.steps()) {
             for (Role role : Role.values()) {
                 names(step, role).forEach(name -> links.add(step.name() + " " + role + " " + name));
             }
         }
+        return links;
+    }
+
+    void record(Connection transaction, String fingerprint) throws SQLException {
         Sql.update(
                 transaction,
                 "update /*warren.*/warren_saga_definitions set links = ? where fingerprint = ?",
-                Sql.array("text", links, it -> it),
+                Sql.array("text", all(), it -> it),
                 fingerprint);
     }
 
     private Stream<String> names(Step<T> step, Role role) {
-        var compensation = Stream.ofNullable(step.compensation());
         return switch (role) {
             case REQUEST -> Stream.ofNullable(step.action()).map(this::name);
             case SUCCESS -> Stream.ofNullable(step.completedBy()).map(types::name);
             case REFUSAL -> step.failures().keySet().stream().map(types::name);
-            case COMPENSATION -> compensation.map(it -> name(it.action()));
-            case CONFIRMATION ->
-                compensation.flatMap(it -> Stream.ofNullable(it.confirmedBy())).map(types::name);
+            case COMPENSATION -> Stream.ofNullable(step.compensation()).map(it -> name(it.action()));
+            case CONFIRMATION -> Stream.ofNullable(step.confirmedBy()).map(types::name);
         };
     }
 

@@ -8,12 +8,11 @@ import dev.warren.internal.decider.PostponedException;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.PublishedEvent;
-import dev.warren.saga.Execution;
 import dev.warren.saga.SagaCall;
-import dev.warren.saga.SagaDecider;
 import dev.warren.saga.SagaInput;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.SagaStatus;
+import dev.warren.saga.Step;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -24,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -203,15 +203,17 @@ final class StepsDecision<T> implements Execution<T> {
             case StepsInput.Start it -> start(it, now);
             case StepsInput.Delivered it -> {
                 message = it;
-                SagaInput.Received received = it.received();
-                yield received == null ? decide(it.input(), now) : reply(received, it.cause(), now);
+                yield it.input() instanceof SagaInput.Received received
+                        ? reply(received, it.cause(), now)
+                        : decide(it.input(), now);
             }
-            case StepsInput.Interrupted it -> decider.interrupted(state, it.call(), now, this);
+            case StepsInput.Interrupted it ->
+                changeStep(it.call().step(), now, (rules, step) -> rules.interrupted(step, it.call()));
             case StepsInput.Lost it ->
                 Optional.ofNullable(state)
                         .map(current ->
                                 RunningCalls.of(program, current, formerNames).get(it.attempt()))
-                        .map(step -> decider.lost(state, key, step, now, this))
+                        .map(step -> changeStep(step, now, Transition::lost))
                         .orElse(Decision.ignore());
             case StepsInput.RetryDue it ->
                 Optional.ofNullable(state)
@@ -219,15 +221,20 @@ final class StepsDecision<T> implements Execution<T> {
                         .filter(retry -> !retry.getValue().isAfter(now))
                         .map(retry -> decide(new SagaInput.TimedOut(key, retry.getKey()), now))
                         .orElse(Decision.ignore());
-            case StepsInput.Reply it -> reply(it.received(), it.cause(), now);
             case StepsInput.ChangingCall it -> changingCall(it, now);
             case StepsInput.Postponed it -> {
-                var decision = decider.postpone(state, it.call(), now, this);
+                var decision = changeStep(it.call().step(), now, (rules, step) -> rules.postpone(step, it.call()));
                 yield decision instanceof Decision.Ignored ? decide(it.failure(), now) : decision;
             }
             case StepsInput.FreePlace it -> decider.decide(state, new SagaInput.Resume(key), now, this);
-            case StepsInput.Rescheduled it -> decider.reschedule(state, it.call(), it.timeout(), now, this);
+            case StepsInput.Rescheduled it ->
+                changeStep(it.call().step(), now, (rules, step) -> rules.reschedule(step, it.call(), it.timeout()));
         };
+    }
+
+    private Decision<SagaState<T>, SagaCall> changeStep(
+            String step, Instant now, BiConsumer<Transition<T>, Step<T>> rule) {
+        return decider.changeStep(state, key, step, now, this, rule);
     }
 
     private Decision<SagaState<T>, SagaCall> start(StepsInput.Start start, Instant now) {
@@ -274,7 +281,7 @@ final class StepsDecision<T> implements Execution<T> {
 
     @SuppressWarnings("unchecked") // the state of this decision
     Program.Columns write(Object decided) {
-        return program.write((SagaState<T>) decided, formerNames, json);
+        return program.format.write((SagaState<T>) decided, formerNames, json);
     }
 
     private boolean isStarting() {

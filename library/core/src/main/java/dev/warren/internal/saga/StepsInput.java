@@ -21,34 +21,17 @@ sealed interface StepsInput {
             @Nullable SagaOrigin origin,
             @Nullable Class<?> event) implements StepsInput {}
 
-    /** @param cause the id of the saga command whose handler published the event */
-    record Reply(SagaInput.Received received, UUID cause) implements StepsInput {}
-
     /** The end of a call that has changed the data in place, with the data's JSON before and after it. */
     record ChangingCall(SagaCall call, Object outcome, String before, String after) implements StepsInput {}
 
     /** A call has failed while its circuit breaker was opening or open. */
     record Postponed(SagaCall call, SagaInput failure) implements StepsInput {}
 
-    /** @param input what a delivered event has been converted to */
-    record Delivered(Object input, SagaOrigin origin) implements StepsInput {
-
-        /** Returns null for a start or a cancellation. */
-        SagaInput.@Nullable Received received() {
-            return input instanceof Reply it ? it.received() : input instanceof SagaInput.Received it ? it : null;
-        }
-
-        @Nullable
-        UUID cause() {
-            return input instanceof Reply it ? it.cause() : null;
-        }
-
-        /** For the final event of a saga, returns the command that started its instance, or null. */
-        @Nullable
-        UUID startedBy() {
-            return CommandIds.parse(origin.answers());
-        }
-    }
+    /**
+     * @param input what a delivered event has been converted to
+     * @param cause the id of the saga command whose handler published the event, or null
+     */
+    record Delivered(Object input, @Nullable UUID cause, SagaOrigin origin) implements StepsInput {}
 
     /** A call was still running when its process stopped. */
     record Interrupted(SagaCall call) implements StepsInput {}

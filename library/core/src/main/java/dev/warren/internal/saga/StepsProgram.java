@@ -1,46 +1,35 @@
 package dev.warren.internal.saga;
 
-import dev.warren.internal.jdbc.Failures;
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.messaging.Decider;
-import dev.warren.messaging.NonRetryableException;
-import dev.warren.messaging.Retries;
 import dev.warren.saga.EffectHandler;
 import dev.warren.saga.ReplyMatching;
 import dev.warren.saga.SagaCall;
-import dev.warren.saga.SagaDecider;
 import dev.warren.saga.SagaInput;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.SagaStatus;
 import dev.warren.saga.Step;
-import dev.warren.saga.StepNames;
 import dev.warren.saga.StepState;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A saga that is defined by steps. */
 public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, SagaCall> {
 
-    private static final Logger log = LoggerFactory.getLogger(StepsProgram.class);
-    private static final int LONGEST_REASON = 500;
-
     final boolean hasCalls;
+    final EffectCalls calls;
+    final StateFormat<T> format;
     final KeptEvents keptEvents;
     final StepLinks<T> links;
     final Map<String, ReplyMatching> matchingByFingerprint = new HashMap<>();
@@ -48,8 +37,6 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
     private final SagaModel<T> model;
     private final SagaDecider<T> decider;
     private final DataFormat<T> data;
-    private final StateFormat<T> format;
-    private final Map<String, EffectHandler> effects;
     private final Map<String, String> repliesOfActions = new HashMap<>();
     private final Map<String, String> repliesOfCompensations = new HashMap<>();
 
@@ -58,20 +45,12 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
             SagaModel<T> model,
             JsonCodec codec,
             Function<Object, ? extends @Nullable Object> subjects,
-            Map<String, EffectHandler> effects) {
-        this(model, codec, subjects, effects, SagaEventTypes.NONE);
-    }
-
-    public StepsProgram(
-            SagaModel<T> model,
-            JsonCodec codec,
-            Function<Object, ? extends @Nullable Object> subjects,
             Map<String, EffectHandler> effects,
             SagaEventTypes events) {
         this.model = model;
         hasCalls = !model.effects().isEmpty();
-        this.effects = Map.copyOf(effects);
         decider = new SagaDecider<>(model, subjects);
+        calls = new EffectCalls(model.name(), decider, Map.copyOf(effects));
         data = new DataFormat<>(codec, model.type(), model.dataMigrations());
         keptEvents = new KeptEvents(model, data, events);
         links = new StepLinks<>(model, events);
@@ -85,7 +64,7 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
             matchingByFingerprint.put(Fingerprint.of(model, matching).fingerprint(), matching);
         }
         fingerprintWithoutMatching = Fingerprint.of(model, null).fingerprint();
-        format = new StateFormat<>(model, data, keptEvents);
+        format = new StateFormat<>(model, decider.occurrences, data, keptEvents);
     }
 
     public SagaModel<T> model() {
@@ -105,11 +84,6 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
         return decider.isCommitted(state)
                 && state.steps().values().stream()
                         .anyMatch(it -> it.status() == StepState.Status.RUNNING && it.sent() && it.problem() != null);
-    }
-
-    /** @throws UnreadableStateException if a step has moved between loops since the definition with these steps */
-    void requireSameLoops(SagaState<?> state, List<String> formerSteps) {
-        format.changes.requireSameLoops(state, formerSteps);
     }
 
     Set<String> queuedFor(SagaState<?> state) {
@@ -139,10 +113,7 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
     /** Returns false for an update, and for an event that a step only waits for. */
     boolean answersCommand(Object event) {
         Step<T> step = decider.stepOf(event);
-        return step != null
-                && (step.action() != null
-                        || (step.compensation() != null
-                                && event.getClass().equals(step.compensation().confirmedBy())));
+        return step != null && (step.action() != null || event.getClass().equals(step.confirmedBy()));
     }
 
     Optional<String> keyOfReply(Object event) {
@@ -195,15 +166,11 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
     @Override
     public @Nullable Instant deadline(SagaState<T> state) {
         boolean waits = false;
-        Instant first = null;
         for (StepState step : state.steps().values()) {
             waits |= step.status().isWaiting();
-            if (step.due() != null && (first == null || step.due().isBefore(first))) {
-                first = step.due();
-            }
         }
         boolean lostItsStep = state.status().isActive() && !waits;
-        return lostItsStep ? Instant.EPOCH : first;
+        return lostItsStep ? Instant.EPOCH : Timers.first(state, step -> true);
     }
 
     @Override
@@ -215,7 +182,7 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
 
     @Override
     public SagaState<T> postpone(SagaState<T> state, Duration by) {
-        return state.postponed(by);
+        return Timers.postpone(state, by, step -> true);
     }
 
     @Override
@@ -242,97 +209,26 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
     }
 
     @Override
-    public Columns write(@Nullable SagaState<T> before, SagaState<T> state, Map<String, String> formerNames) {
-        return write(state, formerNames, null);
-    }
-
-    /** @param readable JSON of the data that is known to be readable */
-    Columns write(SagaState<T> state, Map<String, String> formerNames, @Nullable String readable) {
-        return format.write(state, formerNames, readable);
+    public Columns write(SagaState<T> state, Map<String, String> formerNames) {
+        return format.write(state, formerNames, null);
     }
 
     @Override
-    public Map<String, String> formerNames(Columns columns) {
-        return format.formerNames(columns);
+    public Map<String, String> formerNames(JsonNode progress) {
+        return format.formerNames(progress);
     }
 
     @Override
-    public SagaState<T> read(Columns columns) {
-        return format.read(columns);
+    public SagaState<T> read(@Nullable String json, JsonNode progress) {
+        return format.read(json, progress);
     }
 
     @Override
-    public void requireNoLoss(Columns columns) {
-        format.requireNoLoss(columns);
+    public void requireNoLoss(@Nullable String json, JsonNode progress) {
+        format.requireNoLoss(json, progress);
     }
 
-    @Override
-    public Optional<SagaInput> perform(String key, SagaCall call, Map<String, String> formerNames, Instant now) {
-        // A compensation is always worth making. An action after its timeout would only have to be undone.
-        return !call.isCompensation() && now.isAfter(call.timeout())
-                ? Optional.empty()
-                : Optional.of(perform(call, idempotencyKey(null, call, call.round(), formerNames), Callable::call));
-    }
-
-    /** @param instance null for an instance of a release that had no ids, which keeps its keys */
-    UUID idempotencyKey(@Nullable UUID instance, SagaCall call, int request, Map<String, String> formerNames) {
-        String step = StepNames.renamed(call.step(), formerNames);
-        if (instance != null) {
-            return CommandIds.of(instance, step, request);
-        }
-        String identity = model.name() + "/" + step + "/" + request + "/" + call.key();
-        return UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8));
-    }
-
-    Duration timeout(SagaCall call) {
-        return Objects.requireNonNull(decider.stepNamed(call.step()).timeout());
-    }
-
-    /** Runs the handler of an effect. */
-    interface Invoker {
-        Object invoke(Callable<Object> handler) throws Exception;
-    }
-
-    SagaInput perform(SagaCall call, UUID idempotencyKey, Invoker invoker) {
-        EffectHandler handler = Objects.requireNonNull(effects.get(call.effect()));
-        try {
-            return call.succeeded(
-                    invoker.invoke(() -> handler.call().perform(call.request(), idempotencyKey.toString())));
-        } catch (NonRetryableException e) {
-            log.info("Effect {} of saga {} was refused", call.effect(), model.name());
-            return call.failed(shorten(String.valueOf(e.getMessage())), true);
-        } catch (Calls.TimedOutException e) {
-            return call.failed(SagaDecider.TIMED_OUT, false);
-        } catch (Exception | StackOverflowError | LinkageError | AssertionError e) {
-            if (e instanceof InterruptedException) {
-                Thread.currentThread().interrupt();
-            }
-            log.warn(
-                    "Effect {} of saga {} failed at attempt {}. It is retried if its retry settings allow; otherwise"
-                            + " its step or compensation fails. If this repeats, fix the cause",
-                    call.effect(),
-                    model.name(),
-                    call.attempt(),
-                    e);
-            return Failures.causes(e).stream().anyMatch(retries(call)::excludes)
-                    ? call.abandoned(shorten(e.toString()))
-                    : call.failed(shorten(e.toString()), false);
-        }
-    }
-
-    private Retries retries(SagaCall call) {
-        Step<T> step = decider.stepNamed(call.step());
-        return call.isCompensation()
-                ? Objects.requireNonNull(step.compensation()).retries()
-                : step.retries();
-    }
-
-    private static String shorten(String reason) {
-        return reason.length() <= LONGEST_REASON ? reason : reason.substring(0, LONGEST_REASON) + "…";
-    }
-
-    @Override
-    public String describeInput(SagaInput input) {
+    private static String describe(SagaInput input) {
         return switch (input) {
             case SagaInput.Start it -> "start";
             case SagaInput.Received it -> it.event().getClass().getSimpleName();
@@ -354,17 +250,17 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
     }
 
     /** @param input a {@link SagaInput} or a {@link StepsInput} */
-    String describe(Object input) {
+    @Override
+    public String describeInput(Object input) {
         return !(input instanceof StepsInput special)
-                ? describeInput((SagaInput) input)
+                ? describe((SagaInput) input)
                 : switch (special) {
-                    case StepsInput.Start it -> describeInput(it.start());
-                    case StepsInput.Reply it -> describeInput(it.received());
-                    case StepsInput.Delivered it -> describe(it.input());
+                    case StepsInput.Start it -> describe(it.start());
+                    case StepsInput.Delivered it -> describeInput(it.input());
                     case StepsInput.Interrupted it -> it.call().step() + ": call interrupted by a shutdown";
                     case StepsInput.Lost it -> it.attempt().split(" ", 4)[3] + ": call lost with its process";
                     case StepsInput.RetryDue it -> "the retry of a call is due";
-                    case StepsInput.ChangingCall it -> describe(it.outcome());
+                    case StepsInput.ChangingCall it -> describeInput(it.outcome());
                     case StepsInput.Postponed it -> it.call().step() + ": call waits for the circuit breaker";
                     case StepsInput.FreePlace it -> it.effect() + ": a place is free";
                     case StepsInput.Rescheduled it ->

@@ -24,24 +24,24 @@ final class StrandedInstances {
     private final Map<String, Stranded> byDefinition = new ConcurrentHashMap<>();
     private final KnownDefinitions definitions;
 
-    public StrandedInstances(KnownDefinitions definitions) {
+    StrandedInstances(KnownDefinitions definitions) {
         this.definitions = definitions;
     }
 
-    public void left(String fingerprint, String description) {
+    void left(String fingerprint, String description) {
         long now = System.nanoTime();
         byDefinition.compute(
                 fingerprint,
                 (key, before) -> new Stranded(key, before == null ? now : before.first(), now, description));
     }
 
-    public void taken(String fingerprint) {
+    void taken(String fingerprint) {
         if (byDefinition.remove(fingerprint) != null) {
             problems.ended(fingerprint, "No saga instance waits for a newer release any more");
         }
     }
 
-    public List<Unfinished> unfinished() {
+    List<Unfinished> unfinished() {
         var found = new ArrayList<Unfinished>();
         for (Stranded it : byDefinition.values()) {
             var other = definitions.other(it.fingerprint());

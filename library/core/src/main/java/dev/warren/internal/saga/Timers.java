@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Tells the timeouts of a saga's steps, which an outage extends, from their other timers. */
@@ -13,18 +14,20 @@ final class Timers {
 
     private Timers() {}
 
-    static <T> SagaState<T> extendTimeouts(SagaState<T> state, Duration by) {
-        SagaState<T> later = state.postponed(by);
+    /** Returns a copy in which the timers of some steps expire later. */
+    static <T> SagaState<T> postpone(SagaState<T> state, Duration by, Predicate<StepState> which) {
         var steps = new HashMap<>(state.steps());
-        steps.replaceAll((name, step) -> step.sent() ? later.step(name) : step);
+        steps.replaceAll((name, step) -> step.due() != null && which.test(step)
+                ? StepChange.from(step).withDue(step.due().plus(by)).build()
+                : step);
         return new SagaState<>(state.status(), state.data(), steps, state.reason(), state.ended(), state.sequence());
     }
 
-    static @Nullable Instant firstOther(SagaState<?> state) {
+    /** Returns when the first timer of some steps expires, or null. */
+    static @Nullable Instant first(SagaState<?> state, Predicate<StepState> which) {
         Instant first = null;
         for (StepState step : state.steps().values()) {
-            if (!step.sent()
-                    && step.due() != null
+            if (which.test(step) && step.due() != null
                     && (first == null || step.due().isBefore(first))) {
                 first = step.due();
             }

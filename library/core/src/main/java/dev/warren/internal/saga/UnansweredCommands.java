@@ -1,5 +1,6 @@
 package dev.warren.internal.saga;
 
+import dev.warren.internal.consume.SagaOrigin;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.States;
 import dev.warren.messaging.database.Sql;
@@ -112,18 +113,14 @@ record UnansweredCommands(Programs programs) {
     }
 
     private Stream<Reply> replies(Command command) {
-        if (!(command instanceof Command.SagaCommand it && it.input() instanceof StepsInput.Delivered message)) {
+        if (!(command instanceof Command.SagaCommand it
+                && it.input() instanceof StepsInput.Delivered message
+                && message.input() instanceof SagaInput.Received received
+                && Objects.requireNonNull(programs.steps(it.key().saga())).answersCommand(received.event()))) {
             return Stream.empty();
         }
-        SagaInput.Received received = message.received();
-        var program = Objects.requireNonNull(programs.steps(command.key().saga()));
-        return received != null && program.answersCommand(received.event())
-                ? Stream.concat(Stream.ofNullable(message.cause()), Stream.ofNullable(message.startedBy()))
-                        .map(id -> new Reply(
-                                id,
-                                command.key(),
-                                received.event().getClass(),
-                                message.origin().attempt()))
-                : Stream.empty();
+        SagaOrigin origin = message.origin();
+        return Stream.concat(Stream.ofNullable(message.cause()), Stream.ofNullable(CommandIds.parse(origin.answers())))
+                .map(id -> new Reply(id, it.key(), received.event().getClass(), origin.attempt()));
     }
 }

@@ -2,7 +2,6 @@ package dev.warren.internal.saga;
 
 import dev.warren.saga.SagaState;
 import dev.warren.saga.Step;
-import dev.warren.saga.StepNames;
 import dev.warren.saga.StepState;
 import java.util.List;
 import java.util.UUID;

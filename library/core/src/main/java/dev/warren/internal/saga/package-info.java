@@ -1,4 +1,4 @@
-/** Stores saga instances, and runs them as one decider. */
+/** The state machine of a saga ({@code SagaDecider}), and the store that runs all instances as one decider. */
 @NullMarked
 package dev.warren.internal.saga;
 

@@ -1,5 +1,10 @@
-package dev.warren.saga;
+package dev.warren.internal.saga;
 
+import static dev.warren.internal.saga.StepChange.from;
+
+import dev.warren.saga.SagaStatus;
+import dev.warren.saga.Step;
+import dev.warren.saga.StepState;
 import dev.warren.saga.StepState.Snapshots;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -26,13 +31,12 @@ record DataChanges<T>(WorkingInstance<T> saga) {
     }
 
     void keepDataForRequest(Step<T> step) {
-        StepState state = saga.get(step);
-        saga.set(step, state.with(state.snapshots().withRequest(saga.execution.copy(saga.data()))));
+        saga.set(step, saga.change(step).withRequestData(saga.execution.copy(saga.data())));
     }
 
     /** A compensation sees the replies of its own step, and those of others that do not change its step's request. */
     void reply(Step<T> source, UnaryOperator<T> function) {
-        if (!saga.hasUpdates() || source.compensation() == null) {
+        if (!saga.occurrences.hasUpdates || source.compensation() == null) {
             change(source, true, function);
             return;
         }
@@ -52,8 +56,7 @@ record DataChanges<T>(WorkingInstance<T> saga) {
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null);
-        StepState state = saga.get(step);
-        saga.set(step, state.with(state.snapshots().withBeforeReply(or(earliest, data))));
+        saga.set(step, saga.change(step).withDataBeforeReply(or(earliest, data)));
     }
 
     /** The timeout of a step counts as the reply of another step. */
@@ -92,8 +95,9 @@ record DataChanges<T>(WorkingInstance<T> saga) {
                     && source != null
                     && StepNames.base(source.name())
                             .equals(StepNames.base(steps.getFirst().name()));
-            boolean isProven =
-                    !isOwn && saga.hasUpdates() && steps.stream().allMatch(it -> keepsRequest(it, before, results));
+            boolean isProven = !isOwn
+                    && saga.occurrences.hasUpdates
+                    && steps.stream().allMatch(it -> keepsRequest(it, before, results));
             if (isProven) {
                 steps.forEach(it -> changeDataBeforeReply(it, next));
             }
@@ -123,7 +127,7 @@ record DataChanges<T>(WorkingInstance<T> saga) {
         StepState state = saga.get(step);
         if (state.snapshots().beforeReply() != null) {
             T next = function.apply(or(state.snapshots().beforeReply(), saga.data()));
-            saga.set(step, state.with(state.snapshots().withBeforeReply(next)));
+            saga.set(step, from(state).withDataBeforeReply(next));
         }
     }
 
@@ -173,19 +177,17 @@ record DataChanges<T>(WorkingInstance<T> saga) {
             StepState state = saga.get(step);
             T undone = dataForCompensation(step, before);
             T undoneNext = step.compensation() == null ? saga.data() : forCompensation.apply(undone);
-            saga.set(
-                    step,
-                    state.with(state.snapshots().withCompensation(undoneNext == saga.data() ? null : undoneNext)));
+            saga.set(step, from(state).withCompensationData(undoneNext == saga.data() ? null : undoneNext));
 
             var action = isSame(step, source) || state.snapshots().request() != null ? null : openAction(step);
-            T from = state.round() > 0 ? undone : before;
-            requestData.add(action == null ? null : from);
-            changesRequest = changesRequest || requests().mayChange(action, from, dataForRequest(saga.get(step)));
+            T basis = state.round() > 0 ? undone : before;
+            requestData.add(action == null ? null : basis);
+            changesRequest = changesRequest || requests().mayChange(action, basis, dataForRequest(saga.get(step)));
         }
         for (int i = 0; changesRequest && i < steps.size(); i++) {
             StepState state = saga.get(steps.get(i));
             if (requestData.get(i) != null) {
-                saga.set(steps.get(i), state.with(state.snapshots().withRequest(requestData.get(i))));
+                saga.set(steps.get(i), from(state).withRequestData(requestData.get(i)));
             }
         }
     }
@@ -203,10 +205,10 @@ record DataChanges<T>(WorkingInstance<T> saga) {
     /** After a completion, only the late success of a step that was given up is compensated. */
     void forgetUnneededSnapshots() {
         if (saga.status == SagaStatus.COMPLETED) {
-            for (String name :
-                    saga.names(it -> !saga.get(it).snapshots().withRequest(null).equals(Snapshots.NONE))) {
-                if (!saga.get(name).isGivenUp()) {
-                    saga.set(name, saga.get(name).with(Snapshots.NONE));
+            for (String name : saga.names(it -> !saga.get(it).isGivenUp())) {
+                Snapshots kept = saga.get(name).snapshots();
+                if (kept.compensation() != null || kept.beforeReply() != null) {
+                    saga.set(name, from(saga.get(name)).with(Snapshots.NONE));
                 }
             }
         }

@@ -1,9 +1,11 @@
-package dev.warren.saga;
+package dev.warren.internal.saga;
 
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 
 import dev.warren.messaging.Retries;
+import dev.warren.saga.SagaDefinition;
+import dev.warren.saga.StepBuilder;
 import java.util.List;
 import java.util.function.Function;
 

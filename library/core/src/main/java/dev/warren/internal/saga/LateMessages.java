@@ -1,5 +1,10 @@
-package dev.warren.saga;
+package dev.warren.internal.saga;
 
+import static dev.warren.internal.saga.StepChange.from;
+
+import dev.warren.saga.SagaModel;
+import dev.warren.saga.Step;
+import dev.warren.saga.StepState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,10 +17,6 @@ import org.jspecify.annotations.Nullable;
  * {@link Updates}, with its time, whether it is ordered, and a cancellation's reason in the place of the problem.
  */
 record LateMessages<T>(SagaModel<T> model, WorkingInstance<T> saga) {
-
-    interface Receiver {
-        void receive(Object event) throws Transition.RejectedException;
-    }
 
     /** Above the numbers of the other kept updates. */
     private static final int FIRST_NUMBER = 501;
@@ -48,12 +49,12 @@ record LateMessages<T>(SagaModel<T> model, WorkingInstance<T> saga) {
         if (isFull()) {
             throw new Transition.RejectedException("keeps no further event until its sleep has ended");
         }
-        keep(StepState.PENDING.withReply(event).withProblem(publishedAt + " " + isOrdered));
+        keep(from(StepState.PENDING).withReply(event).withProblem(publishedAt + " " + isOrdered).build());
     }
 
     /** Only the earliest cancellation can have an effect. */
     void keepCancellation(String reason, Instant publishedAt, boolean isOrdered) {
-        var cancellation = StepState.PENDING.withProblem(publishedAt + " " + isOrdered + " " + reason);
+        var cancellation = from(StepState.PENDING).withProblem(publishedAt + " " + isOrdered + " " + reason).build();
         String other = kept().stream()
                 .filter(it -> saga.get(it).reply() == null)
                 .findFirst()
@@ -84,7 +85,7 @@ record LateMessages<T>(SagaModel<T> model, WorkingInstance<T> saga) {
     }
 
     /** Applies those that no longer follow a running sleep, each as if it had arrived now. */
-    void apply(Transition<T> transition, Receiver receiver) {
+    void apply(Transition<T> transition, SagaDecider.Change<Object> receiver) {
         for (String name = next(); name != null; name = next()) {
             Object event = saga.get(name).reply();
             String[] fields = fields(name);
@@ -104,10 +105,10 @@ record LateMessages<T>(SagaModel<T> model, WorkingInstance<T> saga) {
         return model.updates().containsKey(event.getClass());
     }
 
-    private void deliver(Receiver receiver, Object event) {
+    private void deliver(SagaDecider.Change<Object> receiver, Object event) {
         try {
             saga.isApplyingKeptReply = !isUpdate(event);
-            receiver.receive(event);
+            receiver.apply(event);
         } catch (Exception | StackOverflowError | LinkageError | AssertionError e) {
             saga.execution.lateEventFailed(event, saga.occurredAt, e);
         } finally {

@@ -1,4 +1,4 @@
-package dev.warren.saga;
+package dev.warren.internal.saga;
 
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
@@ -86,18 +86,19 @@ final class Contents {
                         ? IntStream.range(0, Array.getLength(value))
                                 .mapToObj(i -> Array.get(value, i))
                                 .toList()
-                        : fields(value);
+                        : fields(value.getClass(), value);
         };
     }
 
-    private static @Nullable List<?> fields(Object value) {
+    /** Returns the values of the fields that a class declares or inherits, or null if they cannot be read. */
+    static @Nullable List<?> fields(Class<?> of, Object value) {
         // An application may open the JDK to reflection, but its fields include caches.
-        if (value.getClass().getName().startsWith("java.")) {
+        if (of.getName().startsWith("java.")) {
             return null;
         }
         var values = new ArrayList<@Nullable Object>();
         try {
-            for (Class<?> type = value.getClass(); type != null; type = type.getSuperclass()) {
+            for (Class<?> type = of; type != null; type = type.getSuperclass()) {
                 for (Field field : type.getDeclaredFields()) {
                     if (!Modifier.isStatic(field.getModifiers())) {
                         field.trySetAccessible();

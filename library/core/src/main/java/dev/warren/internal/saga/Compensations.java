@@ -1,5 +1,6 @@
-package dev.warren.saga;
+package dev.warren.internal.saga;
 
+import static dev.warren.internal.saga.StepChange.from;
 import static dev.warren.saga.StepState.Status.COMPENSATED;
 import static dev.warren.saga.StepState.Status.COMPENSATING;
 import static dev.warren.saga.StepState.Status.COMPLETED;
@@ -9,7 +10,11 @@ import static dev.warren.saga.StepState.Status.RUNNING;
 import static dev.warren.saga.StepState.Status.SKIPPED;
 import static dev.warren.saga.StepState.Status.TO_COMPENSATE;
 
+import dev.warren.saga.SagaInput;
+import dev.warren.saga.SagaStatus;
+import dev.warren.saga.Step;
 import dev.warren.saga.StepFlow.Trait;
+import dev.warren.saga.StepState;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -27,7 +32,7 @@ record Compensations<T>(WorkingInstance<T> saga) {
             // A call in progress is awaited, so that its compensation does not overtake it.
             boolean isAbandoned = state.isParkedBeforeCompensation()
                     || (state.status() == RUNNING
-                            && !(step.isCall() && (state.sent() || state.repeatsInterruptedCall())));
+                            && !(step.isCall() && (state.sent() || Transition.repeatsInterruptedCall(state))));
             if (state.reply() != null) {
                 succeededTooLate(step, state.reply());
             } else if (isAbandoned && (state.attempts() == 0 || step.flow().is(Trait.LOOP))) {
@@ -44,7 +49,7 @@ record Compensations<T>(WorkingInstance<T> saga) {
             // A compensation must work without the reply's data anyway.
             var unused = saga.addToData(step, result);
         }
-        saga.set(step, saga.get(step).withSuccess().in(TO_COMPENSATE));
+        saga.set(step, saga.change(step).withSuccess().in(TO_COMPENSATE));
     }
 
     /** After a failure, one at a time in reverse order; otherwise each step that was given up, at once. */
@@ -54,7 +59,7 @@ record Compensations<T>(WorkingInstance<T> saga) {
         }
         for (Step<T> step : saga.steps().reversed()) {
             if (saga.get(step).status() == TO_COMPENSATE && !(saga.hasFailed() && saga.isWaiting())) {
-                saga.set(step, saga.get(step).nextRound());
+                saga.set(step, saga.change(step).nextRound());
                 send(step);
             }
         }
@@ -94,7 +99,7 @@ record Compensations<T>(WorkingInstance<T> saga) {
     void succeeded(Step<T> step, int round) {
         StepState state = saga.get(step);
         if (state.isBeingCompensated() && round == state.round()) {
-            saga.set(step, state.withProblem(null).in(COMPENSATED));
+            saga.set(step, from(state).withProblem(null).in(COMPENSATED));
         }
     }
 
@@ -109,10 +114,11 @@ record Compensations<T>(WorkingInstance<T> saga) {
     }
 
     void retryOrPark(Step<T> step, String problem, boolean isFinal) {
-        StepState state = saga.get(step).withProblem(problem);
+        StepState state = saga.get(step);
         Optional<Duration> delay = isFinal || step.compensation() == null
                 ? Optional.empty()
                 : step.compensation().retries().delayAfter(state.compensations());
-        saga.set(step, delay.map(it -> state.attemptAt(saga.now.plus(it))).orElse(state.in(PARKED)));
+        StepChange failed = from(state).withProblem(problem);
+        saga.set(step, delay.isPresent() ? failed.attemptAt(saga.now.plus(delay.get())) : failed.in(PARKED));
     }
 }

@@ -1,11 +1,13 @@
-package dev.warren.saga;
+package dev.warren.internal.saga;
 
 import dev.warren.internal.codec.Jackson2Codec;
-import dev.warren.internal.saga.JsonCodec;
-import dev.warren.internal.saga.Program;
-import dev.warren.internal.saga.StepsProgram;
+import dev.warren.internal.events.Subjects;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.PublishedEvent;
+import dev.warren.saga.SagaCall;
+import dev.warren.saga.SagaDefinition;
+import dev.warren.saga.SagaInput;
+import dev.warren.saga.SagaState;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,7 +35,7 @@ final class SagaRun<T> {
     }
 
     String receive(Object event) {
-        return input(saga.decider().toInput(event, 1));
+        return input(decider(saga).toInput(event, 1));
     }
 
     /** Stores the instance, and reads it with a definition that then replaces the current one. */
@@ -42,7 +44,7 @@ final class SagaRun<T> {
     }
 
     SagaRun<T> release(SagaDefinition<T> next, Program.Columns stored) {
-        state = program(next).read(stored);
+        state = program(next).read(stored.data(), DataFormat.parse(stored.progress()));
         saga = next;
         return this;
     }
@@ -52,7 +54,7 @@ final class SagaRun<T> {
     }
 
     Program.Columns stored() {
-        return program(saga).write(null, state, Map.of());
+        return program(saga).write(state, Map.of());
     }
 
     private static <T> StepsProgram<T> program(SagaDefinition<T> saga) {
@@ -68,7 +70,8 @@ final class SagaRun<T> {
                 return mapper.readValue(json, type);
             }
         };
-        return new StepsProgram<>(saga.model(), codec, event -> null, Map.of());
+        var types = new SagaEventTypes(Map.of(), Map.of(), Map.of(), it -> it);
+        return new StepsProgram<>(saga.model(), codec, event -> null, Map.of(), types);
     }
 
     String answer(String step, Object reply) {
@@ -97,7 +100,7 @@ final class SagaRun<T> {
     /** Returns the simple names of the published events and the names of the effects, or "ignored". */
     String input(SagaInput input) {
         key = input.key();
-        return switch (saga.decider().decide(state, input, now)) {
+        return switch (decider(saga).decide(state, input, now)) {
             case Decision.Ignored<?, ?> ignored -> "ignored";
             case Decision.Contradiction<?, ?> rejected -> rejected.reason();
             case Decision.Decided<SagaState<T>, SagaCall> decided -> {
@@ -118,5 +121,10 @@ final class SagaRun<T> {
 
     String callThrows() {
         return input(calls.getLast().failed("broken", false));
+    }
+
+    static <T> SagaDecider<T> decider(SagaDefinition<T> saga) {
+        return new SagaDecider<>(
+                saga.model(), event -> Subjects.first(event.getClass()).apply(event));
     }
 }

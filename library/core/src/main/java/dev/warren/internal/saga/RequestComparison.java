@@ -1,10 +1,11 @@
-package dev.warren.saga;
+package dev.warren.internal.saga;
 
-import java.lang.reflect.Field;
-import java.lang.reflect.InaccessibleObjectException;
-import java.lang.reflect.Modifier;
+import dev.warren.saga.Each;
+import dev.warren.saga.Step;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the requests that an action creates from two versions of a saga's data. */
@@ -52,30 +53,16 @@ record RequestComparison<T>(Execution<T> execution) {
     }
 
     private static boolean overwrites(Object before, Object after) {
-        try {
-            for (Class<?> type = before.getClass(); type != null; type = type.getSuperclass()) {
-                for (Field field : type.getDeclaredFields()) {
-                    if (!Modifier.isStatic(field.getModifiers())) {
-                        field.setAccessible(true);
-                        Object value = field.get(before);
-                        if (value != null && !Objects.deepEquals(value, field.get(after))) {
-                            return true;
-                        }
-                    }
-                }
-            }
-            return false;
-        } catch (IllegalAccessException | InaccessibleObjectException | IllegalArgumentException cannotCompare) {
-            return true;
-        }
+        List<?> earlier = Contents.fields(before.getClass(), before);
+        List<?> later = before.getClass().isInstance(after) ? Contents.fields(before.getClass(), after) : null;
+        return earlier == null
+                || later == null
+                || IntStream.range(0, earlier.size())
+                        .anyMatch(i -> earlier.get(i) != null && !Objects.deepEquals(earlier.get(i), later.get(i)));
     }
 
     private @Nullable Object create(Step.@Nullable Action<T> action, T data) {
-        return orNull(() -> switch (action) {
-            case null -> null;
-            case Step.Publish<T> it -> it.event().apply(data);
-            case Step.Call<T> it -> it.request().apply(data);
-        });
+        return action == null ? null : orNull(() -> action.request().apply(data));
     }
 
     /** Runs a function of the definition for a comparison, on data that it may not have been written for. */

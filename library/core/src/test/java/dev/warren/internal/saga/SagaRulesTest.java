@@ -1,4 +1,4 @@
-package dev.warren.saga;
+package dev.warren.internal.saga;
 
 import static dev.warren.saga.Trips.*;
 import static java.time.Duration.ofMinutes;
@@ -6,8 +6,14 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.messaging.Retries;
 import dev.warren.saga.Trips.*;
+import dev.warren.messaging.Retries;
+import dev.warren.saga.ReplyMatching;
+import dev.warren.saga.SagaCall;
+import dev.warren.saga.SagaDefinition;
+import dev.warren.saga.SagaInput;
+import dev.warren.saga.SagaStatus;
+import dev.warren.saga.StepBuilder;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -251,7 +257,7 @@ class SagaRulesTest {
         var saga = saga().step("approval", s -> s.completesOn(Approved.class).timeout(ofMinutes(1)))
                 .correlate(Approved.class, Approved::trip);
 
-        assertThat(saga.decider().toInput(new Approved("A-1", ID), 1).key()).isEqualTo(KEY);
+        assertThat(SagaRun.decider(saga).toInput(new Approved("A-1", ID), 1).key()).isEqualTo(KEY);
     }
 
     @Test
@@ -272,8 +278,8 @@ class SagaRulesTest {
                         "again", s -> s.completesOn(RoomReserved.class).timeout(ofMinutes(1))))
                 .hasMessageContaining("RoomReserved twice");
         assertThatThrownBy(() -> saga().step("a b", SagaRulesTest::room)).hasMessageContaining("\"a b\"");
-        assertThatThrownBy(() -> saga().decider()).hasMessageContaining("has no steps");
-        assertThatThrownBy(() -> TRIP.renamedStep("hotel", "bed").decider())
+        assertThatThrownBy(() -> saga().model()).hasMessageContaining("has no steps");
+        assertThatThrownBy(() -> TRIP.renamedStep("hotel", "bed").model())
                 .hasMessageContaining("its steps are [room, flight, pay]");
         assertThatThrownBy(() -> TRIP.start(new Trip(null, 1, null))).hasMessageContaining("was null");
     }

@@ -1,11 +1,16 @@
-package dev.warren.saga;
+package dev.warren.internal.saga;
 
-import static dev.warren.saga.Rentals.*;
+import static dev.warren.internal.saga.Rentals.*;
 import static java.time.Duration.ofDays;
 import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.saga.Rentals.*;
+import dev.warren.internal.saga.Rentals.*;
+import dev.warren.saga.Each;
+import dev.warren.saga.Effect;
+import dev.warren.saga.SagaCall;
+import dev.warren.saga.SagaInput;
+import dev.warren.saga.SagaStatus;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -162,7 +167,7 @@ class SentRequestsTest {
         }
 
         assertThat(run.state.status()).isEqualTo(SagaStatus.COMPLETED);
-        assertThat(run.stored().progress()).doesNotContain("snapshots", "actualVersion");
+        assertThat(run.stored().progress()).doesNotContain("snapshots");
     }
 
     @Test
@@ -170,7 +175,7 @@ class SentRequestsTest {
         var run = started(rental().parallel(p -> p.step("car", Rentals::hold).step("van", Rentals::hold)));
         run.answer("car", HELD);
 
-        assertThat(run.stored().progress()).doesNotContain("snapshots", "actualVersion");
+        assertThat(run.stored().progress()).doesNotContain("snapshots");
     }
 
     @Test

@@ -1,8 +1,12 @@
-package dev.warren.saga;
+package dev.warren.internal.saga;
 
 import dev.warren.internal.events.Subjects;
+import dev.warren.internal.saga.Transition.RejectedException;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
+import dev.warren.saga.SagaCall;
+import dev.warren.saga.SagaDefinition;
+import dev.warren.saga.SagaInput;
 import dev.warren.saga.SagaInput.CallFailed;
 import dev.warren.saga.SagaInput.CallSucceeded;
 import dev.warren.saga.SagaInput.Cancel;
@@ -14,7 +18,11 @@ import dev.warren.saga.SagaInput.Resume;
 import dev.warren.saga.SagaInput.Retry;
 import dev.warren.saga.SagaInput.Start;
 import dev.warren.saga.SagaInput.TimedOut;
-import dev.warren.saga.Transition.RejectedException;
+import dev.warren.saga.SagaModel;
+import dev.warren.saga.SagaState;
+import dev.warren.saga.SagaStatus;
+import dev.warren.saga.Step;
+import dev.warren.saga.StepState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,14 +39,14 @@ import org.jspecify.annotations.Nullable;
 public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaInput, SagaCall> {
 
     /** The reason of a call's failure that stands for its timeout. */
-    public static final String TIMED_OUT = "timed out";
+    static final String TIMED_OUT = "timed out";
 
-    private interface Change<V> {
+    interface Change<V> {
         void apply(V target) throws RejectedException;
     }
 
     private final SagaModel<T> model;
-    private final Occurrences<T> occurrences;
+    final Occurrences<T> occurrences;
     private final Map<Class<?>, List<Step<T>>> stepsByReply = new HashMap<>();
     private final Function<Object, ? extends @Nullable Object> subjects;
 
@@ -129,37 +138,16 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
         }
     }
 
-    /** @param timeout of a call that has started late; null if it has not started, and has to wait for a free place */
-    public Decision<SagaState<T>, SagaCall> reschedule(
+    /** Applies a rule to one step, for an input that only a running service has. */
+    Decision<SagaState<T>, SagaCall> changeStep(
             @Nullable SagaState<T> state,
-            SagaCall call,
-            @Nullable Instant timeout,
+            String key,
+            String step,
             Instant now,
-            Execution<T> execution) {
-        var saga = new WorkingInstance<>(occurrences, call.key(), state, now, execution);
-        return change(
-                saga, transition -> ifCurrent(saga, call.step(), step -> transition.reschedule(step, call, timeout)));
-    }
-
-    /** Lets a call that has failed wait for a free place, whether or not its step has retries left. */
-    public Decision<SagaState<T>, SagaCall> postpone(
-            @Nullable SagaState<T> state, SagaCall call, Instant now, Execution<T> execution) {
-        var saga = new WorkingInstance<>(occurrences, call.key(), state, now, execution);
-        return change(saga, transition -> ifCurrent(saga, call.step(), step -> transition.postpone(step, call)));
-    }
-
-    /** Lets a call that a shutdown has interrupted wait for another process. */
-    public Decision<SagaState<T>, SagaCall> interrupted(
-            @Nullable SagaState<T> state, SagaCall call, Instant now, Execution<T> execution) {
-        var saga = new WorkingInstance<>(occurrences, call.key(), state, now, execution);
-        return change(saga, transition -> ifCurrent(saga, call.step(), step -> transition.interrupted(step, call)));
-    }
-
-    /** Lets the running call of a step wait for another process, because its own is gone. */
-    public Decision<SagaState<T>, SagaCall> lost(
-            @Nullable SagaState<T> state, String key, String step, Instant now, Execution<T> execution) {
+            Execution<T> execution,
+            BiConsumer<Transition<T>, Step<T>> rule) {
         var saga = new WorkingInstance<>(occurrences, key, state, now, execution);
-        return change(saga, transition -> ifCurrent(saga, step, transition::lost));
+        return change(saga, transition -> ifCurrent(saga, step, it -> rule.accept(transition, it)));
     }
 
     /**
@@ -168,7 +156,7 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
      * @param isOrdered whether it follows the ordered messages that have arrived, whatever time it states
      * @return empty if the message has to arrive again after the sleep
      */
-    public Optional<Decision<SagaState<T>, SagaCall>> decideInTimeOrder(
+    Optional<Decision<SagaState<T>, SagaCall>> decideInTimeOrder(
             @Nullable SagaState<T> state, SagaInput message, boolean isOrdered, Instant now, Execution<T> execution) {
         Object event = message instanceof Received it
                 ? it.event()
@@ -230,9 +218,7 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
 
     /** Returns whether an instance has sent its pivot, so that its steps are retried without limit. */
     public boolean isCommitted(SagaState<?> state) {
-        return occurrences.pivot != null
-                && state.reason() == null
-                && state.step(occurrences.pivot.name()).isBeyondReturn();
+        return occurrences.isCommitted(state);
     }
 
     private void receive(Transition<T> transition, Object event) throws RejectedException {
@@ -254,10 +240,7 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
                                 .formatted(type.getSimpleName()));
             }
             for (Step<T> it : asked) {
-                var compensation = it.compensation();
-                if (saga.get(it).isBeingCompensated()
-                        && compensation != null
-                        && type.equals(compensation.confirmedBy())) {
+                if (saga.get(it).isBeingCompensated() && type.equals(it.confirmedBy())) {
                     transition.compensations().confirmed(it);
                 } else {
                     answer(transition, it, event);

@@ -1,6 +1,11 @@
-package dev.warren.saga;
+package dev.warren.internal.saga;
 
+import dev.warren.saga.SagaModel;
+import dev.warren.saga.SagaState;
+import dev.warren.saga.Step;
+import dev.warren.saga.StepFlow;
 import dev.warren.saga.StepFlow.Trait;
+import dev.warren.saga.StepState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,10 +60,21 @@ final class Occurrences<T> {
         return items.isEmpty() ? List.of(step) : items;
     }
 
+    /** Returns the step of the definition that a stored name belongs to, or null. */
+    @Nullable
+    Step<T> definedAs(String name) {
+        return byName.get(StepNames.base(name));
+    }
+
+    /** Returns whether an instance has sent its pivot, so that its steps are retried without limit. */
+    boolean isCommitted(SagaState<?> state) {
+        return pivot != null && state.reason() == null && state.step(pivot.name()).isBeyondReturn();
+    }
+
     /** Returns null if the definition has no such step. */
     @Nullable
     Step<T> named(String name) {
-        Step<T> step = byName.get(StepNames.base(name));
+        Step<T> step = definedAs(name);
         String suffix = StepNames.suffix(name);
         return step == null || step.name().equals(name)
                 ? step
@@ -113,7 +129,7 @@ final class Occurrences<T> {
 
     private static <T> Step.Action<T> bind(Step.Action<T> action, Function<T, T> view) {
         return switch (action) {
-            case Step.Publish<T> it -> new Step.Publish<>(it.type(), view.andThen(it.event()));
+            case Step.Publish<T> it -> new Step.Publish<>(it.type(), view.andThen(it.request()));
             case Step.Call<T> it -> new Step.Call<>(it.effect(), view.andThen(it.request()));
         };
     }

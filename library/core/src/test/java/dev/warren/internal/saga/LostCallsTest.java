@@ -1,9 +1,15 @@
-package dev.warren.saga;
+package dev.warren.internal.saga;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.Retries;
+import dev.warren.saga.Effect;
+import dev.warren.saga.SagaCall;
+import dev.warren.saga.SagaDefinition;
+import dev.warren.saga.SagaInput;
+import dev.warren.saga.SagaState;
+import dev.warren.saga.SagaStatus;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
@@ -27,11 +33,11 @@ class LostCallsTest {
         var state = after(decider.decide(null, saga.start(new Order("1")), NOW));
         state = after(decider.decide(state, new SagaInput.Cancel("1", "returned"), NOW));
         for (int i = 0; i < 3; i++) {
-            state = after(decider.lost(state, "1", "pay", NOW, new Execution<>() {}));
+            state = after(decider.changeStep(state, "1", "pay", NOW, new Execution<>() {}, Transition::lost));
             state = after(decider.decide(state, new SagaInput.Resume("1"), NOW));
         }
 
-        state = after(decider.lost(state, "1", "pay", NOW, new Execution<>() {}));
+        state = after(decider.changeStep(state, "1", "pay", NOW, new Execution<>() {}, Transition::lost));
 
         assertThat(state.status()).isEqualTo(SagaStatus.PARKED);
         assertThat(decider.decide(state, new SagaInput.Skip("1", "pay"), NOW).toString())

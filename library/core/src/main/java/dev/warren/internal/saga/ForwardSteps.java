@@ -1,5 +1,6 @@
-package dev.warren.saga;
+package dev.warren.internal.saga;
 
+import static dev.warren.internal.saga.StepChange.from;
 import static dev.warren.saga.StepState.Status.COMPLETED;
 import static dev.warren.saga.StepState.Status.FAILED;
 import static dev.warren.saga.StepState.Status.PARKED;
@@ -8,7 +9,12 @@ import static dev.warren.saga.StepState.Status.RUNNING;
 import static dev.warren.saga.StepState.Status.SKIPPED;
 import static dev.warren.saga.StepState.Status.TO_COMPENSATE;
 
+import dev.warren.saga.ReplyMatching;
+import dev.warren.saga.SagaModel;
+import dev.warren.saga.SagaStatus;
+import dev.warren.saga.Step;
 import dev.warren.saga.StepFlow.Trait;
+import dev.warren.saga.StepState;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -119,7 +125,7 @@ record ForwardSteps<T>(SagaModel<T> model, WorkingInstance<T> saga, Compensation
                         "An iteration of loop %s has waited for nothing, so the loop would never end"
                                 .formatted(head.name()));
             } else {
-                saga.set(head, saga.get(head).inIteration(lastIteration(head) + 1));
+                saga.set(head, StepChange.counted(COMPLETED, lastIteration(head) + 1));
             }
         });
     }
@@ -176,7 +182,7 @@ record ForwardSteps<T>(SagaModel<T> model, WorkingInstance<T> saga, Compensation
         StepState state = saga.get(step);
         if (needsCommand(step) && (state.reply() != null || state.problem() != null)) {
             saga.execution.ignored("the kept reply of step %s does not name its command".formatted(step.name()));
-            saga.set(step, state.withoutReply());
+            saga.set(step, from(state).withReply(null));
         }
     }
 
@@ -188,7 +194,7 @@ record ForwardSteps<T>(SagaModel<T> model, WorkingInstance<T> saga, Compensation
         Step<T> step = stage.getFirst();
         var each = new ArrayList<Step<T>>();
         saga.attemptOrPark(step, () -> {
-            items.keys().apply(saga.data()).forEach(key -> each.add(saga.item(step, key)));
+            items.keys().apply(saga.data()).forEach(key -> each.add(saga.occurrences.bind(step, key)));
             if (each.isEmpty()) {
                 saga.set(step, SKIPPED);
             } else {
@@ -215,12 +221,12 @@ record ForwardSteps<T>(SagaModel<T> model, WorkingInstance<T> saga, Compensation
         var wakes = step.flow().wakes();
         saga.attemptOrPark(step, () -> {
             if (wakes != null) {
-                saga.set(step, saga.get(step).attemptAt(endOfSleep(step, wakes.apply(saga.data(), saga.now))));
+                saga.set(step, saga.change(step).attemptAt(endOfSleep(step, wakes.apply(saga.data(), saga.now))));
                 return;
             }
             saga.send(step, step.action());
             if (!step.waits()) {
-                saga.set(step, saga.get(step).withSuccess().in(COMPLETED));
+                saga.set(step, saga.change(step).withSuccess().in(COMPLETED));
             } else if (saga.get(step).attempts() == 1) {
                 new Reminders<>(saga).schedule(step);
             }
@@ -246,11 +252,11 @@ record ForwardSteps<T>(SagaModel<T> model, WorkingInstance<T> saga, Compensation
     void complete(Step<T> step, Object result) {
         String problem = saga.addToData(step, result);
         if (problem == null) {
-            saga.set(step, saga.get(step).withSuccess().in(COMPLETED));
+            saga.set(step, saga.change(step).withSuccess().in(COMPLETED));
             return;
         }
         if (saga.execution.canStore(result)) {
-            saga.set(step, saga.get(step).withReply(result));
+            saga.set(step, saga.change(step).withReply(result));
         }
         saga.park(step, problem);
     }
@@ -261,7 +267,7 @@ record ForwardSteps<T>(SagaModel<T> model, WorkingInstance<T> saga, Compensation
         if (step.flow().is(Trait.PIVOT)) {
             saga.set(step, FAILED);
         } else if (saga.isCommitted() && !hasAlternative) {
-            saga.set(step, state.refusedOnceMore());
+            saga.set(step, from(state).refusedOnceMore());
             saga.park(step, reason);
             return;
         } else {

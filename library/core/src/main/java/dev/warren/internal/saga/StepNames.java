@@ -1,4 +1,4 @@
-package dev.warren.saga;
+package dev.warren.internal.saga;
 
 import java.util.Locale;
 import java.util.Map;
@@ -25,24 +25,24 @@ public final class StepNames {
         return name;
     }
 
-    public static String renamed(String name, Map<String, String> bases) {
+    static String renamed(String name, Map<String, String> bases) {
         String base = bases.isEmpty() ? name : base(name);
         return bases.containsKey(base) ? bases.get(base) + name.substring(base.length()) : name;
     }
 
-    public static String occurrence(String step, Object itemOrIteration) {
+    static String occurrence(String step, Object itemOrIteration) {
         return step + "[" + itemOrIteration + "]";
     }
 
     /** Returns the item or iteration in a step's name, or null. */
-    public static @Nullable String suffix(String name) {
+    static @Nullable String suffix(String name) {
         return name.endsWith("]") && name.contains("[")
                 ? name.substring(name.indexOf('[') + 1, name.length() - 1)
                 : null;
     }
 
     /** @param index from 0 */
-    public static String reminder(String step, int index) {
+    static String reminder(String step, int index) {
         return step + "/" + (index + 1);
     }
 
@@ -53,26 +53,26 @@ public final class StepNames {
     }
 
     /** These names sort by their number. */
-    public static String earlyUpdate(int number, Class<?> event) {
+    static String earlyUpdate(int number, Class<?> event) {
         return String.format(Locale.ROOT, "(update %03d %s)", number, event.getSimpleName());
     }
 
-    /** A cancellation or reply that sorts among the updates. Earlier versions of Warren refuse the name, and so cannot drop it. */
-    public static String lateMessage(int number) {
+    /** A cancellation or reply that sorts among the updates. */
+    static String lateMessage(int number) {
         return String.format(Locale.ROOT, "(update %03d) late", number);
     }
 
-    public static boolean isLateMessage(String name) {
+    static boolean isLateMessage(String name) {
         return name.endsWith(") late");
     }
 
     /** Returns the name of the same early update after its class has changed. */
-    public static String withEvent(String earlyUpdate, Class<?> event) {
+    static String withEvent(String earlyUpdate, Class<?> event) {
         return earlyUpdate.substring(0, earlyUpdate.lastIndexOf(' ') + 1) + event.getSimpleName() + ")";
     }
 
     /** Returns the simple name of the event's class, or null if the name is not that of an early update. */
-    public static @Nullable String eventOfEarlyUpdate(String name) {
+    static @Nullable String eventOfEarlyUpdate(String name) {
         if (!name.startsWith("(")) {
             return null;
         }

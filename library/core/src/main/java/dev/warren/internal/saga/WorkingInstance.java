@@ -1,8 +1,15 @@
-package dev.warren.saga;
+package dev.warren.internal.saga;
+
+import static dev.warren.internal.saga.StepChange.from;
 
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.PublishedEvent;
+import dev.warren.saga.SagaCall;
+import dev.warren.saga.SagaState;
+import dev.warren.saga.SagaStatus;
+import dev.warren.saga.Step;
+import dev.warren.saga.StepState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,7 +37,7 @@ final class WorkingInstance<T> {
     @Nullable
     String reason;
 
-    private final Occurrences<T> occurrences;
+    final Occurrences<T> occurrences;
     private final String key;
     private final SagaState<T> before;
     private final Map<String, StepState> steps;
@@ -62,10 +69,6 @@ final class WorkingInstance<T> {
 
     T data() {
         return Objects.requireNonNull(data, "The saga has not started");
-    }
-
-    boolean hasUpdates() {
-        return occurrences.hasUpdates;
     }
 
     void data(T next) {
@@ -110,7 +113,7 @@ final class WorkingInstance<T> {
     void parkAtEnd(String problem) {
         status = SagaStatus.PARKED;
         // The first stack trace stays, so that a later input that changes nothing is still ignored.
-        var parked = StepState.PENDING.withProblem(problem).in(StepState.Status.PARKED);
+        var parked = from(StepState.PENDING).withProblem(problem).in(StepState.Status.PARKED).build();
         steps.put(
                 SagaState.END,
                 Objects.equals(reason, before.reason()) ? before.steps().getOrDefault(SagaState.END, parked) : parked);
@@ -138,7 +141,7 @@ final class WorkingInstance<T> {
     }
 
     void park(Step<T> step, String problem) {
-        set(step, get(step).withProblem(problem).in(StepState.Status.PARKED));
+        set(step, change(step).withProblem(problem).in(StepState.Status.PARKED));
     }
 
     boolean hasFailed() {
@@ -175,10 +178,6 @@ final class WorkingInstance<T> {
         return occurrences.of(defined, steps);
     }
 
-    Step<T> item(Step<T> defined, String key) {
-        return occurrences.bind(defined, key);
-    }
-
     /** Returns the sorted names of some stored steps. */
     List<String> names(Predicate<String> wanted) {
         var names = new ArrayList<String>();
@@ -199,6 +198,11 @@ final class WorkingInstance<T> {
         return steps.getOrDefault(name, StepState.PENDING);
     }
 
+    /** The change takes effect when it is passed to {@link #set}. */
+    StepChange change(Step<T> step) {
+        return from(get(step));
+    }
+
     void set(Step<T> step, StepState state) {
         set(step.name(), state);
     }
@@ -207,12 +211,20 @@ final class WorkingInstance<T> {
         steps.put(name, state);
     }
 
+    void set(Step<T> step, StepChange change) {
+        set(step.name(), change);
+    }
+
+    void set(String name, StepChange change) {
+        set(name, change.build());
+    }
+
     void forget(String name) {
         steps.remove(name);
     }
 
     void set(Step<T> step, StepState.Status next) {
-        set(step, get(step).in(next));
+        set(step, change(step).in(next));
     }
 
     boolean hasStep(StepState.Status wanted) {
@@ -232,12 +244,12 @@ final class WorkingInstance<T> {
         }
         Instant timeout = now.plus(Objects.requireNonNullElse(step.timeout(), Duration.ZERO))
                 .plus(action instanceof Step.Call<T> ? execution.callMargin() : Duration.ZERO);
-        StepState sent = get(step).sentUntil(step.timeout() == null ? null : timeout);
+        StepState sent = change(step).sentUntil(step.timeout() == null ? null : timeout).build();
         T basis = new DataChanges<>(this).dataForRequest(sent);
         switch (action) {
             case null -> {}
             case Step.Publish<T> it -> {
-                publish(it.event().apply(basis));
+                publish(it.request().apply(basis));
                 execution.commanded(events.getLast().sequence(), step.name(), sent.request());
             }
             case Step.Call<T> it -> {

@@ -1,30 +1,27 @@
-package dev.warren.saga;
+package dev.warren.internal.saga;
 
+import static dev.warren.internal.saga.StepChange.from;
+
+import dev.warren.saga.SagaModel;
+import dev.warren.saga.SagaState;
+import dev.warren.saga.Step;
 import dev.warren.saga.StepFlow.Trait;
+import dev.warren.saga.StepState;
 import dev.warren.saga.StepState.Status;
 import java.util.HashMap;
 import java.util.List;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the steps that a release has put before the position of an instance, which would run out of order. Thread-safe. */
-public final class PassedSteps<T> {
-
-    private final SagaModel<T> model;
-    private final Occurrences<T> occurrences;
-
-    public PassedSteps(SagaModel<T> model) {
-        this.model = model;
-        occurrences = new Occurrences<>(model);
-    }
+record PassedSteps<T>(SagaModel<T> model, Occurrences<T> occurrences) {
 
     /**
      * Returns an active instance with those steps skipped that it does not run. They are skipped at once, because a
      * later change of the data must not make their conditions true.
      *
-     * @param refusal creates the exception for a step about which the definition says nothing
+     * @throws UnreadableStateException for a step about which the definition says nothing
      */
-    public SagaState<T> resolve(SagaState<T> saga, Function<String, RuntimeException> refusal) {
+    SagaState<T> resolve(SagaState<T> saga) {
         T data = saga.data();
         if (data == null || saga.reason() != null || saga.ended()) {
             return saga;
@@ -40,12 +37,12 @@ public final class PassedSteps<T> {
                     if (state.status() != Status.PENDING) {
                         hasBegun = true;
                     } else if (isPassed && runs == null && wouldRun(step, saga, data)) {
-                        throw refusal.apply(
+                        throw new UnreadableStateException(
                                 ("is past the place of step %1$s, which it has not run. Add .skipIfPassed(\"%1$s\")"
                                                 + " to the definition, or .runIfPassed(\"%1$s\") to run it after the current step")
                                         .formatted(defined.name()));
                     } else if (isPassed && !Boolean.TRUE.equals(runs)) {
-                        skipped.put(step.name(), state.in(Status.SKIPPED));
+                        skipped.put(step.name(), from(state).in(Status.SKIPPED).build());
                     }
                 }
             }

@@ -1,4 +1,4 @@
-package dev.warren.saga;
+package dev.warren.internal.saga;
 
 import java.time.Duration;
 import java.time.Instant;

@@ -1,11 +1,13 @@
-package dev.warren.saga;
+package dev.warren.internal.saga;
 
-import static dev.warren.saga.Rentals.*;
+import static dev.warren.internal.saga.Rentals.*;
 import static java.time.Duration.ofDays;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.saga.Rentals.*;
+import dev.warren.internal.saga.Rentals.*;
+import dev.warren.saga.SagaDefinition;
+import dev.warren.saga.SagaStatus;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -97,7 +99,7 @@ class UpdatesTest {
         run.restart().start(RENTAL);
         assertThat(run.events).containsExactly(new Hold("R", "check 3"));
         run.restart().receive(LONGER);
-        assertThat(run.stored().progress()).contains("actualVersion");
+        assertThat(run.stored().progress()).contains("(update ");
 
         run.restart().receive(HELD);
         assertThat(run.state.step("choose").due()).isEqualTo(run.now.plus(ofDays(5)));
@@ -213,7 +215,7 @@ class UpdatesTest {
 
     @Test
     void a_limit_to_an_unknown_step_is_refused() {
-        assertThatThrownBy(() -> limited("cra").step("car", Rentals::hold).decider())
+        assertThatThrownBy(() -> limited("cra").step("car", Rentals::hold).model())
                 .hasMessage("Saga rental limits the update Extended to step cra, but its steps are [car]");
     }
 }

@@ -1,11 +1,14 @@
-package dev.warren.saga;
+package dev.warren.internal.saga;
 
-import static dev.warren.saga.Rentals.AGAIN;
+import static dev.warren.internal.saga.Rentals.AGAIN;
 import static java.time.Duration.ofDays;
 import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.internal.saga.Program;
+import dev.warren.saga.Effect;
+import dev.warren.saga.SagaCall;
+import dev.warren.saga.SagaDefinition;
+import dev.warren.saga.StepBuilder;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,8 +1,12 @@
-package dev.warren.saga;
+package dev.warren.internal.saga;
 
 import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.saga.Effect;
+import dev.warren.saga.ReplyMatching;
+import dev.warren.saga.SagaDefinition;
+import dev.warren.saga.Trips;
 import dev.warren.saga.Trips.BookFlight;
 import dev.warren.saga.Trips.CancelFlight;
 import dev.warren.saga.Trips.FlightBooked;

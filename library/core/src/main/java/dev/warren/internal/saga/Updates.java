@@ -1,8 +1,14 @@
-package dev.warren.saga;
+package dev.warren.internal.saga;
 
+import static dev.warren.internal.saga.StepChange.from;
+
+import dev.warren.internal.saga.Transition.RejectedException;
+import dev.warren.saga.SagaModel;
+import dev.warren.saga.SagaStatus;
+import dev.warren.saga.Step;
 import dev.warren.saga.StepFlow.Trait;
+import dev.warren.saga.StepState;
 import dev.warren.saga.StepState.Status;
-import dev.warren.saga.Transition.RejectedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -92,7 +98,8 @@ record Updates<T>(SagaModel<T> model, WorkingInstance<T> saga) {
         kept().forEach(saga::forget);
         for (int i = 0; i < events.size(); i++) {
             saga.set(
-                    StepNames.earlyUpdate(i + 1, events.get(i).getClass()), StepState.PENDING.withReply(events.get(i)));
+                    StepNames.earlyUpdate(i + 1, events.get(i).getClass()),
+                    from(StepState.PENDING).withReply(events.get(i)));
         }
     }
 

@@ -1,12 +1,14 @@
-package dev.warren.saga;
+package dev.warren.internal.saga;
 
-import static dev.warren.saga.Rentals.*;
+import static dev.warren.internal.saga.Rentals.*;
 import static java.time.Duration.ofDays;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.internal.saga.Program;
-import dev.warren.saga.Rentals.*;
+import dev.warren.internal.saga.Rentals.*;
+import dev.warren.saga.SagaDefinition;
+import dev.warren.saga.SagaInput;
+import dev.warren.saga.SagaStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
-package dev.warren.saga;
+package dev.warren.internal.saga;
 
+import static dev.warren.internal.saga.StepChange.from;
 import static dev.warren.saga.StepState.Status.COMPLETED;
 import static dev.warren.saga.StepState.Status.PARKED;
 import static dev.warren.saga.StepState.Status.RUNNING;
@@ -7,7 +8,14 @@ import static dev.warren.saga.StepState.Status.SKIPPED;
 import static dev.warren.saga.StepState.Status.TO_COMPENSATE;
 
 import dev.warren.messaging.Retries;
+import dev.warren.saga.SagaCall;
+import dev.warren.saga.SagaInput;
+import dev.warren.saga.SagaModel;
+import dev.warren.saga.SagaStatus;
+import dev.warren.saga.Step;
+import dev.warren.saga.StepFlow;
 import dev.warren.saga.StepFlow.Trait;
+import dev.warren.saga.StepState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -15,9 +23,15 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The rules of every saga: how one input changes an {@link WorkingInstance}. {@link ForwardSteps} then finds what follows. */
+/** The rules of every saga: how one input changes an instance. {@link ForwardSteps} then finds what follows. */
 record Transition<T>(
         SagaModel<T> model, WorkingInstance<T> saga, ForwardSteps<T> progress, Compensations<T> compensations) {
+
+    /** The problems of a step whose call a shutdown or a crash has interrupted. The texts are stored. */
+    private static final String FIRST_INTERRUPTED = "the first call was interrupted by a shutdown";
+
+    private static final String RETRY_INTERRUPTED = "a retry was interrupted by a shutdown";
+    private static final String LOST = "a call was lost with its process";
 
     /** How often a lost call is repeated beyond its retries. */
     private static final int EXTRA_ATTEMPTS = 3;
@@ -55,7 +69,7 @@ record Transition<T>(
     private void requireValidList(Step<T> step) {
         try {
             Optional.ofNullable(step.flow().items()).ifPresent(it -> it.keys().apply(saga.data()));
-        } catch (ItemLists.InvalidListException e) {
+        } catch (StepFlow.InvalidListException e) {
             throw e;
         } catch (RuntimeException comesWithAReply) {
             // The step reads the list again when it begins.
@@ -99,7 +113,8 @@ record Transition<T>(
         } else if (state.awaitsAnswer()) {
             progress.complete(step, result);
         } else if (state.reply() == null && !step.isCall()) {
-            saga.set(step, state.withReply(result).withProblem(state.status() == PARKED ? state.problem() : null));
+            saga.set(
+                    step, from(state).withReply(result).withProblem(state.status() == PARKED ? state.problem() : null));
             if (state.status() == SKIPPED || state.status() == COMPLETED) {
                 ignoreReply(step);
             } else {
@@ -126,7 +141,7 @@ record Transition<T>(
         if (state.awaitsAnswer() && !reason.equals(state.problem())) {
             progress.refuse(step, reason);
         } else if (state.equals(StepState.PENDING) && !saga.hasFailed() && !saga.ended) {
-            saga.set(step, state.withProblem(reason));
+            saga.set(step, from(state).withProblem(reason));
             keepReply(step);
         } else {
             ignoreReply(step);
@@ -158,11 +173,11 @@ record Transition<T>(
         if (!isAwaited(call, state)) {
             return;
         }
-        saga.set(step, timeout == null ? state.unsent() : state.withDue(timeout));
+        saga.set(step, timeout == null ? from(state).unsent() : from(state).withDue(timeout));
         if (timeout == null
                 && state.status() == RUNNING
                 && saga.hasFailed()
-                && !saga.get(step).repeatsInterruptedCall()) {
+                && !repeatsInterruptedCall(saga.get(step))) {
             saga.set(step, call.attempt() == 1 ? SKIPPED : TO_COMPENSATE);
         }
     }
@@ -171,7 +186,7 @@ record Transition<T>(
     void postpone(Step<T> step, SagaCall call) {
         StepState state = saga.get(step);
         if (isAwaited(call, state) && state.status() == RUNNING && call.attempt() == 1) {
-            saga.set(step, state.in(saga.hasFailed() ? TO_COMPENSATE : RUNNING));
+            saga.set(step, from(state).in(saga.hasFailed() ? TO_COMPENSATE : RUNNING));
         } else {
             reschedule(step, call, null);
         }
@@ -184,11 +199,11 @@ record Transition<T>(
             return;
         }
         if (state.status() == RUNNING && call.attempt() == 1) {
-            saga.set(step, state.withProblem(StepState.FIRST_INTERRUPTED).in(RUNNING));
+            saga.set(step, from(state).withProblem(FIRST_INTERRUPTED).in(RUNNING));
         } else {
             saga.set(
                     step,
-                    state.withProblem(Objects.requireNonNullElse(state.problem(), StepState.RETRY_INTERRUPTED))
+                    from(state).withProblem(Objects.requireNonNullElse(state.problem(), RETRY_INTERRUPTED))
                             .unsent());
         }
     }
@@ -210,9 +225,16 @@ record Transition<T>(
         } else {
             saga.set(
                     step,
-                    state.withProblem(Objects.requireNonNullElse(state.problem(), StepState.LOST))
+                    from(state).withProblem(Objects.requireNonNullElse(state.problem(), LOST))
                             .in(state.status()));
         }
+    }
+
+    /** The other system may still be working on such a call, so it is repeated before it is compensated. */
+    static boolean repeatsInterruptedCall(StepState state) {
+        String problem = state.problem();
+        return state.isQueued()
+                && (FIRST_INTERRUPTED.equals(problem) || RETRY_INTERRUPTED.equals(problem) || LOST.equals(problem));
     }
 
     private static boolean isAwaited(SagaCall call, StepState state) {
@@ -245,13 +267,15 @@ record Transition<T>(
         StepState state = saga.get(step);
         Optional<Duration> delay = step.retries()
                 .delayAfter(
-                        Math.max(1, state.attempts() - (StepState.FIRST_INTERRUPTED.equals(state.problem()) ? 1 : 0)));
+                        Math.max(1, state.attempts() - (FIRST_INTERRUPTED.equals(state.problem()) ? 1 : 0)));
         if (saga.isCommitted() && !mayContinue(step, isTimeout)) {
             saga.set(
                     step,
-                    state.withProblem(reason).attemptAt(saga.now.plus(endlessDelay(step.retries(), state.attempts()))));
+                    from(state)
+                            .withProblem(reason)
+                            .attemptAt(saga.now.plus(endlessDelay(step.retries(), state.attempts()))));
         } else if (delay.isPresent() && !saga.hasFailed()) {
-            saga.set(step, state.attemptAt(saga.now.plus(delay.get())));
+            saga.set(step, from(state).attemptAt(saga.now.plus(delay.get())));
         } else {
             giveUp(step, reason, isTimeout);
         }

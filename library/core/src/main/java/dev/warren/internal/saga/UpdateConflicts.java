@@ -1,6 +1,8 @@
-package dev.warren.saga;
+package dev.warren.internal.saga;
 
+import dev.warren.saga.Step;
 import dev.warren.saga.StepFlow.Trait;
+import dev.warren.saga.StepState;
 import dev.warren.saga.StepState.Status;
 import java.util.List;
 import java.util.Set;

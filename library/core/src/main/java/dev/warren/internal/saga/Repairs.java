@@ -1,12 +1,15 @@
-package dev.warren.saga;
+package dev.warren.internal.saga;
 
+import static dev.warren.internal.saga.StepChange.from;
 import static dev.warren.saga.StepState.Status.COMPLETED;
 import static dev.warren.saga.StepState.Status.PENDING;
 import static dev.warren.saga.StepState.Status.RUNNING;
 import static dev.warren.saga.StepState.Status.SKIPPED;
 
+import dev.warren.internal.saga.Transition.RejectedException;
+import dev.warren.saga.Step;
 import dev.warren.saga.StepFlow.Trait;
-import dev.warren.saga.Transition.RejectedException;
+import dev.warren.saga.StepState;
 import java.util.List;
 
 /** What an operator can do to an instance. */
@@ -25,9 +28,9 @@ record Repairs<T>(Transition<T> transition, WorkingInstance<T> saga) {
     }
 
     private void unpark(Step<T> step) {
-        StepState state = saga.get(step).withProblem(null);
+        StepState state = saga.get(step);
         boolean hasBegun = state.attempts() > 0 && !step.flow().is(Trait.LOOP);
-        saga.set(step, state.in(hasBegun ? RUNNING : PENDING));
+        saga.set(step, from(state).withProblem(null).in(hasBegun ? RUNNING : PENDING));
         new Reminders<>(saga).retry(step);
         if (hasBegun && state.reply() != null) {
             transition.progress().complete(step, state.reply());
@@ -68,8 +71,8 @@ record Repairs<T>(Transition<T> transition, WorkingInstance<T> saga) {
         saga.set(
                 step,
                 wasSent
-                        ? state.withSuccess().in(COMPLETED)
-                        : state.withProblem(null).in(SKIPPED));
+                        ? from(state).withSuccess().in(COMPLETED)
+                        : from(state).withProblem(null).in(SKIPPED));
     }
 
     void markCompensated(Step<T> step) throws RejectedException {

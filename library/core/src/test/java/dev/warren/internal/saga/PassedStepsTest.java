@@ -1,16 +1,19 @@
-package dev.warren.saga;
+package dev.warren.internal.saga;
 
-import static dev.warren.saga.Rentals.HELD;
-import static dev.warren.saga.Rentals.rental;
-import static dev.warren.saga.Rentals.started;
+import static dev.warren.internal.saga.Rentals.HELD;
+import static dev.warren.internal.saga.Rentals.rental;
+import static dev.warren.internal.saga.Rentals.started;
 import static java.time.Duration.ofDays;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.saga.Rentals.Held;
-import dev.warren.saga.Rentals.Hold;
-import dev.warren.saga.Rentals.Quoted;
-import dev.warren.saga.Rentals.Rental;
+import dev.warren.internal.saga.Rentals.Held;
+import dev.warren.internal.saga.Rentals.Hold;
+import dev.warren.internal.saga.Rentals.Quoted;
+import dev.warren.internal.saga.Rentals.Rental;
+import dev.warren.saga.Each;
+import dev.warren.saga.SagaDefinition;
+import dev.warren.saga.SagaStatus;
 import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;

@@ -1,10 +1,13 @@
-package dev.warren.saga;
+package dev.warren.internal.saga;
 
-import static dev.warren.saga.Rentals.*;
+import static dev.warren.internal.saga.Rentals.*;
 import static java.time.Duration.ofDays;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.saga.Rentals.*;
+import dev.warren.internal.saga.Rentals.*;
+import dev.warren.saga.SagaDefinition;
+import dev.warren.saga.SagaInput;
+import dev.warren.saga.SagaStatus;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

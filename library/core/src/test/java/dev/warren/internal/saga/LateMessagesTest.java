@@ -1,10 +1,14 @@
-package dev.warren.saga;
+package dev.warren.internal.saga;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.internal.saga.Rentals.Hold;
+import dev.warren.internal.saga.Rentals.Rental;
 import dev.warren.messaging.Decision;
-import dev.warren.saga.Rentals.Hold;
-import dev.warren.saga.Rentals.Rental;
+import dev.warren.saga.SagaCall;
+import dev.warren.saga.SagaDefinition;
+import dev.warren.saga.SagaState;
+import dev.warren.saga.SagaStatus;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;

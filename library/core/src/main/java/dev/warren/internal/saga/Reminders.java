@@ -1,5 +1,9 @@
-package dev.warren.saga;
+package dev.warren.internal.saga;
 
+import static dev.warren.internal.saga.StepChange.from;
+
+import dev.warren.saga.Step;
+import dev.warren.saga.StepState;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
@@ -11,7 +15,7 @@ record Reminders<T>(WorkingInstance<T> saga) {
         for (int i = 0; i < reminders.size(); i++) {
             saga.set(
                     StepNames.reminder(step.name(), i),
-                    StepState.PENDING.attemptAt(saga.now.plus(reminders.get(i).after())));
+                    from(StepState.PENDING).attemptAt(saga.now.plus(reminders.get(i).after())));
         }
     }
 
@@ -33,7 +37,7 @@ record Reminders<T>(WorkingInstance<T> saga) {
     void retry(Step<T> step) {
         for (String name : saga.names(it -> step.name().equals(StepNames.ownerOfReminder(it)))) {
             if (saga.get(name).due() == null) {
-                saga.set(name, StepState.PENDING.attemptAt(saga.now));
+                saga.set(name, from(StepState.PENDING).attemptAt(saga.now));
             }
         }
     }
