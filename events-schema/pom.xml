@@ -68,4 +68,23 @@
             <scope>test</scope>
         </dependency>
     </dependencies>
+
+    <profiles>
+        <profile>
+            <!-- The fixtures are not published, and a build of the library alone runs no tests. -->
+            <id>fixtures</id>
+            <activation>
+                <property>
+                    <name>!library</name>
+                </property>
+            </activation>
+            <dependencies>
+                <dependency>
+                    <groupId>dev.warren</groupId>
+                    <artifactId>warren-fixtures</artifactId>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
 </project>

@@ -53,6 +53,10 @@
             <groupId>com.ibm.icu</groupId>
             <artifactId>icu4j</artifactId>
         </dependency>
+        <dependency>
+            <groupId>commons-io</groupId>
+            <artifactId>commons-io</artifactId>
+        </dependency>
         <!-- They say what HTTP takes and answers, to whoever writes the documents; nothing needs them at run time. -->
         <dependency>
             <groupId>io.swagger.core.v3</groupId>
@@ -67,7 +71,7 @@
         </dependency>
         <dependency>
             <groupId>dev.warren</groupId>
-            <artifactId>warren-testkit</artifactId>
+            <artifactId>warren-fixtures</artifactId>
             <scope>test</scope>
             <exclusions>
                 <!-- The same classes as angus-mail and its API, in one jar. -->

@@ -51,7 +51,7 @@
         </dependency>
         <dependency>
             <groupId>dev.warren</groupId>
-            <artifactId>warren-testkit</artifactId>
+            <artifactId>warren-fixtures</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>

@@ -121,6 +121,22 @@
             </build>
         </profile>
         <profile>
+            <!-- The fixtures are not published, and a build of the library alone runs no tests. -->
+            <id>fixtures</id>
+            <activation>
+                <property>
+                    <name>!library</name>
+                </property>
+            </activation>
+            <dependencies>
+                <dependency>
+                    <groupId>dev.warren</groupId>
+                    <artifactId>warren-fixtures</artifactId>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+        </profile>
+        <profile>
             <id>release</id>
             <build>
                 <plugins>

@@ -10,7 +10,7 @@
     </parent>
     <artifactId>warren-testkit</artifactId>
     <name>Warren: test kit</name>
-    <description>Starts a real broker, database and mail server for tests and local runs.</description>
+    <description>Starts a real broker and database for tests, and replays recorded events.</description>
 
     <properties>
         <module.name>dev.warren.local</module.name>
@@ -34,6 +34,10 @@
             <groupId>org.postgresql</groupId>
             <artifactId>postgresql</artifactId>
         </dependency>
+        <dependency>
+            <groupId>commons-io</groupId>
+            <artifactId>commons-io</artifactId>
+        </dependency>
 
         <!-- Only its archives of PostgreSQL and the code that finds the right one; it starts and stops nothing here. -->
         <dependency>
@@ -47,16 +51,6 @@
             </exclusions>
         </dependency>
 
-        <dependency>
-            <groupId>com.icegreen</groupId>
-            <artifactId>greenmail</artifactId>
-            <exclusions>
-                <exclusion>
-                    <groupId>junit</groupId>
-                    <artifactId>junit</artifactId>
-                </exclusion>
-            </exclusions>
-        </dependency>
         <dependency>
             <groupId>org.testcontainers</groupId>
             <artifactId>testcontainers-rabbitmq</artifactId>
@@ -91,23 +85,11 @@
             <artifactId>junit-platform-launcher</artifactId>
             <scope>provided</scope>
         </dependency>
-        <!-- Only for PropertySeeds. -->
-        <dependency>
-            <groupId>net.jqwik</groupId>
-            <artifactId>jqwik-api</artifactId>
-            <version>${jqwik.version}</version>
-            <scope>provided</scope>
-        </dependency>
 
-        <!-- Only for MigratedDatabase: whoever has migrations has them. -->
+        <!-- Only for TestDatabase.pool(). -->
         <dependency>
             <groupId>com.zaxxer</groupId>
             <artifactId>HikariCP</artifactId>
-            <scope>provided</scope>
-        </dependency>
-        <dependency>
-            <groupId>org.flywaydb</groupId>
-            <artifactId>flyway-core</artifactId>
             <scope>provided</scope>
         </dependency>
 
@@ -118,11 +100,6 @@
             <optional>true</optional>
         </dependency>
 
-        <dependency>
-            <groupId>org.awaitility</groupId>
-            <artifactId>awaitility</artifactId>
-            <scope>test</scope>
-        </dependency>
         <dependency>
             <groupId>ch.qos.logback</groupId>
             <artifactId>logback-classic</artifactId>
@@ -206,8 +183,7 @@
             </dependencies>
         </profile>
         <profile>
-            <!-- With these libraries, ./warren starts the servers and runs a service's FixturesIT without Maven. -->
-            <id>test-classpath</id>
+            <id>largest-archive</id>
             <activation>
                 <property>
                     <name>!library</name>
@@ -218,16 +194,6 @@
                     <plugin>
                         <artifactId>maven-dependency-plugin</artifactId>
                         <executions>
-                            <execution>
-                                <id>test-classpath</id>
-                                <phase>package</phase>
-                                <goals>
-                                    <goal>build-classpath</goal>
-                                </goals>
-                                <configuration>
-                                    <outputFile>${project.build.directory}/test.classpath</outputFile>
-                                </configuration>
-                            </execution>
                             <execution>
                                 <!-- For LargestArchiveIT. As a dependency, every build would download its 71 MB. -->
                                 <id>largest-archive</id>

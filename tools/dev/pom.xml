@@ -48,7 +48,7 @@
         </dependency>
         <dependency>
             <groupId>dev.warren</groupId>
-            <artifactId>warren-testkit</artifactId>
+            <artifactId>warren-fixtures</artifactId>
             <exclusions>
                 <!-- What runs here drives Docker by its own command; containers of tests are another matter. -->
                 <exclusion>

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The PostgreSQL server that {@link WithTestBroker} starts for all test JVMs of a build. */
+/** The PostgreSQL server that {@code WithTestBroker} starts for all test JVMs of a build. */
 final class BuildPostgres {
     private static final Logger LOG = LoggerFactory.getLogger(BuildPostgres.class);
 

@@ -231,7 +231,7 @@ public record Certificates(Path folder) {
     }
 
     /** GreenMail looks for them nowhere else. */
-    void giveGreenMail() {
+    public void giveGreenMail() {
         System.setProperty("greenmail.tls.keystore.file", keys().toString());
         System.setProperty("greenmail.tls.keystore.password", properties().get("javax.net.ssl.keyStorePassword"));
     }

@@ -10,7 +10,7 @@ import org.junit.platform.launcher.TestIdentifier;
 /**
  * Limits how many test classes run at once in all JVMs of a build. JUnit loads this listener as a service. It does
  * nothing unless the system property {@code warren.test.permits} names the file of a {@link FileSemaphore}, as in
- * Warren's own build.
+ * Warren's own build. It is in the test kit so that it also limits the examples, which have no other test dependency.
  */
 public final class ConcurrencyLimit implements TestExecutionListener {
     private static final @Nullable FileSemaphore PERMITS = open(System.getProperty("warren.test.permits"));

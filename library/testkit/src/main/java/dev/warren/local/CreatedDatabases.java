@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Records the test databases that one thread creates. Unlike {@link DatabaseCleanup}, it loads without JUnit. */
+/** Records the test databases that one thread creates. Unlike {@code DatabaseCleanup}, it loads without JUnit. */
 final class CreatedDatabases {
     private static final ThreadLocal<@Nullable CreatedDatabases> CURRENT = new ThreadLocal<>();
 

@@ -16,11 +16,8 @@ public final class Docker {
 
     private Docker() {}
 
-    /** A container, as people know it. */
-    public record Container(String name, String image) {}
-
     /** Whether there is anything that could answer as Docker's engine; asks nobody. */
-    static boolean maybeThere() {
+    public static boolean maybeThere() {
         String home = System.getProperty("user.home");
         String runtime = System.getenv().getOrDefault("XDG_RUNTIME_DIR", "/run/user");
         return System.getenv("DOCKER_HOST") != null
@@ -64,27 +61,12 @@ public final class Docker {
     }
 
     /** Explains why Testcontainers has started no container, in sentences. */
-    static String whyNotForTests(Optional<String> hindrance) {
+    public static String whyNotForTests(Optional<String> hindrance) {
         return hindrance
                 .map(why -> "No container can start, because " + why + ".")
                 .orElse("The docker command works, but Testcontainers could not use its engine. With Colima or Podman,"
                         + " set DOCKER_HOST to the engine's socket, and TESTCONTAINERS_DOCKER_SOCKET_OVERRIDE to"
                         + " /var/run/docker.sock. Docker Engine 29 needs Testcontainers 2.0.2 or newer, but a parent POM"
                         + " such as micronaut-parent can select an older one.");
-    }
-
-    /** The container that a port of this machine leads to; empty when there is none or Docker does not tell. */
-    public static Optional<Container> publishing(int port) {
-        if (hindrance().isPresent()) {
-            return Optional.empty();
-        }
-        return DockerCommand.ON_PATH
-                .run("ps", "--filter", "publish=" + port, "--format", "{{.Names}} {{.Image}}")
-                .lines()
-                .stream()
-                .map(line -> line.split(" ", 2))
-                .filter(words -> words.length == 2)
-                .map(words -> new Container(words[0], words[1]))
-                .findFirst();
     }
 }

@@ -18,11 +18,6 @@ public class LocalException extends RuntimeException {
         this.code = code;
     }
 
-    /** Returns the same failure, with a sentence before its message. */
-    LocalException after(String sentence) {
-        return new LocalException(code, sentence + String.valueOf(getMessage()).substring(code.length() + 1), this);
-    }
-
     /** The stable code that the message starts with, such as {@code BROKER_NOT_INSTALLED}. */
     public String code() {
         return code;

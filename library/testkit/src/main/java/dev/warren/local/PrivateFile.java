@@ -27,7 +27,7 @@ public final class PrivateFile {
         write(file, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    static void write(Path file, byte[] content) {
+    public static void write(Path file, byte[] content) {
         try {
             createFolders(file.resolveSibling(""));
             Path next = file.resolveSibling(file.getFileName() + ".next");

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -41,32 +40,6 @@ public record RabbitInstallation(Path scripts) {
                 .filter(folder -> Files.isExecutable(folder.resolve("rabbitmq-server")))
                 .findFirst()
                 .map(RabbitInstallation::new);
-    }
-
-    /**
-     * Finds the installation, or installs Debian's package when this process is root and apt-get is there. Leaves no
-     * service of the package running or enabled. Blocks until done, usually well under a minute; a crash on the way leaves a
-     * package manager to be repaired as after any other interrupted installation.
-     *
-     * @param progress receives what the package manager says, line by line
-     * @throws LocalException {@code BROKER_NOT_INSTALLED} when it is not there and cannot be installed; says exactly what to do
-     */
-    public static RabbitInstallation findOrInstall(Consumer<String> progress) {
-        return find().orElseGet(() -> {
-            DebianPackage.installBroker(progress).ifPresent(why -> {
-                throw notInstalled("No rabbitmq-server was found: " + why + ".");
-            });
-            return find().orElseThrow(() -> notInstalled("apt-get installed rabbitmq-server, but "
-                    + DEBIAN.resolve("rabbitmq-server") + " does not exist."));
-        });
-    }
-
-    /** Like {@link #findOrInstall}, but reports a failed installation to {@code progress} and returns nothing. */
-    static Optional<RabbitInstallation> tryToInstall(Consumer<String> progress) {
-        if (find().isEmpty() && DebianPackage.whyNotAllowed().isEmpty()) {
-            DebianPackage.installBroker(progress).ifPresent(progress);
-        }
-        return find();
     }
 
     /** There is no RabbitMQ on this machine and it could not be installed; nothing was left behind. */

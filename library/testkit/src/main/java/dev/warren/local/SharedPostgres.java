@@ -28,12 +28,10 @@ final class SharedPostgres {
     private final Consumer<String> report;
     private @Nullable LocalPostgres server;
 
-    /** @param timeout how long the server may take to respond */
-    SharedPostgres(Duration timeout, Consumer<String> report) {
-        this(null, timeout, report);
-    }
-
-    /** @param server a running server to use for as long as it works */
+    /**
+     * @param server a running server to use for as long as it works
+     * @param timeout how long the server may take to respond
+     */
     SharedPostgres(@Nullable LocalPostgres server, Duration timeout, Consumer<String> report) {
         this.server = server;
         this.timeout = timeout;

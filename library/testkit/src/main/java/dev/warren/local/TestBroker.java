@@ -29,7 +29,7 @@ import org.testcontainers.utility.DockerImageName;
  */
 public record TestBroker(String host, int port, RabbitAdmin admin, boolean endsWithUs) {
     private static final Logger LOG = LoggerFactory.getLogger(TestBroker.class);
-    private static final String IMAGE = RabbitRelease.CURRENT.image();
+    static final String IMAGE = "rabbitmq:4.2-management";
 
     /** Set to {@code true} by a parent process that restarts the broker of {@code WARREN_TEST_AMQP_URI} if it breaks. */
     static final String WATCHED = "WARREN_TEST_AMQP_WATCHED";

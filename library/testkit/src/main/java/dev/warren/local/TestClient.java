@@ -14,13 +14,8 @@ import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpResponse.BodySubscriber;
 import java.net.http.HttpResponse.BodySubscribers;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Flow;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -116,7 +111,7 @@ public final class TestClient {
     public Answer begin(String path, String... headers) {
         return send(
                 request(path, headers).build(),
-                answer -> answer.statusCode() == 200 ? new Unread() : BodySubscribers.ofString(StandardCharsets.UTF_8));
+                answer -> answer.statusCode() == 200 ? unread() : BodySubscribers.ofString(StandardCharsets.UTF_8));
     }
 
     /** @param headers names and values in turn */
@@ -156,32 +151,11 @@ public final class TestClient {
         }
     }
 
-    /** Breaks an answer off before its body, for answers without an end. For tests. */
-    public static final class Unread implements BodySubscriber<String> {
-
-        @Override
-        public CompletionStage<String> getBody() {
-            return CompletableFuture.completedStage("");
-        }
-
-        @Override
-        public void onSubscribe(Flow.Subscription subscription) {
-            subscription.cancel();
-        }
-
-        @Override
-        public void onNext(List<ByteBuffer> body) {
-            // Nobody reads it.
-        }
-
-        @Override
-        public void onError(Throwable thrown) {
-            // Nobody reads it.
-        }
-
-        @Override
-        public void onComplete() {
-            // Nobody reads it.
-        }
+    /** Ends a response before its body, which may be endless. */
+    public static BodySubscriber<String> unread() {
+        return BodySubscribers.mapping(BodySubscribers.ofLines(StandardCharsets.UTF_8), body -> {
+            body.close();
+            return "";
+        });
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -18,6 +19,9 @@ final class TestFolders {
 
     /** The dot makes it the last file to be deleted: what a killed JVM has deleted by half is still known as abandoned. */
     private static final String OWNER = ".owner.json";
+
+    /** Names the process of any other server in a folder, so that it is stopped too. */
+    static final String SERVER = "server.json";
 
     private TestFolders() {}
 
@@ -56,7 +60,8 @@ final class TestFolders {
     private static void cleanUp(Path folder) {
         try {
             RabbitNode.attach(folder).ifPresent(RabbitNode::kill);
-            LocalPgBouncer.killAbandoned(folder);
+            PrivateFile.readJson(folder.resolve(SERVER), RunningProcess.class, "TEST_FOLDER")
+                    .ifPresent(it -> it.stop(Duration.ZERO));
             LocalPostgres.in(folder, postgresPrograms()).stop();
             Folders.delete(folder);
         } catch (UncheckedIOException e) {

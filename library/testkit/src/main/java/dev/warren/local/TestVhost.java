@@ -48,7 +48,7 @@ public record TestVhost(String name, TestBroker broker) implements AutoCloseable
 
     /**
      * On RabbitMQ 3.10, a deletion can crash {@code rabbit_fifo_dlx_sup}, which stops the retry queues of all virtual
-     * hosts. Warren's own build runs few tests on that broker, and {@link WithTestBroker} deletes the whole node.
+     * hosts. Warren's own build runs few tests on that broker, and {@code WithTestBroker} deletes the whole node.
      */
     private boolean isOnOldestBrokerOfBuild() {
         String oldest = System.getenv("WARREN_TEST_OLDEST_AMQP_URI");

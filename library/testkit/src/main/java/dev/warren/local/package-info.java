@@ -1,4 +1,4 @@
-/** Starts and stops a real broker, database and mail server on the local machine, for tests and local runs. */
+/** A real broker and database for tests, and checks of crash recovery. */
 @NullMarked
 package dev.warren.local;
 

@@ -30,7 +30,7 @@ class SharedPostgresIT {
 
     @Test
     void a_server_whose_connections_have_leaked_is_reported_and_replaced() throws SQLException {
-        var shared = new SharedPostgres(Await.LIMIT, reports::add);
+        var shared = new SharedPostgres(null, Await.LIMIT, reports::add);
         LocalPostgres first = shared.get();
         var leaked = new ArrayList<Connection>();
         try {
@@ -48,7 +48,7 @@ class SharedPostgresIT {
 
     @Test
     void a_server_that_does_not_respond_is_reported_and_replaced() throws SQLException {
-        var shared = new SharedPostgres(Duration.ofSeconds(1), reports::add);
+        var shared = new SharedPostgres(null, Duration.ofSeconds(1), reports::add);
         LocalPostgres first = shared.get();
         String pid = Long.toString(first.process().orElseThrow().pid());
         assertThat(Command.of("sh", "-c", "kill -STOP " + pid).run().succeeded())

@@ -6,7 +6,6 @@ import io.micronaut.context.exceptions.ConfigurationException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +16,9 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.Charsets;
+import org.apache.commons.io.input.BOMInputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -83,7 +85,10 @@ record TemplateFolder(Path folder, Map<String, Set<String>> placeholders) {
     }
 
     private static String text(Path file) {
-        try {
+        try (var bytes = BOMInputStream.builder()
+                .setPath(file)
+                .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
+                .get()) {
             long size = Files.size(file);
             if (size > LARGEST_FILE) {
                 throw refusal(
@@ -91,9 +96,10 @@ record TemplateFolder(Path folder, Map<String, Set<String>> placeholders) {
                         "has %s bytes, but the limit is %s. Link to images instead of embedding them"
                                 .formatted(size, LARGEST_FILE));
             }
-            byte[] bytes = Files.readAllBytes(file);
-            String text =
-                    charset(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+            String text = Charsets.toCharset(bytes.getBOMCharsetName(), StandardCharsets.UTF_8)
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(bytes.readAllBytes()))
+                    .toString();
             if (text.indexOf('\0') >= 0) {
                 throw new CharacterCodingException();
             }
@@ -103,14 +109,6 @@ record TemplateFolder(Path folder, Map<String, Set<String>> placeholders) {
         } catch (IOException e) {
             throw unreadable(file, e);
         }
-    }
-
-    /** No UTF-8 text contains a byte of UTF-16's byte order mark. */
-    private static Charset charset(byte[] bytes) {
-        int first = bytes.length < 2
-                ? 0
-                : Short.toUnsignedInt(ByteBuffer.wrap(bytes).getShort());
-        return first == 0xFEFF || first == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
     }
 
     private static void requireKnownPlaceholders(Path file, String text, Set<String> known) {

@@ -6,59 +6,55 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.warren.local.LocalException;
-import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.FilterReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.Charset;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.ObjIntConsumer;
 import java.util.regex.Pattern;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.Charsets;
+import org.apache.commons.io.input.BOMInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a text file in UTF-8 or UTF-16, with or without a byte-order mark, and with any line endings. Holds one line in
- * memory at a time.
+ * Reads a text file in UTF-8, or in UTF-16 with a byte order mark, and with any line endings. Holds one line in memory
+ * at a time.
  */
 public record TextFile(Path path) {
 
     /** In characters; as much as a message may hold in bytes. */
     static final int LONGEST_LINE = 16 * 1024 * 1024;
 
-    /** Stands for bytes that are none of the encoding: Unicode keeps it out of every text. */
-    private static final char UNREADABLE = '\uFFFF';
+    /** Replaces bytes that cannot be decoded. No text contains it, but UTF-16 that is read as UTF-8 does. */
+    public static final String UNREADABLE = "\0";
 
     /** Each of several joined files can begin with one. Within a line, the character is data. */
     private static final Pattern BYTE_ORDER_MARKS = Pattern.compile("^\uFEFF+");
 
-    /** What is done with a line; its number counts from 1. */
-    @FunctionalInterface
-    public interface Lines {
-        void accept(String line, int number);
-    }
-
     /**
-     * Hands out every line that is not blank, without its end and without blanks around it.
+     * Passes each line that is not blank, without blanks around it, and its number, which counts from 1.
      *
      * @throws LocalException {@code NO_SUCH_FILE}, or {@code FILE_UNREADABLE} with the line and the reason
      */
-    public void each(Lines lines) {
+    public void each(ObjIntConsumer<String> lines) {
         eachIndented((line, number) -> lines.accept(line.strip(), number));
     }
 
-    void eachIndented(Lines lines) {
+    void eachIndented(ObjIntConsumer<String> lines) {
         requireFile();
         int number = 0;
-        try (var reader = open()) {
+        try (var reader = open(UTF_8)) {
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {
                 number++;
                 String text = BYTE_ORDER_MARKS.matcher(line).replaceFirst("").stripTrailing();
-                if (text.indexOf(UNREADABLE) >= 0 || text.indexOf('\0') >= 0) {
-                    throw unreadable(number, "is not UTF-8 or UTF-16 text. Save the file as UTF-8 text.", null);
+                if (text.contains(UNREADABLE)) {
+                    throw unreadable(number, "is not UTF-8 text. Save the file as UTF-8.", null);
                 }
                 if (!text.isEmpty()) {
                     lines.accept(text, number);
@@ -111,25 +107,22 @@ public record TextFile(Path path) {
         }
     }
 
-    private BufferedReader open() throws IOException {
-        var bytes = new BufferedInputStream(Files.newInputStream(path));
-        var decoder = charset(bytes)
+    /**
+     * Opens the file. The caller must refuse a line that contains {@link #UNREADABLE}.
+     *
+     * @param encoding applies unless the file has a byte order mark
+     */
+    public BufferedReader open(Charset encoding) throws IOException {
+        var bytes = BOMInputStream.builder()
+                .setPath(path)
+                .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
+                .get();
+        var decoder = Charsets.toCharset(bytes.getBOMCharsetName(), encoding)
                 .newDecoder()
                 .onMalformedInput(REPLACE)
                 .onUnmappableCharacter(REPLACE)
-                .replaceWith(String.valueOf(UNREADABLE));
+                .replaceWith(UNREADABLE);
         return new BufferedReader(new Bounded(new InputStreamReader(bytes, decoder)));
-    }
-
-    /** By its byte-order mark, or because every text that commands read begins with a character of ASCII. */
-    public static Charset charset(InputStream bytes) throws IOException {
-        bytes.mark(2);
-        int first = bytes.read();
-        int second = bytes.read();
-        bytes.reset();
-        boolean big = first == 0xFE && second == 0xFF || first == 0 && second > 0;
-        boolean little = first == 0xFF && second == 0xFE || first > 0 && second == 0;
-        return big ? UTF_16BE : little ? UTF_16LE : UTF_8;
     }
 
     /** Fails before a line fills the memory, as one of a file without lines would. */

@@ -7,6 +7,7 @@ import dev.warren.system.prices.PriceImport.Missing;
 import dev.warren.system.prices.ShopPrices;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.ZoneId;
@@ -89,17 +90,24 @@ public final class PricesCommand extends WritingCommand {
                             paramLabel = "CODE",
                             description = "Currency of the amounts that have none, or an ambiguous sign such as $.")
                     @Nullable
-                    String currency)
+                    String currency,
+            @Option(
+                            names = "--encoding",
+                            paramLabel = "NAME",
+                            defaultValue = "UTF-8",
+                            description = "Encoding of a CSV file without a byte order mark, such as windows-1252"
+                                    + " (default: ${DEFAULT-VALUE}).")
+                    Charset encoding)
             throws IOException {
         if (keepMissing && removeMissing) {
             throw new LocalException("BAD_OPTION", "choose either --keep-missing or --remove-missing");
         }
         var named = new NamedColumns(skuColumn, amountColumn);
         var contents = new PriceFile(
-                        zone, ignored == null ? List.of() : ignored, named, sheet, currency, err()::println)
-                .contents(file);
+                        zone, ignored == null ? List.of() : ignored, named, sheet, currency, encoding, err()::println)
+                .read(file);
         if (dry) {
-            new PriceFile(zone).write(contents.prices(), out());
+            PriceFile.write(contents.prices(), zone, out());
             return 0;
         }
         Missing missing = keepMissing ? Missing.KEEP : removeMissing ? Missing.REMOVE : Missing.REFUSE;
@@ -111,7 +119,7 @@ public final class PricesCommand extends WritingCommand {
     int export(@Mixin Which which) throws IOException {
         var all = prices(which).all();
         // Without the mark spreadsheets guess another encoding.
-        new PriceFile(zone).write(all, new PrintWriter(System.out, false, StandardCharsets.UTF_8).append('\uFEFF'));
+        PriceFile.write(all, zone, new PrintWriter(System.out, false, StandardCharsets.UTF_8).append('\uFEFF'));
         return 0;
     }
 

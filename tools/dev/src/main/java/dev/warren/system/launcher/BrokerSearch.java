@@ -11,11 +11,13 @@ import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RabbitCluster;
 import dev.warren.local.RabbitInstallation;
 import dev.warren.local.RabbitNode;
+import dev.warren.local.RunningProcess;
 import dev.warren.system.launcher.State.Broker;
 import dev.warren.system.launcher.State.BrokerKind;
 import dev.warren.system.launcher.State.Peer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -180,43 +182,24 @@ record BrokerSearch(Home home, ForeignBroker foreign, ContainerBroker container)
         return Stream.concat(Stream.of(first), others.stream()).toList();
     }
 
-    private static Broker contained(BrokerPorts ports) {
-        return new Broker(
-                BrokerKind.CONTAINER,
-                "127.0.0.1",
-                ports.amqp(),
-                BrokerPart.VHOST,
-                ports.managementUrl(),
-                ContainerBroker.USER,
-                null,
-                List.of());
+    private Broker contained(BrokerPorts ports) {
+        return Broker.of(BrokerKind.CONTAINER, "127.0.0.1", ports.amqp(), container.admin(password(), ports), null);
     }
 
     private Broker planned(RabbitNode node, BrokerPorts ports) {
         String scheme = Certificates.of(home.broker()).isPresent() ? "https" : "http";
-        return new Broker(
-                BrokerKind.NODE,
-                "127.0.0.1",
-                ports.amqp(),
-                BrokerPart.VHOST,
-                scheme + "://127.0.0.1:" + ports.management(),
+        var admin = new RabbitAdmin(
+                URI.create(scheme + "://127.0.0.1:" + ports.management()),
                 node.admin().user(),
-                null,
-                List.of());
+                node.admin().password());
+        return Broker.of(BrokerKind.NODE, "127.0.0.1", ports.amqp(), admin, null);
     }
 
     private Broker of(RabbitNode node) {
         RabbitAdmin admin = node.admin();
         home.keepSecret(BrokerPart.ADMIN_SECRET, admin.password());
-        return new Broker(
-                BrokerKind.NODE,
-                "127.0.0.1",
-                node.amqpPort(),
-                BrokerPart.VHOST,
-                admin.uri().toString(),
-                admin.user(),
-                node.process().orElseThrow(),
-                List.of());
+        RunningProcess process = node.process().orElseThrow();
+        return Broker.of(BrokerKind.NODE, "127.0.0.1", node.amqpPort(), admin, process);
     }
 
     /** All but the first, which is the broker itself. */

@@ -3,6 +3,7 @@ package dev.warren.system.launcher;
 import dev.warren.edge.security.SigningSecret;
 import dev.warren.edge.security.TokenSigner;
 import dev.warren.local.Await;
+import dev.warren.local.DatabaseRole;
 import dev.warren.local.LocalException;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.system.check.collect.LiveSystem;
@@ -100,11 +101,9 @@ public abstract class Containers {
     }
 
     PGSimpleDataSource database(Service service, String superuserPassword) {
-        var database = new PGSimpleDataSource();
-        database.setUrl("jdbc:postgresql://%s:5432/%s".formatted(host("postgres"), service.database()));
-        database.setUser("postgres");
-        database.setPassword(superuserPassword);
-        return database;
+        return DatabaseAccess.dataSource(
+                "jdbc:postgresql://%s:5432/%s".formatted(host("postgres"), service.database()),
+                new DatabaseRole("postgres", superuserPassword));
     }
 
     /** Returns the system as its operator and administrator sees it, without its emails. */

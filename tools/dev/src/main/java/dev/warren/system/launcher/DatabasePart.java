@@ -5,18 +5,13 @@ import dev.warren.local.EarlyStart;
 import dev.warren.local.LocalPostgres;
 import dev.warren.local.Ports;
 import dev.warren.system.launcher.State.Database;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.postgresql.ds.PGSimpleDataSource;
 
 /** One database for each service: named by WARREN_JDBC_URL_…, otherwise in a PostgreSQL of our own. */
 public final class DatabasePart {
@@ -67,18 +62,24 @@ public final class DatabasePart {
                 service -> postgres.createDatabase(service.database(), owner(service), application(service)));
         Map<String, String> urls = new LinkedHashMap<>();
         for (Service service : services) {
-            urls.put(service.label(), JdbcUrl.of(url(service)).withoutCredentials());
+            urls.put(service.label(), access(service).url());
         }
         return new Database(
                 urls, ownDatabases.isEmpty() ? null : postgres.process().orElseThrow());
     }
 
-    /** What a service has to know of its database, as its environment. */
+    /** Returns the environment variables that connect a service to its database. */
     public Map<String, String> environmentOf(Service service) {
-        JdbcUrl url = JdbcUrl.of(url(service));
-        boolean own = !environment.containsKey(service.databaseVariable());
-        DatabaseRole application = own ? application(service) : url.application();
-        return environment(url.withoutCredentials(), application, own ? Optional.of(owner(service)) : url.owner());
+        DatabaseAccess access = access(service);
+        return environment(access.url(), access.application(), access.owner());
+    }
+
+    private DatabaseAccess access(Service service) {
+        String given = environment.get(service.databaseVariable());
+        return given == null
+                ? new DatabaseAccess(
+                        postgres.jdbcUrl(service.database()), application(service), Optional.of(owner(service)))
+                : DatabaseAccess.of(given);
     }
 
     /** The same of any database, whoever has started it. */
@@ -96,24 +97,12 @@ public final class DatabasePart {
 
     /** The database of a service, as that service; each connection is a new one. */
     DataSource of(Service service) {
-        var settings = environmentOf(service);
-        var database = new PGSimpleDataSource();
-        database.setURL(settings.get("DATASOURCES_DEFAULT_URL"));
-        database.setUser(settings.get("DATASOURCES_DEFAULT_USERNAME"));
-        database.setPassword(settings.get("DATASOURCES_DEFAULT_PASSWORD"));
-        return database;
+        return access(service).asApplication();
     }
 
     /** Like {@link #of}, as the role that creates the tables. */
     DataSource asOwner(Service service) {
-        var settings = environmentOf(service);
-        String role =
-                settings.containsKey("MESSAGING_MIGRATIONS_USERNAME") ? "MESSAGING_MIGRATIONS" : "DATASOURCES_DEFAULT";
-        var database = new PGSimpleDataSource();
-        database.setURL(settings.get("DATASOURCES_DEFAULT_URL"));
-        database.setUser(settings.get(role + "_USERNAME"));
-        database.setPassword(settings.get(role + "_PASSWORD"));
-        return database;
+        return access(service).asOwner();
     }
 
     /** Stops our own server if it runs; whether it ended by itself. */
@@ -131,11 +120,6 @@ public final class DatabasePart {
         return Ports.isFree(PORT) ? PORT : Ports.anyFree();
     }
 
-    private String url(Service service) {
-        String given = environment.get(service.databaseVariable());
-        return given == null ? postgres.jdbcUrl(service.database()) : given;
-    }
-
     private DatabaseRole application(Service service) {
         return new DatabaseRole(service.database(), home.secret("database-" + service.database()));
     }
@@ -143,49 +127,5 @@ public final class DatabasePart {
     private DatabaseRole owner(Service service) {
         String name = service.database() + "_owner";
         return new DatabaseRole(name, home.secret("database-" + name));
-    }
-
-    /**
-     * A JDBC URL of PostgreSQL and the parameters behind its question mark: its own, and {@code owner} and {@code ownerPassword} for the
-     * role that makes the tables.
-     */
-    record JdbcUrl(String base, Map<String, String> parameters) {
-        private static final Set<String> CREDENTIALS = Set.of("user", "password", "owner", "ownerPassword");
-
-        static JdbcUrl of(String url) {
-            String[] halves = url.split("\\?", 2);
-            Map<String, String> parameters = new LinkedHashMap<>();
-            for (String parameter : halves.length == 1 ? new String[0] : halves[1].split("&")) {
-                String[] pair = parameter.split("=", 2);
-                parameters.put(pair[0], pair.length == 1 ? "" : pair[1]);
-            }
-            return new JdbcUrl(halves[0], parameters);
-        }
-
-        /** The same URL as it may be shown and logged. */
-        String withoutCredentials() {
-            String rest = parameters.entrySet().stream()
-                    .filter(parameter -> !CREDENTIALS.contains(parameter.getKey()))
-                    .map(parameter -> parameter.getKey() + "=" + parameter.getValue())
-                    .collect(Collectors.joining("&"));
-            return rest.isEmpty() ? base : base + "?" + rest;
-        }
-
-        /** The role that reads and writes; without a name where the URL has none. */
-        DatabaseRole application() {
-            return new DatabaseRole(parameter("user"), parameter("password"));
-        }
-
-        /** The role that makes the tables, if it is another one. */
-        Optional<DatabaseRole> owner() {
-            return parameters.containsKey("owner")
-                    ? Optional.of(new DatabaseRole(parameter("owner"), parameter("ownerPassword")))
-                    : Optional.empty();
-        }
-
-        /** The decoded value, or the empty text. */
-        private String parameter(String name) {
-            return URLDecoder.decode(parameters.getOrDefault(name, ""), StandardCharsets.UTF_8);
-        }
     }
 }

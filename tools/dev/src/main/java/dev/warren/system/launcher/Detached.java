@@ -1,22 +1,21 @@
 package dev.warren.system.launcher;
 
 import dev.warren.local.LocalException;
+import dev.warren.local.Ports;
 import dev.warren.local.PrivateFile;
 import dev.warren.local.RunningProcess;
+import dev.warren.local.StartupWait;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Processes that outlive this one and its terminal. */
 final class Detached {
-    private static final int LOG_TAIL_BYTES = 64 * 1024;
 
     /** macOS has no setsid. With nohup, Ctrl-C in a script that ran {@code up} earlier would stop the process. */
     static final List<String> WITHOUT_SETSID = List.of("sh", "-c", "trap '' HUP INT; exec \"$@\"", "sh");
@@ -58,54 +57,23 @@ final class Detached {
         }
     }
 
+    /**
+     * Blocks until a new process listens on all the ports, and kills it if it does not.
+     *
+     * @throws LocalException with that code, and the cause from the log
+     */
+    static RunningProcess awaitPorts(RunningProcess process, List<Integer> ports, String code, String name, Path log) {
+        boolean decided = StartupWait.of(process)
+                .until(() -> !process.isAlive() || ports.stream().allMatch(Ports::answers));
+        if (!decided || !process.isAlive()) {
+            process.stop(Duration.ZERO);
+            throw new LocalException(
+                    code, "the %s did not start. From %s:%s".formatted(name, log, StartLog.cause(log, 0)));
+        }
+        return process;
+    }
+
     static boolean isAdministrators(String variable) {
         return variable.startsWith("WARREN_AMQP_") || variable.startsWith("WARREN_JDBC_");
-    }
-
-    /** The last lines of a log, indented, for an error message; of a service that refused its settings only what it said of them. */
-    static String logTail(Path log) {
-        try {
-            List<String> lines = end(log);
-            List<String> refused = RefusedSettings.in(lines);
-            List<String> last =
-                    refused.isEmpty() ? lines.subList(Math.max(0, lines.size() - 15), lines.size()) : refused;
-            return "\n  " + String.join("\n  ", last);
-        } catch (IOException e) {
-            return " (cannot be read: " + e.getMessage() + ")";
-        }
-    }
-
-    /** The last whole lines. */
-    private static List<String> end(Path log) throws IOException {
-        try (var tail = RotatingLog.fromEnd(log, LOG_TAIL_BYTES)) {
-            byte[] bytes = tail.readNBytes(LOG_TAIL_BYTES);
-            List<String> lines =
-                    new String(bytes, StandardCharsets.UTF_8).lines().toList();
-            return bytes.length < LOG_TAIL_BYTES || lines.size() < 2 ? lines : lines.subList(1, lines.size());
-        }
-    }
-
-    /** What a service said at its end, if it did not start because of its settings. */
-    static final class RefusedSettings {
-
-        private static final Pattern SAID = Pattern.compile("\\S+ ERROR +SettingsCheck +(.*)");
-
-        private RefusedSettings() {}
-
-        /** @return its words without the log's, from the last start only; empty if it ended for another reason */
-        static List<String> in(List<String> log) {
-            var words = new ArrayList<String>();
-            for (String line : log.reversed()) {
-                Matcher said = SAID.matcher(line);
-                if (!said.matches()) {
-                    break;
-                }
-                words.addFirst(said.group(1));
-                if (said.group(1).startsWith("SETTINGS: ")) {
-                    break;
-                }
-            }
-            return words;
-        }
     }
 }

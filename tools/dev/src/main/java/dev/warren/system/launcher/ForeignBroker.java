@@ -8,7 +8,6 @@ import dev.warren.system.launcher.State.Broker;
 import dev.warren.system.launcher.State.BrokerKind;
 import dev.warren.system.topology.Listeners;
 import java.net.URI;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLSocketFactory;
@@ -138,15 +137,7 @@ public record ForeignBroker(Home home, Map<String, String> environment) {
     private Broker take(BrokerKind kind, Access access) {
         RabbitAdmin admin = access.admin();
         home.keepSecret(BrokerPart.ADMIN_SECRET, admin.password());
-        return new Broker(
-                kind,
-                access.host(),
-                access.port(),
-                BrokerPart.VHOST,
-                admin.uri().toString(),
-                admin.user(),
-                null,
-                List.of());
+        return Broker.of(kind, access.host(), access.port(), admin, null);
     }
 
     private record Access(String host, int port, RabbitAdmin admin) {}

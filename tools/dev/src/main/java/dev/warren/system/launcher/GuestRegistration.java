@@ -58,9 +58,8 @@ final class GuestRegistration implements AutoCloseable {
             throw new LocalException(
                     "REGISTRATION_REFUSED",
                     ("the service registry refused %s with %s, so the gateway cannot reach it. It must register under"
-                                    + " an unused name and, with --secure, send the token in the variable TOKEN. Last"
-                                    + " lines of %s:%s")
-                            .formatted(guest.name(), refusal.get(), guestLog, Detached.logTail(guestLog)));
+                                    + " an unused name and, with --secure, send the token in the variable TOKEN. From %s:%s")
+                            .formatted(guest.name(), refusal.get(), guestLog, StartLog.cause(guestLog, 0)));
         }
         return false;
     }

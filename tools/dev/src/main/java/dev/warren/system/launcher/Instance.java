@@ -10,10 +10,6 @@ import java.util.Optional;
  */
 public record Instance(Service service, int number) {
 
-    static Instance first(Service service) {
-        return new Instance(service, 1);
-    }
-
     /** By its label, of one of these services; empty if there is none such. */
     public static Optional<Instance> of(String label, List<Service> services) {
         return services.stream()

@@ -3,12 +3,9 @@ package dev.warren.system.launcher;
 import dev.warren.local.BuiltJar;
 import dev.warren.local.Certificates;
 import dev.warren.local.Jvm;
-import dev.warren.local.LocalException;
 import dev.warren.local.MailSink;
-import dev.warren.local.Ports;
 import dev.warren.local.RunningProcess;
 import dev.warren.local.StartupArchive;
-import dev.warren.local.StartupWait;
 import dev.warren.system.launcher.State.Mail;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,15 +59,7 @@ public record MailPart(Home home) {
                 Integer.toString(httpPort)));
         tls.ifPresent(certificates -> arguments.add(certificates.folder().toString()));
         RunningProcess process = Detached.start(Jvm.command(arguments), Path.of("."), Map.of(), log);
-        boolean decided = StartupWait.of(process)
-                .until(() -> !process.isAlive() || (Ports.answers(smtpPort) && Ports.answers(httpPort)));
-        if (!decided || !process.isAlive()) {
-            process.stop(Duration.ZERO);
-            throw new LocalException(
-                    "MAIL_SINK_NOT_STARTED",
-                    "the mail sink did not start. Last lines of " + log + ":" + Detached.logTail(log));
-        }
-        return process;
+        return Detached.awaitPorts(process, List.of(smtpPort, httpPort), "MAIL_SINK_NOT_STARTED", "mail sink", log);
     }
 
     /** Whether it ended by itself. */

@@ -7,17 +7,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
 
-/** Where a shop's orders and payments are found. No service has to run. */
-public final class PaymentSources {
-    private final DataSource orders;
-    private final DataSource payments;
-    private final Map<String, String> variables;
-
-    private PaymentSources(DataSource orders, DataSource payments, Map<String, String> variables) {
-        this.orders = orders;
-        this.payments = payments;
-        this.variables = variables;
-    }
+/**
+ * Where a shop's orders and payments are found. No service has to run.
+ *
+ * @param variables the environment of payment-service, which includes secrets
+ */
+public record PaymentSources(DataSource orders, DataSource payments, Map<String, String> variables) {
 
     /** @throws LocalException {@code NOT_RUNNING} if the database of {@code ./warren up} does not run */
     public static PaymentSources of(boolean isCompose) {
@@ -61,16 +56,8 @@ public final class PaymentSources {
                 .collect(Collectors.toMap(it -> it[0], it -> it[1], (first, last) -> last));
     }
 
-    public DataSource orders() {
-        return orders;
-    }
-
-    public DataSource payments() {
-        return payments;
-    }
-
-    /** Returns the environment variables of payment-service, which include secrets. */
-    public Map<String, String> variables() {
-        return variables;
+    @Override
+    public String toString() {
+        return "PaymentSources" + variables.keySet();
     }
 }

@@ -2,6 +2,7 @@ package dev.warren.system.launcher;
 
 import dev.warren.local.Command;
 import dev.warren.local.Docker;
+import dev.warren.local.DockerCommand;
 import dev.warren.local.LocalException;
 import dev.warren.local.Ports;
 import java.io.IOException;
@@ -68,7 +69,7 @@ record PortHolder(String name, String howToStop) {
         Optional<PortHolder> process = pid.flatMap(ProcessHandle::of)
                 .map(it -> process(it.pid(), it.info().commandLine().orElse("unknown")));
         return process.filter(it -> !DOCKERS.matcher(it.name).find())
-                .or(() -> Docker.publishing(port).map(PortHolder::container))
+                .or(() -> containerOn(port))
                 .or(() -> process);
     }
 
@@ -81,9 +82,22 @@ record PortHolder(String name, String howToStop) {
         return new PortHolder("process " + pid + " (" + shortened + ")", "stop that process");
     }
 
-    static PortHolder container(Docker.Container container) {
-        return new PortHolder(
-                "container " + container.name() + " (" + container.image() + ")", "docker stop " + container.name());
+    private static Optional<PortHolder> containerOn(int port) {
+        if (Docker.hindrance().isPresent()) {
+            return Optional.empty();
+        }
+        return DockerCommand.ON_PATH
+                .run("ps", "--filter", "publish=" + port, "--format", "{{.Names}} {{.Image}}")
+                .lines()
+                .stream()
+                .map(line -> line.split(" ", 2))
+                .filter(words -> words.length == 2)
+                .map(words -> container(words[0], words[1]))
+                .findFirst();
+    }
+
+    static PortHolder container(String name, String image) {
+        return new PortHolder("container " + name + " (" + image + ")", "docker stop " + name);
     }
 
     private static Optional<Long> fromProc(int port) {

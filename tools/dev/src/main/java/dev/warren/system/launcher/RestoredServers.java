@@ -2,11 +2,9 @@ package dev.warren.system.launcher;
 
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.internal.jdbc.Failures;
-import dev.warren.local.DatabaseRole;
 import dev.warren.local.LocalException;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.messaging.database.Sql;
-import dev.warren.system.launcher.DatabasePart.JdbcUrl;
 import dev.warren.system.restore.RestoredShop;
 import dev.warren.system.restore.RestoredShop.Database;
 import dev.warren.system.topology.Listeners;
@@ -54,11 +52,12 @@ public final class RestoredServers {
             return Optional.empty();
         }
         Listeners access = broker.listeners();
-        var databases = withAddedServices(it -> asOwner(environment.getOrDefault(it.databaseVariable(), "")));
+        var databases = withAddedServices(it -> DatabaseAccess.of(environment.getOrDefault(it.databaseVariable(), ""))
+                .asOwner());
         environment.forEach((name, url) -> {
             if (name.startsWith(URL_PREFIX)
                     && Service.ALL.stream().noneMatch(it -> name.equals(it.databaseVariable()))) {
-                addServicesOf(asOwner(url), databases);
+                addServicesOf(DatabaseAccess.of(url).asOwner(), databases);
             }
         });
         return Optional.of(new RestoredShop(access.admin(), access.broker(), databases, Optional.empty()));
@@ -104,16 +103,6 @@ public final class RestoredServers {
         owners.forEach(it -> databases.put(it.label(), parts.database().asOwner(it)::getConnection));
         return new RestoredShop(
                 admin, connections, databases, Optional.of(home.secrets().resolve(SavedListeners.FILE)));
-    }
-
-    private static PGSimpleDataSource asOwner(String given) {
-        JdbcUrl url = JdbcUrl.of(given);
-        DatabaseRole role = url.owner().orElse(url.application());
-        var database = new PGSimpleDataSource();
-        database.setURL(url.withoutCredentials());
-        database.setUser(role.name());
-        database.setPassword(role.password());
-        return database;
     }
 
     /** A restore of the server includes the databases of added services, which a superuser can find. */

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -28,6 +29,7 @@ final class StartLog {
             + "|dev\\.warren\\.(?!orders|users|payments|notifications)\\w+|com\\.(zaxxer|rabbitmq|fasterxml))\\.)"
             + "|\\bnode:|/node_modules/|Unknown Source");
 
+    private static final Pattern SETTINGS_ERROR = Pattern.compile("\\S+ ERROR +SettingsCheck +(.*)");
     private static final Pattern COLOR = Pattern.compile("\\e\\[[0-9;]*m");
 
     private StartLog() {}
@@ -58,7 +60,12 @@ final class StartLog {
         int bytes = (int) Math.min(MOST_BYTES, length < offset ? length : length - offset);
         try (var output = RotatingLog.fromEnd(log, bytes)) {
             String text = new String(output.readNBytes(MOST_BYTES), StandardCharsets.UTF_8);
-            return COLOR.matcher(text).replaceAll("").lines().toList();
+            // The first line of a longer output is incomplete.
+            return COLOR.matcher(text)
+                    .replaceAll("")
+                    .lines()
+                    .skip(bytes == MOST_BYTES ? 1 : 0)
+                    .toList();
         } catch (IOException e) {
             return List.of("Its log cannot be read: " + e.getMessage());
         }
@@ -69,7 +76,7 @@ final class StartLog {
     }
 
     private static List<String> cause(List<String> lines) {
-        List<String> refused = Detached.RefusedSettings.in(lines);
+        List<String> refused = refusedSettings(lines);
         if (!refused.isEmpty()) {
             return refused;
         }
@@ -89,6 +96,22 @@ final class StartLog {
         }
         List<String> all = kept.isEmpty() ? lines : new ArrayList<>(kept);
         return all.subList(Math.max(0, all.size() - MOST_LINES), all.size());
+    }
+
+    /** Returns the messages of the last start if it ended because of its settings, and otherwise nothing. */
+    private static List<String> refusedSettings(List<String> log) {
+        var messages = new ArrayList<String>();
+        for (String line : log.reversed()) {
+            Matcher error = SETTINGS_ERROR.matcher(line);
+            if (!error.matches()) {
+                break;
+            }
+            messages.addFirst(error.group(1));
+            if (error.group(1).startsWith("SETTINGS: ")) {
+                break;
+            }
+        }
+        return messages;
     }
 
     /** Spring puts the innermost cause at the end of a long line. */

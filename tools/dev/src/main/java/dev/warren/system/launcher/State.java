@@ -3,6 +3,7 @@ package dev.warren.system.launcher;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RunningProcess;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -88,6 +89,11 @@ public record State(
             peers = List.copyOf(Objects.requireNonNullElse(peers, List.of()));
         }
 
+        static Broker of(BrokerKind kind, String host, int port, RabbitAdmin admin, @Nullable RunningProcess process) {
+            return new Broker(
+                    kind, host, port, BrokerPart.VHOST, admin.uri().toString(), admin.user(), process, List.of());
+        }
+
         Broker with(List<Peer> newPeers) {
             return new Broker(kind, host, port, vhost, managementUrl, managementUser, process, newPeers);
         }
@@ -132,12 +138,7 @@ public record State(
             int port,
             RunningProcess process,
             long startedAt,
-            @Nullable String debugger) {
-
-        public ServiceRun(int port, RunningProcess process, long startedAt) {
-            this(port, process, startedAt, null);
-        }
-    }
+            @Nullable String debugger) {}
 
     State with(Broker newBroker) {
         return new State(newBroker, startedDatabase, startedMail, services, guests, secured, tls, ports);

@@ -5,7 +5,6 @@ import dev.warren.local.LocalException;
 import dev.warren.local.Ports;
 import dev.warren.local.PrivateFile;
 import dev.warren.local.RunningProcess;
-import dev.warren.local.StartupWait;
 import dev.warren.local.stripe.StripeStandIn;
 import java.net.URI;
 import java.nio.file.Files;
@@ -101,12 +100,7 @@ public record StripePart(Home home) {
         Path log = home.log("stripe");
         RunningProcess process = Detached.start(Jvm.command(arguments), Path.of("."), Map.of(), log);
         PrivateFile.writeJson(folder().resolve("process.json"), process);
-        if (!StartupWait.of(process).until(() -> !process.isAlive() || Ports.answers(port)) || !process.isAlive()) {
-            stop(process);
-            throw new LocalException(
-                    "STRIPE_NOT_STARTED", NAME + " did not start. Last lines of " + log + ":" + Detached.logTail(log));
-        }
-        return process;
+        return Detached.awaitPorts(process, List.of(port), "STRIPE_NOT_STARTED", NAME, log);
     }
 
     public static boolean stop(RunningProcess process) {

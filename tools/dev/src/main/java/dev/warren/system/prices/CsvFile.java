@@ -1,20 +1,16 @@
 package dev.warren.system.prices;
 
 import dev.warren.local.files.TextFile;
-import dev.warren.orders.prices.Price;
 import dev.warren.system.prices.Table.Cell;
 import dev.warren.system.prices.Table.Row;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.StringJoiner;
+import java.util.Set;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
@@ -23,12 +19,8 @@ import org.apache.commons.csv.CSVRecord;
 final class CsvFile {
     private CsvFile() {}
 
-    static Table read(byte[] bytes, NamedColumns named) throws IOException {
-        List<String> lines = asUnicode(bytes)
-                .orElseGet(() -> new String(bytes, Charset.forName("windows-1252")))
-                .lines()
-                .map(it -> it.replaceFirst("^\uFEFF+", ""))
-                .toList();
+    static Table read(Path file, Charset encoding, NamedColumns named) throws IOException {
+        List<String> lines = lines(file, encoding);
         var seen = new ArrayList<String>();
         for (int above = 0; above < Math.min(lines.size(), Table.HEADER_LINES); above++) {
             String line = lines.get(above);
@@ -46,35 +38,25 @@ final class CsvFile {
         throw named.headerNotFound(seen);
     }
 
+    private static List<String> lines(Path file, Charset encoding) throws IOException {
+        var lines = new ArrayList<String>();
+        try (var text = new TextFile(file).open(encoding)) {
+            for (String line = text.readLine(); line != null; line = text.readLine()) {
+                if (line.contains(TextFile.UNREADABLE)) {
+                    throw new IOException(("line %s is not %s text. Save the file as \"CSV UTF-8\", or name its"
+                                    + " encoding, such as --encoding windows-1252 for Excel in Western languages.")
+                            .formatted(lines.size() + 1, encoding));
+                }
+                // Each of several joined files can begin with a byte order mark.
+                lines.add(line.replaceFirst("^\uFEFF+", ""));
+            }
+        }
+        return lines;
+    }
+
     /** Excel writes a line such as {@code sep=;} for its own use. */
     private static boolean hasText(String line) {
         return !line.matches("[\\s,;|\"]*|sep=.");
-    }
-
-    private static Optional<String> asUnicode(byte[] bytes) throws IOException {
-        try {
-            return Optional.of(TextFile.charset(new ByteArrayInputStream(bytes))
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString());
-        } catch (CharacterCodingException notUnicode) {
-            return Optional.empty();
-        }
-    }
-
-    /** Only the SKUs are imported as text, so descriptions in another code page do no harm. */
-    static void requireReadableSkus(byte[] bytes, List<Price> prices) throws IOException {
-        if (asUnicode(bytes).isPresent()) {
-            return;
-        }
-        for (Price price : prices) {
-            if (!WesternText.isPlausible(price.sku())) {
-                throw new IOException(
-                        ("the file is not UTF-8, and as Windows-1252 it has the implausible SKU \"%s\". It may be in an"
-                                        + " encoding such as GBK, Shift JIS or Windows-1251. Save it as \"CSV UTF-8\" or as .xlsx.")
-                                .formatted(price.sku()));
-            }
-        }
     }
 
     private static Table parse(List<String> lines, int above, String separator, NamedColumns named) throws IOException {
@@ -98,15 +80,13 @@ final class CsvFile {
                     rows.add(row);
                 }
             }
-            var title = new StringJoiner("\n");
             var titleRows = new ArrayList<Row>();
             for (int i = 0; i < above; i++) {
                 if (hasText(lines.get(i))) {
-                    title.add(lines.get(i));
                     titleRows.add(freeText(i + 1L, lines.get(i), separator));
                 }
             }
-            return new Table(headings, rows, title.toString(), titleRows, false);
+            return new Table(headings, rows, titleRows, "", Set.of());
         }
     }
 

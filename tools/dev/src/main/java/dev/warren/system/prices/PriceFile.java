@@ -6,6 +6,7 @@ import dev.warren.orders.prices.Price;
 import java.io.Flushable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param namedColumns the headings of the SKUs and the amounts, where the user has named them
  * @param sheet the name of the sheet to read, or null for the only one with prices
  * @param currency the code of the currency for amounts that have none or an ambiguous sign, or null
+ * @param encoding of a CSV file without a byte order mark
  * @param notes receives a sentence about each price of zero, and each part that is ignored or read under another name
  */
 public record PriceFile(
@@ -33,35 +35,17 @@ public record PriceFile(
         NamedColumns namedColumns,
         @Nullable String sheet,
         @Nullable String currency,
+        Charset encoding,
         Consumer<String> notes) {
     private static final int MAX_BYTES = 5_000_000;
-
-    public PriceFile(ZoneId zone) {
-        this(zone, List.of(), null, note -> {});
-    }
-
-    public PriceFile(ZoneId zone, List<String> ignoredColumns, @Nullable String sheet, Consumer<String> notes) {
-        this(zone, ignoredColumns, NamedColumns.NONE, sheet, null, notes);
-    }
 
     /** @param passedOver the texts in headings, notes, totals and other visible sheets, which may be SKUs */
     public record Contents(List<Price> prices, Set<String> passedOver) {}
 
     /** @throws LocalException {@code PRICES_UNREADABLE}, with the lines and columns that are wrong */
-    public List<Price> read(Path file) {
-        return contents(file).prices();
-    }
-
-    /** Like {@link #read}. */
-    public Contents contents(Path file) {
+    public Contents read(Path file) {
         try {
-            byte[] bytes = bytes(file);
-            Table table = table(file, bytes);
-            Contents contents = new PriceRows(table, this, chosenCurrency()).read();
-            if (!table.isWorksheet()) {
-                CsvFile.requireReadableSkus(bytes, contents.prices());
-            }
-            return contents;
+            return new PriceRows(table(file), this, chosenCurrency()).read();
         } catch (IOException | UncheckedIOException e) {
             throw new LocalException(
                     "PRICES_UNREADABLE", "nothing was imported from %s:%n  %s".formatted(file, Failures.inWords(e)), e);
@@ -76,16 +60,12 @@ public record PriceFile(
                                 "--currency must be a code such as USD but was \"%s\"".formatted(currency)));
     }
 
-    private static byte[] bytes(Path file) throws IOException {
+    private Table table(Path file) throws IOException {
         if (!Files.isRegularFile(file) || Files.size(file) > MAX_BYTES) {
             throw new IOException(
                     "the path must be an existing file of at most 5 MB. Split a longer list into several files.");
         }
-        return Files.readAllBytes(file);
-    }
-
-    private Table table(Path file, byte[] bytes) throws IOException {
-        byte[] signature = Arrays.copyOf(bytes, 8);
+        byte[] signature = Arrays.copyOf(Files.readAllBytes(file), 8);
         if (ReadableWorkbook.isOLE2Header(signature)) {
             throw new IOException("the file is an .xls workbook or has a password. Save it as .xlsx without one.");
         }
@@ -93,10 +73,12 @@ public record PriceFile(
         if (sheet != null && !isWorkbook) {
             throw new IOException("the file is not an .xlsx workbook, so it has no sheets. Remove --sheet.");
         }
-        return isWorkbook ? XlsxFile.read(file, sheet, namedColumns, notes) : CsvFile.read(bytes, namedColumns);
+        return isWorkbook
+                ? XlsxFile.read(file, sheet, namedColumns, notes)
+                : CsvFile.read(file, encoding, namedColumns);
     }
 
-    public void write(List<Price> prices, Appendable to) throws IOException {
+    public static void write(List<Price> prices, ZoneId zone, Appendable to) throws IOException {
         to.append("sku,currency,amount,from,until\r\n");
         for (Price it : Price.sorted(prices)) {
             to.append(String.join(

@@ -11,24 +11,24 @@ import java.util.stream.Collectors;
  * The table in a CSV file or a worksheet.
  *
  * @param rows the rows below the header that are not empty
- * @param title the text above the header, or empty
  * @param above the rows above the header
- * @param sheet the name of the worksheet, or empty
+ * @param sheet the name of the worksheet, or empty for a CSV file
  * @param otherSheets the texts in the visible sheets that are not read
  */
-record Table(
-        List<String> headings,
-        List<Row> rows,
-        String title,
-        List<Row> above,
-        boolean isWorksheet,
-        String sheet,
-        Set<String> otherSheets) {
+record Table(List<String> headings, List<Row> rows, List<Row> above, String sheet, Set<String> otherSheets) {
     /** The header must be within this many lines from the top. */
     static final int HEADER_LINES = 20;
 
-    Table(List<String> headings, List<Row> rows, String title, List<Row> above, boolean isWorksheet) {
-        this(headings, rows, title, above, isWorksheet, "", Set.of());
+    boolean isWorksheet() {
+        return !sheet.isEmpty();
+    }
+
+    /** Returns the cells above the header, each on its own line. */
+    String title() {
+        return above.stream()
+                .flatMap(it -> it.cells().values().stream())
+                .map(Cell::plain)
+                .collect(Collectors.joining("\n"));
     }
 
     /** @param cells the cells that are not empty, by the index of their column */

@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -58,7 +58,7 @@ final class XlsxFile {
                     for (Row row : rows.headMap(Table.HEADER_LINES, true).values()) {
                         seen.add("sheet \"%s\", line %s: \"%.200s\"".formatted(name, row.number(), row.text()));
                     }
-                    table = table(rows, parts.sheet(name).merges(), named);
+                    table = table(rows, parts.sheet(name).merges(), named, name);
                 }
                 if (table.isEmpty()) {
                     rows.values().forEach(row -> row.cells().values().forEach(it -> otherSheets.add(it.text())));
@@ -80,10 +80,8 @@ final class XlsxFile {
             throw new IOException(
                     "the sheets %s all contain prices. Choose one with --sheet.".formatted(tables.keySet()));
         }
-        var only = tables.entrySet().stream().findFirst().orElseThrow(() -> named.headerNotFound(seen));
-        Table table = only.getValue();
-        return new Table(
-                table.headings(), table.rows(), table.title(), table.above(), true, only.getKey(), otherSheets);
+        Table only = tables.values().stream().findFirst().orElseThrow(() -> named.headerNotFound(seen));
+        return new Table(only.headings(), only.rows(), only.above(), only.sheet(), otherSheets);
     }
 
     private static ReadableWorkbook open(Path file, XlsxParts parts) throws IOException {
@@ -156,7 +154,7 @@ final class XlsxFile {
     }
 
     private static Optional<Table> table(
-            NavigableMap<Integer, Row> rows, List<CellRangeAddress> merges, NamedColumns named) {
+            NavigableMap<Integer, Row> rows, List<CellRangeAddress> merges, NamedColumns named, String sheet) {
         for (var candidate : rows.headMap(Table.HEADER_LINES, true).entrySet()) {
             Row header = candidate.getValue();
             List<String> headings = IntStream.rangeClosed(
@@ -170,16 +168,8 @@ final class XlsxFile {
                         fill(merge, below, headings.size());
                     }
                 }
-                String title = rows.headMap(candidate.getKey()).values().stream()
-                        .flatMap(it -> it.cells().values().stream())
-                        .map(Cell::plain)
-                        .collect(Collectors.joining("\n"));
-                return Optional.of(new Table(
-                        headings,
-                        List.copyOf(below.values()),
-                        title,
-                        List.copyOf(rows.headMap(candidate.getKey()).values()),
-                        true));
+                var above = List.copyOf(rows.headMap(candidate.getKey()).values());
+                return Optional.of(new Table(headings, List.copyOf(below.values()), above, sheet, Set.of()));
             }
         }
         return Optional.empty();

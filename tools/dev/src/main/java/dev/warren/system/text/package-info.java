@@ -1,4 +1,4 @@
-/** What people save and type, for all commands: files in any encoding that an editor writes, ids and times in any spelling. */
+/** Reads the ids and times that people type, and formats the output of commands. */
 @NullMarked
 package dev.warren.system.text;
 

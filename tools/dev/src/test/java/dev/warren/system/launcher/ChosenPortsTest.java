@@ -103,7 +103,7 @@ class ChosenPortsTest {
     void a_debugger_does_not_take_the_port_of_a_service() {
         State state = State.NOTHING.with(MOVED.with(5005, null, null));
 
-        assertThat(Debugger.onLoopback(Instance.first(Service.ORDER), state).address())
+        assertThat(Debugger.onLoopback(new Instance(Service.ORDER, 1), state).address())
                 .doesNotEndWith(":5005");
     }
 }

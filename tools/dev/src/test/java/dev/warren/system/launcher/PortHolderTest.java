@@ -3,7 +3,6 @@ package dev.warren.system.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.local.Docker;
 import dev.warren.local.LocalException;
 import dev.warren.local.Ports;
 import java.io.IOException;
@@ -48,7 +47,7 @@ class PortHolderTest {
 
     @Test
     void a_container_is_named_with_the_command_that_stops_it() {
-        var holder = PortHolder.container(new Docker.Container("shop-web-1", "nginx:1.27"));
+        var holder = PortHolder.container("shop-web-1", "nginx:1.27");
 
         assertThat(PortHolder.taken(8080, "order-service", Optional.of(holder)))
                 .isEqualTo(

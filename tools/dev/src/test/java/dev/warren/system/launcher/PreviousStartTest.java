@@ -129,7 +129,7 @@ class PreviousStartTest {
                 "{name: stock, noun: item, publishes: order-approval.granted.v1, run: ./stock}");
         var stock = new Service(DescribedService.in(folder), Service.ALL.size());
         var run = new State.ServiceRun(
-                1, RunningProcess.of(ProcessHandle.current().pid()).orElseThrow(), 0);
+                1, RunningProcess.of(ProcessHandle.current().pid()).orElseThrow(), 0, null);
         return new State(
                 PLAIN.broker(),
                 null,

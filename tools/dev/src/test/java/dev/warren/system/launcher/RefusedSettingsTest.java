@@ -30,7 +30,7 @@ class RefusedSettingsTest {
             file.seek(after);
             file.write(end.getBytes(StandardCharsets.UTF_8));
         }
-        return Detached.logTail(log);
+        return StartLog.cause(log, 0);
     }
 
     @Test

@@ -31,7 +31,7 @@ class ScaleTest {
     @Test
     void as_many_as_were_started_are_wanted_again_unless_fewer_are_asked_for() {
         var third = new Instance(Service.USER, 3);
-        State state = State.NOTHING.with(third, new State.ServiceRun(40_000, US, 0));
+        State state = State.NOTHING.with(third, new State.ServiceRun(40_000, US, 0, null));
         int each = Service.ALL.size();
         assertThat(Scale.of(state).instances()).contains(third).hasSize(each + 2);
         assertThat(Scale.of(state).with(Map.of("user-service", 1)).instances()).hasSize(each);

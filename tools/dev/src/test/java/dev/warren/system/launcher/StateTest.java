@@ -7,7 +7,6 @@ import dev.warren.local.DatabaseRole;
 import dev.warren.local.LocalException;
 import dev.warren.local.RunningProcess;
 import dev.warren.messaging.Participant;
-import dev.warren.system.launcher.DatabasePart.JdbcUrl;
 import dev.warren.system.topology.DescribedService;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,7 +38,7 @@ class StateTest {
         var guest = new Service(described, 4);
         State state = State.NOTHING
                 .with(List.of(guest))
-                .with(Instance.first(guest), new State.ServiceRun(8084, US, 0))
+                .with(new Instance(guest, 1), new State.ServiceRun(8084, US, 0, null))
                 .with(new State.Broker(
                         State.BrokerKind.NODE,
                         "127.0.0.1",
@@ -51,11 +50,11 @@ class StateTest {
                         List.of()))
                 .with(new State.Database(Map.of("order-service", "jdbc:postgresql://127.0.0.1:54329/orders"), US))
                 .with(new State.Mail(1025, "http://127.0.0.1:8025", US))
-                .with(Instance.first(Service.ORDER), new State.ServiceRun(8080, US, 0))
-                .with(new Instance(Service.ORDER, 2), new State.ServiceRun(40_000, US, 0));
+                .with(new Instance(Service.ORDER, 1), new State.ServiceRun(8080, US, 0, null))
+                .with(new Instance(Service.ORDER, 2), new State.ServiceRun(40_000, US, 0, null));
         file.write(state);
         assertThat(file.read()).isEqualTo(state);
-        assertThat(file.read().instances()).hasSize(3).last().isEqualTo(Instance.first(guest));
+        assertThat(file.read().instances()).hasSize(3).last().isEqualTo(new Instance(guest, 1));
     }
 
     @Test
@@ -68,8 +67,8 @@ class StateTest {
 
     @Test
     void any_instance_that_runs_is_asked_when_others_do_not() {
-        var gone = new State.ServiceRun(1, new RunningProcess(US.pid(), "before"), 0);
-        var well = new State.ServiceRun(2, US, 0);
+        var gone = new State.ServiceRun(1, new RunningProcess(US.pid(), "before"), 0, null);
+        var well = new State.ServiceRun(2, US, 0, null);
         State state = State.NOTHING
                 .with(new Instance(Service.USER, 1), gone)
                 .with(new Instance(Service.USER, 2), well)
@@ -86,8 +85,8 @@ class StateTest {
                     """)
     void the_credentials_in_a_JDBC_URL_are_used_and_not_shown(
             String given, String shown, String user, String password, String owner) {
-        var url = JdbcUrl.of("jdbc:postgresql://db/orders" + given);
-        assertThat(url.withoutCredentials()).isEqualTo("jdbc:postgresql://db/orders" + shown);
+        var url = DatabaseAccess.of("jdbc:postgresql://db/orders" + given);
+        assertThat(url.url()).isEqualTo("jdbc:postgresql://db/orders" + shown);
         assertThat(url.application()).isEqualTo(new DatabaseRole(user, password));
         assertThat(url.owner().map(it -> it.name() + " " + it.password())).isEqualTo(Optional.ofNullable(owner));
     }

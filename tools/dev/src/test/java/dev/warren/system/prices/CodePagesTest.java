@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.orders.prices.Price;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
@@ -20,70 +21,42 @@ class CodePagesTest {
     @TempDir
     private Path folder;
 
-    private List<String> skus(String sku, String note, String encoding) throws IOException {
-        String csv = "sku,amount,currency,note\r\n%s,100.00,EUR,%s\r\n".formatted(sku, note);
-        Path file = Files.write(folder.resolve("prices.csv"), csv.getBytes(encoding));
-        return new PriceFile(ZoneOffset.UTC).read(file).stream().map(Price::sku).toList();
+    private List<String> skus(String csv, String savedAs, String option) throws IOException {
+        Path file = Files.write(folder.resolve("prices.csv"), csv.getBytes(savedAs));
+        var reader = new PriceFile(
+                ZoneOffset.UTC, List.of(), NamedColumns.NONE, null, null, Charset.forName(option), note -> {});
+        return reader.read(file).prices().stream().map(Price::sku).toList();
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            GBK          | 商品A 绿茶 茶 杯子-01 A型电池 手机壳 书 红色L
-            Big5         | 商品A 綠茶 手機殼
-            EUC-KR       | 녹차 상품A
-            Shift_JIS    | 商品A お茶 緑茶 コーヒー カメラ ペン-1 時計 ガス ﾃｽﾄ1
-            windows-1251 | ЧАЙ-1 чай Кофе-250 АРТ001 ТВ-5 Стол-XL шт1
-            windows-1253 | ΤΣΑΙ-1 καφές
+            windows-1252 | 2 | GRÜN Größe AÇÃO «Été» Þórður Ø12×½ m² l’été €5–€10 ŠKODA
+            GBK          | 2 | 商品A 绿茶 杯子-01 A型电池
+            Big5         | 2 | 商品A 綠茶
+            EUC-KR       | 2 | 녹차 상품A
+            Shift_JIS    | 2 | お茶 コーヒー ﾃｽﾄ1
+            windows-1251 | 2 | ЧАЙ-1 Кофе-250 шт1
+            windows-1253 | 2 | ΤΣΑΙ-1 καφές
+            UTF-16LE     | 1 | TEA 商品A
+            UTF-16BE     | 1 | TEA 商品A
             """)
-    void a_sku_in_another_code_page_is_refused_but_a_description_does_no_harm(String encoding, String words)
-            throws IOException {
+    void another_encoding_is_refused_unless_it_is_named(String encoding, int line, String words) throws IOException {
         for (String word : words.split(" ")) {
-            assertThatThrownBy(() -> skus(word, "", encoding), word).hasMessageContaining("Save it as \"CSV UTF-8\"");
-            assertThat(skus(word, "", "UTF-8")).containsExactly(word);
-            assertThat(skus("TEA", word, encoding)).containsExactly("TEA");
+            String csv = "sku,amount,currency\r\n%s,100.00,EUR\r\n".formatted(word);
+
+            assertThatThrownBy(() -> skus(csv, encoding, "UTF-8"), word)
+                    .hasMessageContainingAll("line " + line + " is not UTF-8", "--encoding windows-1252");
+            assertThat(skus(csv, encoding, encoding)).containsExactly(word);
+            assertThat(skus(csv, "UTF-8", "UTF-8")).containsExactly(word);
         }
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "GRÜN",
-                "GRÖßE-42",
-                "Größe",
-                "ÄÖÜ-1",
-                "äöüß",
-                "AÇÃO",
-                "coração",
-                "créée",
-                "«Été»",
-                "hääyö",
-                "jäääär",
-                "þýðing",
-                "Þórður",
-                "piñón",
-                "¿Qué?",
-                "¡Ñandú!",
-                "Ø12×½",
-                "½Ø",
-                "ØØ-1",
-                "90°×2",
-                "m²",
-                "5µm",
-                "Café®",
-                "Kid´s",
-                "l’été",
-                "„Öl“",
-                "É-1",
-                "€5–€10",
-                "Œuf",
-                "ŠKODA",
-                "col·lecció",
-                "Nº1",
-                "Thé\u00A0à\u00A0la\u00A0menthe",
-                "5‰",
-                "ÆØÅ"
-            })
-    void western_text_is_still_read_as_windows_1252(String sku) throws IOException {
-        assertThat(skus(sku, "", "windows-1252")).containsExactly(sku);
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void a_byte_order_mark_decides_whatever_the_option_is(String encoding) throws IOException {
+        for (String option : List.of("UTF-8", "windows-1252")) {
+            assertThat(skus("\uFEFFsku;price\r\nGröße;9,50 €\r\n", encoding, option))
+                    .containsExactly("Größe");
+        }
     }
 }

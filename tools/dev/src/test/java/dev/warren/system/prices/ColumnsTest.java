@@ -1,5 +1,6 @@
 package dev.warren.system.prices;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -27,8 +28,9 @@ class ColumnsTest {
     private Path folder;
 
     private List<Price> read(String text, String... ignored) throws IOException {
-        return new PriceFile(ZoneOffset.UTC, List.of(ignored), null, notes::add)
-                .read(Files.writeString(folder.resolve("prices.csv"), text));
+        return new PriceFile(ZoneOffset.UTC, List.of(ignored), NamedColumns.NONE, null, null, UTF_8, notes::add)
+                .read(Files.writeString(folder.resolve("prices.csv"), text))
+                .prices();
     }
 
     @ParameterizedTest

@@ -1,6 +1,7 @@
 package dev.warren.system.prices;
 
 import static dev.warren.system.prices.RawWorkbook.Value.formula;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -166,10 +167,10 @@ class MisleadingSheetsTest extends PriceFileFixture {
             workbook.newWorksheet("Pots").value(0, 0, "'007");
         }
 
-        assertThatThrownBy(() -> new PriceFile(ZoneOffset.UTC, List.of(), named, null, "EUR", notes::add).read(file))
+        assertThatThrownBy(() -> new PriceFile(ZoneOffset.UTC, List.of(), named, null, "EUR", UTF_8, notes::add).read(file))
                 .hasMessageContaining("the name of the sheet says \"CHF\"");
-        assertThat(new PriceFile(ZoneOffset.UTC, List.of(), named, "Export CHF", "CHF", notes::add)
-                        .contents(file)
+        assertThat(new PriceFile(ZoneOffset.UTC, List.of(), named, "Export CHF", "CHF", UTF_8, notes::add)
+                        .read(file)
                         .passedOver())
                 .contains("JUG", "007");
     }

@@ -1,5 +1,7 @@
 package dev.warren.system.prices;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.warren.orders.prices.Price;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +30,7 @@ abstract class PriceFileFixture {
     }
 
     private List<String> read(Path file) {
-        contents = new PriceFile(ZoneOffset.UTC, List.of(), named, null, currencyOption, notes::add).contents(file);
+        contents = new PriceFile(ZoneOffset.UTC, List.of(), named, null, currencyOption, UTF_8, notes::add).read(file);
         return contents.prices().stream().map(Price::toString).toList();
     }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PriceFileTest {
-    private static final PriceFile BERLIN = new PriceFile(ZoneId.of("Europe/Berlin"));
+    private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
     private static final Price TEA = new Price(
             "GRÜN",
             Money.parse("EUR 1234.50"),
@@ -31,7 +31,10 @@ class PriceFileTest {
     private Path folder;
 
     private List<Price> read(String text, String encoding) throws IOException {
-        return BERLIN.read(Files.writeString(folder.resolve("prices.csv"), text, Charset.forName(encoding)));
+        var charset = Charset.forName(encoding);
+        return new PriceFile(BERLIN, List.of(), NamedColumns.NONE, null, null, charset, note -> {})
+                .read(Files.writeString(folder.resolve("prices.csv"), text, charset))
+                .prices();
     }
 
     @ParameterizedTest
@@ -162,7 +165,7 @@ class PriceFileTest {
 
     private static String exported(List<Price> prices) throws IOException {
         var text = new StringBuilder();
-        BERLIN.write(prices, text);
+        PriceFile.write(prices, BERLIN, text);
         return text.toString();
     }
 
@@ -174,7 +177,7 @@ class PriceFileTest {
                 TEA);
         var text = new StringBuilder();
 
-        BERLIN.write(prices, text);
+        PriceFile.write(prices, BERLIN, text);
 
         assertThat(text).contains("'=1+1");
         assertThat(read(text.toString(), "UTF-8")).isEqualTo(prices);

@@ -1,5 +1,6 @@
 package dev.warren.system.prices;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.local.TestSeed;
@@ -74,7 +75,8 @@ class ShownPricesTest {
         for (int i = 0; i < cells.size(); i++) {
             Row row = table.rows().get(i);
             var notes = new ArrayList<String>();
-            Optional<BigDecimal> price = price(new Table(table.headings(), List.of(row), "", List.of(), true), notes);
+            var oneRow = new Table(table.headings(), List.of(row), List.of(), table.sheet(), table.otherSheets());
+            Optional<BigDecimal> price = price(oneRow, notes);
             Outcome outcome = judge(cells.get(i), row.cell(2), price, notes.toString());
             counts.merge(outcome, 1, Integer::sum);
             if (outcome == Outcome.WRONG) {
@@ -89,7 +91,7 @@ class ShownPricesTest {
     /** Reads one row alone, because any error refuses a whole file. */
     private static Optional<BigDecimal> price(Table table, List<String> notes) {
         try {
-            var rows = new PriceRows(table, new PriceFile(ZoneOffset.UTC, List.of(), null, notes::add), null);
+            var rows = new PriceRows(table, new PriceFile(ZoneOffset.UTC, List.of(), NamedColumns.NONE, null, null, UTF_8, notes::add), null);
             return Optional.of(rows.read().prices().getFirst().price().getAmount());
         } catch (IOException refusal) {
             notes.add(refusal.getMessage());

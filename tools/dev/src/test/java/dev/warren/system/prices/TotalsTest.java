@@ -79,7 +79,7 @@ class TotalsTest extends PriceFileFixture {
                 .map(it -> new Price(it, Money.parse("EUR 2"), null, null))
                 .toList();
         var exported = new StringBuilder();
-        new PriceFile(ZoneOffset.UTC).write(prices, exported);
+        PriceFile.write(prices, ZoneOffset.UTC, exported);
 
         read(exported.toString());
 

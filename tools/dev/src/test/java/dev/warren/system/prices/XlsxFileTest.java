@@ -1,5 +1,6 @@
 package dev.warren.system.prices;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -37,7 +38,13 @@ class XlsxFileTest {
     }
 
     private List<Price> read() {
-        return new PriceFile(ZoneOffset.UTC, List.of(), null, notes::add).read(file);
+        return readSheet(file, null);
+    }
+
+    private List<Price> readSheet(Path file, String sheet) {
+        return new PriceFile(ZoneOffset.UTC, List.of(), NamedColumns.NONE, sheet, null, UTF_8, notes::add)
+                .read(file)
+                .prices();
     }
 
     /** Reads a sheet with prices for JAM and TEA, after the change. */
@@ -197,10 +204,10 @@ class XlsxFileTest {
                 },
                 "[Prices, Shop] all contain prices. Choose one with --sheet");
 
-        assertThat(new PriceFile(ZoneOffset.UTC, List.of(), "Shop", notes::add).read(file))
+        assertThat(readSheet(file, "Shop"))
                 .extracting(Price::sku)
                 .contains("PIE");
-        assertThatThrownBy(() -> new PriceFile(ZoneOffset.UTC, List.of(), "shops", notes::add).read(file))
+        assertThatThrownBy(() -> readSheet(file, "shops"))
                 .hasMessageContaining("The sheets are [Cover, Prices, Shop]");
     }
 

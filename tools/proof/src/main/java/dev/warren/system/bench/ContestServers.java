@@ -2,11 +2,11 @@ package dev.warren.system.bench;
 
 import com.rabbitmq.client.Connection;
 import dev.warren.local.DatabaseRole;
+import dev.warren.local.DebianPackage;
 import dev.warren.local.Folders;
 import dev.warren.local.LocalPostgres;
 import dev.warren.local.Ports;
 import dev.warren.local.RabbitAdmin;
-import dev.warren.local.RabbitInstallation;
 import dev.warren.local.RabbitNode;
 import dev.warren.local.Secrets;
 import dev.warren.system.launcher.Home;
@@ -41,7 +41,7 @@ final class ContestServers implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(new Thread(this::close, "contest-at-exit"));
         try {
             startDatabase();
-            broker.start(RabbitInstallation.findOrInstall(line -> {}));
+            broker.start(DebianPackage.requireBroker(line -> {}));
         } catch (SQLException | RuntimeException e) {
             close();
             throw e;

@@ -2,12 +2,12 @@ package dev.warren.system.bench;
 
 import dev.warren.local.BuiltJar;
 import dev.warren.local.DatabaseRole;
+import dev.warren.local.DebianPackage;
 import dev.warren.local.Folders;
 import dev.warren.local.Jvm;
 import dev.warren.local.LocalPostgres;
 import dev.warren.local.Ports;
 import dev.warren.local.RabbitAdmin;
-import dev.warren.local.RabbitInstallation;
 import dev.warren.local.RabbitNode;
 import dev.warren.local.Secrets;
 import dev.warren.local.Together;
@@ -68,7 +68,7 @@ public final class LocalDeployment implements Deployment {
     }
 
     private void startBroker() {
-        broker.start(RabbitInstallation.findOrInstall(log::info));
+        broker.start(DebianPackage.requireBroker(log::info));
         String definitions = SystemTopology.definitions(broker.vhost());
         broker.admin().importDefinitions(Definitions.withPasswords(definitions, user -> password));
     }

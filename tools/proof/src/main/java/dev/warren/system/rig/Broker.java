@@ -1,6 +1,7 @@
 package dev.warren.system.rig;
 
 import com.rabbitmq.client.ConnectionFactory;
+import dev.warren.local.DebianPackage;
 import dev.warren.local.Folders;
 import dev.warren.local.LocalException;
 import dev.warren.local.PrivateFile;
@@ -58,7 +59,7 @@ public final class Broker implements RigBroker {
     /** Ends what an earlier rig may have left in the folder, and empties it. */
     Broker(Path folder, boolean clustered, List<DescribedService> services) {
         this.services = services;
-        installation = RabbitInstallation.findOrInstall(log::info);
+        installation = DebianPackage.requireBroker(log::info);
         RabbitCluster.find(folder).ifPresent(it -> it.running().forEach(RabbitNode::kill));
         RabbitNode.attach(folder).ifPresent(RabbitNode::kill);
         Folders.delete(folder);

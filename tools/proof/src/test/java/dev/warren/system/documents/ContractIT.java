@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.warren.local.TestClient.Unread;
+import dev.warren.local.TestClient;
 import dev.warren.local.TestSeed;
 import dev.warren.system.node.NodePrograms;
 import dev.warren.system.rig.Rig;
@@ -209,7 +209,7 @@ class ContractIT {
         HttpResponse<String> answer = HTTP.send(
                 call.to(orders),
                 begun -> isEndless(begun)
-                        ? new Unread()
+                        ? TestClient.unread()
                         : BodyHandlers.ofString().apply(begun));
         int status = answer.statusCode();
         String seen = "%s, seed %s: %s %s".formatted(call, SEED, status, answer.body());

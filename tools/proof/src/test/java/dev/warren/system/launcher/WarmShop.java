@@ -142,7 +142,7 @@ public final class WarmShop implements AutoCloseable {
 
     private void assertAlive() {
         jvms.forEach((service, jvm) -> assertThat(jvm.isAlive())
-                .withFailMessage(() -> service.label() + " has exited:" + Detached.logTail(log(service)))
+                .withFailMessage(() -> service.label() + " has exited:" + StartLog.cause(log(service), 0))
                 .isTrue());
     }
 

@@ -1,9 +1,9 @@
 package dev.warren.system.chaos.handlers;
 
+import dev.warren.local.DebianPackage;
 import dev.warren.local.Folders;
 import dev.warren.local.LocalException;
 import dev.warren.local.PrivateFile;
-import dev.warren.local.RabbitInstallation;
 import dev.warren.local.RabbitNode;
 import dev.warren.local.TestTool;
 import dev.warren.system.launcher.Home;
@@ -37,7 +37,7 @@ public final class HandlerChaos {
         // The servers would outlive this process after Ctrl-C.
         Runtime.getRuntime().addShutdownHook(new Thread(broker::kill));
         try {
-            broker.start(RabbitInstallation.findOrInstall(out::println));
+            broker.start(DebianPackage.requireBroker(out::println));
             var vhost = new Vhost("127.0.0.1", broker.amqpPort(), broker.vhost(), broker.admin());
             try (var run = new HandlerRun(seed, folder, home.programs(), vhost)) {
                 Runtime.getRuntime().addShutdownHook(new Thread(run::close));
