@@ -37,6 +37,7 @@
         <module>library/streams</module>
         <module>library/webhooks</module>
         <module>service-support/http</module>
+        <module>service-support/fake-stripe</module>
         <module>service-support/extras</module>
         <module>service-support/extras/websocket</module>
         <module>service-support/extras/kubernetes</module>
@@ -163,6 +164,7 @@
             <dependency><groupId>dev.warren</groupId><artifactId>user-service</artifactId><version>${project.version}</version></dependency>
             <dependency><groupId>dev.warren</groupId><artifactId>warren-console</artifactId><version>${project.version}</version></dependency>
             <dependency><groupId>dev.warren</groupId><artifactId>warren-fixtures</artifactId><version>${project.version}</version></dependency>
+            <dependency><groupId>dev.warren</groupId><artifactId>warren-fake-stripe</artifactId><version>${project.version}</version></dependency>
             <dependency><groupId>dev.warren</groupId><artifactId>warren-kubernetes</artifactId><version>${project.version}</version></dependency>
             <dependency><groupId>dev.warren</groupId><artifactId>warren-logs</artifactId><version>${project.version}</version></dependency>
             <dependency><groupId>dev.warren</groupId><artifactId>warren-messaging</artifactId><version>${project.version}</version></dependency>

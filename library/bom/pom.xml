@@ -27,6 +27,11 @@
             </dependency>
             <dependency>
                 <groupId>dev.warren</groupId>
+                <artifactId>warren-fake-stripe</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.warren</groupId>
                 <artifactId>warren-kubernetes</artifactId>
                 <version>${project.version}</version>
             </dependency>

@@ -5,7 +5,7 @@ import dev.warren.internal.decider.ServiceRuntime.Service;
 import dev.warren.internal.declarations.SagaRecoveryWarnings;
 import dev.warren.internal.health.ProgressMonitor;
 import dev.warren.internal.health.Unfinished;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.runtime.Dependencies;
 import dev.warren.internal.runtime.SagaOutput;
 import dev.warren.internal.saga.Command;

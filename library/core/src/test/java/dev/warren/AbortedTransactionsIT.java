@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.warren.internal.jdbc.TransactionState;
+import dev.warren.internal.connections.TransactionState;
 import dev.warren.local.TestVhost;
 import dev.warren.local.WithBrokerAndDatabase;
 import dev.warren.messaging.Retries;

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.local.Await;
-import dev.warren.local.Secrets;
+import dev.warren.local.internal.system.Secrets;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;

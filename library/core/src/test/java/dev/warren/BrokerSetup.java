@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import dev.warren.local.RabbitAdmin;
-import dev.warren.local.Secrets;
+import dev.warren.local.internal.system.Secrets;
 import dev.warren.local.TestVhost;
 import java.io.IOException;
 import java.util.List;

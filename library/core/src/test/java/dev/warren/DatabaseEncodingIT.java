@@ -14,7 +14,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.Orders.Order;
 import dev.warren.Workshop.Job;
 import dev.warren.local.LocalPostgres;
-import dev.warren.local.Ports;
+import dev.warren.local.internal.system.Ports;
 import dev.warren.local.TestDatabase;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.database.Sql;

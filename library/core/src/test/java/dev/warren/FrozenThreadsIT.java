@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.sun.jdi.Bootstrap;
 import com.sun.jdi.ThreadReference;
 import com.sun.jdi.VirtualMachine;
-import dev.warren.local.Jvm;
+import dev.warren.local.internal.system.Jvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

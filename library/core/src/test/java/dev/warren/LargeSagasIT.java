@@ -11,7 +11,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.Orders.Charged;
 import dev.warren.Orders.Order;
 import dev.warren.local.Await;
-import dev.warren.local.Jvm;
+import dev.warren.local.internal.system.Jvm;
 import dev.warren.messaging.database.Sql;
 import dev.warren.saga.SagaDefinition;
 import java.nio.file.Files;

@@ -12,7 +12,7 @@ import dev.warren.Workshop.Job;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RabbitInstallation;
 import dev.warren.local.RabbitNode;
-import dev.warren.local.Secrets;
+import dev.warren.local.internal.system.Secrets;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

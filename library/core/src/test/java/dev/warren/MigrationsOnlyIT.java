@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.Workshop.Job;
-import dev.warren.local.Jvm;
+import dev.warren.local.internal.system.Jvm;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

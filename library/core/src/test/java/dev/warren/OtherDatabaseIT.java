@@ -2,7 +2,7 @@ package dev.warren;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.internal.jdbc.Forwarding;
+import dev.warren.internal.connections.Forwarding;
 import dev.warren.local.TestVhost;
 import dev.warren.local.WithBrokerAndDatabase;
 import java.sql.Connection;

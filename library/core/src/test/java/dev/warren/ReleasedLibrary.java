@@ -1,6 +1,6 @@
 package dev.warren;
 
-import dev.warren.local.Jvm;
+import dev.warren.local.internal.system.Jvm;
 import dev.warren.local.TestDatabase;
 import java.io.File;
 import java.io.IOException;

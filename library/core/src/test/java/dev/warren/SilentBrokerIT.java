@@ -7,7 +7,7 @@ import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.Workshop.Job;
 import dev.warren.internal.amqp.Connections;
 import dev.warren.internal.amqp.Tls;
-import dev.warren.local.Certificates;
+import dev.warren.local.internal.system.Certificates;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;

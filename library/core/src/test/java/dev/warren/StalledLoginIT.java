@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.zaxxer.hikari.HikariDataSource;
-import dev.warren.internal.jdbc.ConnectionWatchdog;
+import dev.warren.internal.connections.ConnectionWatchdog;
 import dev.warren.internal.jdbc.FailurePolicy;
 import dev.warren.local.Await;
 import dev.warren.local.Door;

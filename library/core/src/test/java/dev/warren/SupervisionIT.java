@@ -13,7 +13,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.Workshop.Job;
 import dev.warren.Workshop.Note;
 import dev.warren.local.Await;
-import dev.warren.local.Jvm;
+import dev.warren.local.internal.system.Jvm;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.database.Sql;
 import dev.warren.saga.SagaDefinition;

@@ -21,7 +21,7 @@ import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.Message;
 import dev.warren.local.MailSink;
 import dev.warren.local.ReceivedMail;
-import dev.warren.local.TestInfrastructure;
+import dev.warren.local.internal.service.TestInfrastructure;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.messaging.requests.RequestException;

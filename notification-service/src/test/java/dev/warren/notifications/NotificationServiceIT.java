@@ -12,7 +12,7 @@ import dev.warren.events.NotificationEvent.NotificationSent;
 import dev.warren.events.OrderId;
 import dev.warren.events.Template;
 import dev.warren.events.UserId;
-import dev.warren.local.RunningService;
+import dev.warren.local.internal.service.RunningService;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.States.Change;
 import dev.warren.messaging.requests.RequestException;

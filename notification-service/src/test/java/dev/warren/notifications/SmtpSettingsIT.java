@@ -3,7 +3,7 @@ package dev.warren.notifications;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.local.Ports;
+import dev.warren.local.internal.system.Ports;
 import dev.warren.notifications.domain.NotificationSettings.SmtpSettings;
 import dev.warren.notifications.domain.NotificationSettings.SmtpSettings.Login;
 import dev.warren.notifications.domain.NotificationSettings.SmtpSettings.Tls;

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import dev.warren.events.ApprovalEvent;
 import dev.warren.events.OrderId;
 import dev.warren.events.UserEvent;
-import dev.warren.local.RunningService;
+import dev.warren.local.internal.service.RunningService;
 import dev.warren.local.TestClient;
 import dev.warren.orders.http.Bodies;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.events.OrderId;
-import dev.warren.local.RunningService;
+import dev.warren.local.internal.service.RunningService;
 import dev.warren.messaging.Messaging;
 import dev.warren.payments.provider.CaptureAnswer;
 import dev.warren.payments.provider.Charge;

@@ -14,7 +14,7 @@ import dev.warren.events.UserId;
 import dev.warren.events.UserLookup;
 import dev.warren.internal.codec.Cbor;
 import dev.warren.internal.codec.Encodings;
-import dev.warren.local.RunningService;
+import dev.warren.local.internal.service.RunningService;
 import dev.warren.local.TestClient;
 import dev.warren.messaging.requests.Format;
 import dev.warren.messaging.requests.Requests;

@@ -18,7 +18,7 @@ import dev.warren.internal.amqp.Definitions;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.events.ReceivedEvent;
-import dev.warren.local.TestInfrastructure;
+import dev.warren.local.internal.service.TestInfrastructure;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.PublishedEvent;
 import io.opentelemetry.api.trace.SpanContext;

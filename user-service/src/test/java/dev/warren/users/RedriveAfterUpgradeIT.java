@@ -20,7 +20,7 @@ import dev.warren.events.UserId;
 import dev.warren.internal.consume.FailedMessages;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.Message;
-import dev.warren.local.RunningService;
+import dev.warren.local.internal.service.RunningService;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.messaging.deadletters.DeadLetter;

@@ -17,7 +17,7 @@ import dev.warren.events.UserId;
 import dev.warren.events.UserLookup;
 import dev.warren.internal.events.Message;
 import dev.warren.local.Await;
-import dev.warren.local.RunningService;
+import dev.warren.local.internal.service.RunningService;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.deadletters.Edit;

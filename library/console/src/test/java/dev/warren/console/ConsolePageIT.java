@@ -13,7 +13,7 @@ import com.sun.net.httpserver.BasicAuthenticator;
 import com.sun.net.httpserver.HttpServer;
 import dev.warren.console.Bakery.LoafCounted;
 import dev.warren.local.Await;
-import dev.warren.local.Command;
+import dev.warren.local.internal.system.Command;
 import dev.warren.local.TestTool;
 import java.io.IOException;
 import java.net.InetSocketAddress;

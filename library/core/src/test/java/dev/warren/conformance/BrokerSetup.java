@@ -12,7 +12,7 @@ import dev.warren.conformance.Combination.Broker;
 import dev.warren.conformance.Combination.Topology;
 import dev.warren.local.Await;
 import dev.warren.local.RabbitAdmin;
-import dev.warren.local.Secrets;
+import dev.warren.local.internal.system.Secrets;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestVhost;
 import java.io.IOException;

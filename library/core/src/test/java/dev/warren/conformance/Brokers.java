@@ -2,7 +2,7 @@ package dev.warren.conformance;
 
 import dev.warren.conformance.Combination.Broker;
 import dev.warren.conformance.Combination.Version;
-import dev.warren.local.PrivateFile;
+import dev.warren.local.internal.system.PrivateFile;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RabbitInstallation;
 import dev.warren.local.RabbitNode;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.Warren;
 import dev.warren.conformance.Workload.Round;
 import dev.warren.local.Await;
-import dev.warren.local.Jvm;
+import dev.warren.local.internal.system.Jvm;
 import dev.warren.messaging.database.Sql;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.internal.support.UntrustedPeerException;
-import dev.warren.local.Certificates;
+import dev.warren.local.internal.system.Certificates;
 import dev.warren.local.SilentPeer;
 import dev.warren.local.TestBroker;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.warren.tally;
 
 import dev.warren.local.Await;
-import dev.warren.local.Ports;
+import dev.warren.local.internal.system.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -6,14 +6,14 @@ import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.internal.jdbc.Availability;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.jdbc.MessagingConfiguration.MigrationsConfiguration;
 import dev.warren.internal.jdbc.Migrations;
 import dev.warren.local.DatabaseRole;
 import dev.warren.local.LocalPgBouncer;
 import dev.warren.local.LocalPostgres;
 import dev.warren.local.LocalStandby;
-import dev.warren.local.Ports;
+import dev.warren.local.internal.system.Ports;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestTool;
 import dev.warren.messaging.database.Transactions;

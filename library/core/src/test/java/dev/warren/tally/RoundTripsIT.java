@@ -12,7 +12,7 @@ import dev.warren.internal.decider.ServiceRuntime.Service;
 import dev.warren.internal.events.Machine;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.events.Tracing;
-import dev.warren.internal.jdbc.Forwarding;
+import dev.warren.internal.connections.Forwarding;
 import dev.warren.internal.jdbc.MessagingConfiguration;
 import dev.warren.internal.publish.Outgoing;
 import dev.warren.internal.support.Settings;

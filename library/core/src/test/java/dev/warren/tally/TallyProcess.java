@@ -2,7 +2,7 @@ package dev.warren.tally;
 
 import dev.warren.internal.support.FailPoint;
 import dev.warren.local.Await;
-import dev.warren.local.Jvm;
+import dev.warren.local.internal.system.Jvm;
 import dev.warren.tally.TallyService.Setup;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -9,7 +9,7 @@ import dev.warren.internal.codec.CheckedCodec;
 import dev.warren.internal.codec.EventClass;
 import dev.warren.internal.codec.EventClassCheck;
 import dev.warren.internal.codec.Jackson2Codec;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.core.beans.exceptions.IntrospectionException;
 import io.micronaut.core.type.Argument;

@@ -1,6 +1,6 @@
 package dev.warren.micronaut;
 
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.support.Routes;
 import io.micronaut.context.BeanContext;
 import io.micronaut.context.exceptions.BeanContextException;

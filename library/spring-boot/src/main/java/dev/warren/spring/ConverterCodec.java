@@ -4,7 +4,7 @@ import dev.warren.internal.codec.CheckedCodec;
 import dev.warren.internal.codec.ForeignMessage;
 import dev.warren.internal.codec.ForwardingCodec;
 import dev.warren.internal.codec.MisnamedFieldException;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.warren.spring;
 
 import dev.warren.internal.amqp.QueueRefusals;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.support.ProblemLog;
 import dev.warren.internal.support.Waits;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.warren.spring;
 
 import dev.warren.internal.handlers.ListenerTransaction;
 import dev.warren.internal.handlers.ListenerTransaction.Signal;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.messaging.database.Transactions;
 import java.lang.reflect.Method;
 import java.sql.Connection;

@@ -1,5 +1,6 @@
 package dev.warren.local;
 
+import dev.warren.local.internal.system.Jvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package dev.warren.local;
 
+import dev.warren.local.errors.LocalException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,5 +1,10 @@
 package dev.warren.local;
 
+import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Certificates;
+import dev.warren.local.internal.system.Command;
+import dev.warren.local.internal.system.PrivateFile;
+import dev.warren.local.internal.system.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package dev.warren.local;
 
+import dev.warren.local.errors.LocalException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.URI;

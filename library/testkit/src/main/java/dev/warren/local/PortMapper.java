@@ -1,5 +1,6 @@
 package dev.warren.local;
 
+import dev.warren.local.internal.system.Ports;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

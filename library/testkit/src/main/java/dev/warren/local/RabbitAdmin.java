@@ -1,5 +1,6 @@
 package dev.warren.local;
 
+import dev.warren.local.errors.LocalException;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;

@@ -1,5 +1,6 @@
 package dev.warren.local;
 
+import dev.warren.local.errors.LocalException;
 import java.util.Objects;
 
 /** The management API refused a request or could not be reached. A request that was refused changed nothing. */

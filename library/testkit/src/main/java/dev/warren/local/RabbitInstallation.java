@@ -1,5 +1,6 @@
 package dev.warren.local;
 
+import dev.warren.local.errors.LocalException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

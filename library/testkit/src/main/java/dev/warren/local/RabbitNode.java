@@ -1,5 +1,9 @@
 package dev.warren.local;
 
+import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Certificates;
+import dev.warren.local.internal.system.Command;
+import dev.warren.local.internal.system.Ports;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

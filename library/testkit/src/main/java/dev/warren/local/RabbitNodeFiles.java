@@ -1,5 +1,9 @@
 package dev.warren.local;
 
+import dev.warren.local.internal.system.Certificates;
+import dev.warren.local.internal.system.Folders;
+import dev.warren.local.internal.system.PrivateFile;
+import dev.warren.local.internal.system.RabbitAdministrator;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

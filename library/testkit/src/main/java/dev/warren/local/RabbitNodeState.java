@@ -1,5 +1,7 @@
 package dev.warren.local;
 
+import dev.warren.local.internal.system.PrivateFile;
+import dev.warren.local.internal.system.Secrets;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;

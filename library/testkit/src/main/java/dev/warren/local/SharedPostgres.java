@@ -1,5 +1,7 @@
 package dev.warren.local;
 
+import dev.warren.local.internal.system.Folders;
+import dev.warren.local.internal.system.Ports;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;

@@ -1,5 +1,6 @@
 package dev.warren.local;
 
+import dev.warren.local.internal.system.Command;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;

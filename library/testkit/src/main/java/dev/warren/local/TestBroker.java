@@ -1,5 +1,10 @@
 package dev.warren.local;
 
+import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Docker;
+import dev.warren.local.internal.system.Folders;
+import dev.warren.local.internal.system.Ports;
+import dev.warren.local.internal.system.PrivateFile;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

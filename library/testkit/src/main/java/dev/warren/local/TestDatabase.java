@@ -1,5 +1,7 @@
 package dev.warren.local;
 
+import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Secrets;
 import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Path;
 import java.sql.Connection;

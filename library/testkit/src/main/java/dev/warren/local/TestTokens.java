@@ -1,5 +1,6 @@
 package dev.warren.local;
 
+import dev.warren.local.internal.system.Secrets;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Instant;

@@ -1,5 +1,6 @@
 package dev.warren.local;
 
+import dev.warren.local.errors.LocalException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

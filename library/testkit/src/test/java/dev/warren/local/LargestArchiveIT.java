@@ -1,5 +1,7 @@
 package dev.warren.local;
 
+import dev.warren.local.internal.system.Command;
+import dev.warren.local.internal.system.Jvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;

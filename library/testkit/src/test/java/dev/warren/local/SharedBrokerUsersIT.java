@@ -1,5 +1,7 @@
 package dev.warren.local;
 
+import dev.warren.local.internal.service.TestInfrastructure;
+import dev.warren.local.internal.system.Secrets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.UUID;

@@ -1,5 +1,6 @@
 package dev.warren.local;
 
+import dev.warren.local.internal.system.Command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.Connection;

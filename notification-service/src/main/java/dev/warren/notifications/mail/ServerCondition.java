@@ -1,6 +1,6 @@
 package dev.warren.notifications.mail;
 
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.support.UntrustedPeerException;
 import dev.warren.notifications.mail.SmtpLogin.MailServerException;
 import jakarta.mail.MessagingException;

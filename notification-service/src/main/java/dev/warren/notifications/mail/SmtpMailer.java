@@ -1,6 +1,6 @@
 package dev.warren.notifications.mail;
 
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.notifications.domain.NotificationChannel;
 import dev.warren.notifications.domain.NotificationInput;
 import dev.warren.notifications.domain.NotificationInput.MailResult;

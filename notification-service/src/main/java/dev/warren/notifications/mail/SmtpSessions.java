@@ -1,6 +1,6 @@
 package dev.warren.notifications.mail;
 
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.notifications.domain.NotificationSettings.SmtpSettings;
 import dev.warren.notifications.domain.NotificationSettings.SmtpSettings.Login;
 import dev.warren.notifications.domain.NotificationSettings.SmtpSettings.Tls;

@@ -7,7 +7,7 @@ import dev.warren.events.CancellationReason;
 import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
 import dev.warren.local.RefusalTable;
-import dev.warren.local.RunningService;
+import dev.warren.local.internal.service.RunningService;
 import dev.warren.local.TestClient;
 import dev.warren.notifications.Infrastructure;
 import dev.warren.notifications.domain.Notice;

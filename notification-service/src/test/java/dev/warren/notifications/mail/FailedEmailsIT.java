@@ -13,7 +13,7 @@ import dev.warren.events.PaymentStep.RefundCancelled;
 import dev.warren.events.PaymentStep.RefundFailed;
 import dev.warren.events.PaymentStep.RefundSucceeded;
 import dev.warren.events.UserId;
-import dev.warren.local.RunningService;
+import dev.warren.local.internal.service.RunningService;
 import dev.warren.messaging.Commands;
 import dev.warren.notifications.Infrastructure;
 import dev.warren.notifications.domain.Notice;

@@ -3,10 +3,10 @@ package dev.warren.notifications.mail;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.warren.local.Await;
-import dev.warren.local.Certificates;
-import dev.warren.local.Command;
-import dev.warren.local.Folders;
-import dev.warren.local.Ports;
+import dev.warren.local.internal.system.Certificates;
+import dev.warren.local.internal.system.Command;
+import dev.warren.local.internal.system.Folders;
+import dev.warren.local.internal.system.Ports;
 import dev.warren.local.RunningProcess;
 import dev.warren.local.TestTool;
 import java.io.IOException;

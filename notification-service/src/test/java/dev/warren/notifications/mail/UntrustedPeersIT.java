@@ -4,9 +4,9 @@ import static dev.warren.notifications.Fixtures.MAIL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.warren.local.Certificates;
+import dev.warren.local.internal.system.Certificates;
 import dev.warren.local.MailSink;
-import dev.warren.local.Ports;
+import dev.warren.local.internal.system.Ports;
 import dev.warren.local.SilentPeer;
 import dev.warren.local.TestClient;
 import dev.warren.notifications.domain.NotificationSettings.SmtpSettings.Tls;

@@ -1,6 +1,6 @@
 package dev.warren.orders.restore;
 
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.orders.restore.Restores.Cursor;

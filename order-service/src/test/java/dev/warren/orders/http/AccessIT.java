@@ -10,7 +10,7 @@ import dev.warren.local.AccessMatrix;
 import dev.warren.local.AccessMatrix.Owners;
 import dev.warren.local.Await;
 import dev.warren.local.DocumentedAccess;
-import dev.warren.local.RunningService;
+import dev.warren.local.internal.service.RunningService;
 import dev.warren.local.TestClient;
 import dev.warren.local.TestClient.Answer;
 import dev.warren.local.TestTokens;

@@ -16,7 +16,7 @@ import dev.warren.events.UserEvent;
 import dev.warren.events.UserEvent.CreditReserved;
 import dev.warren.events.UserId;
 import dev.warren.events.UserLookup;
-import dev.warren.local.RunningService;
+import dev.warren.local.internal.service.RunningService;
 import dev.warren.local.TestClient.Answer;
 import dev.warren.local.TestTokens;
 import dev.warren.messaging.requests.Requests;

@@ -12,7 +12,7 @@ import dev.warren.events.PaymentEvent.PaymentCaptured;
 import dev.warren.events.PaymentId;
 import dev.warren.events.UserEvent.CreditReserved;
 import dev.warren.events.UserId;
-import dev.warren.local.RunningService;
+import dev.warren.local.internal.service.RunningService;
 import dev.warren.local.TestClient.Answer;
 import dev.warren.local.TestTokens;
 import dev.warren.orders.RunningOrderService;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import dev.warren.events.ContractModule;
 import dev.warren.events.UserLookup;
-import dev.warren.local.RunningService;
+import dev.warren.local.internal.service.RunningService;
 import dev.warren.local.TestClient;
 import dev.warren.messaging.requests.RequestException;
 import dev.warren.messaging.requests.RequestException.Reason;

@@ -10,7 +10,7 @@ import dev.warren.events.PaymentStep;
 import dev.warren.events.UserEvent.CreditReserved;
 import dev.warren.events.UserId;
 import dev.warren.local.Await;
-import dev.warren.local.RunningService;
+import dev.warren.local.internal.service.RunningService;
 import dev.warren.local.TestClient;
 import dev.warren.local.TestClient.Answer;
 import dev.warren.orders.RunningOrderService;

@@ -9,7 +9,7 @@ import dev.warren.events.UserId;
 import dev.warren.local.AccessMatrix;
 import dev.warren.local.AccessMatrix.Owners;
 import dev.warren.local.DocumentedAccess;
-import dev.warren.local.RunningService;
+import dev.warren.local.internal.service.RunningService;
 import dev.warren.local.TestClient;
 import dev.warren.local.TestTokens;
 import dev.warren.local.stripe.StripeGate;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.events.OrderId;
 import dev.warren.local.RefusalTable;
 import dev.warren.local.Revalidation;
-import dev.warren.local.RunningService;
+import dev.warren.local.internal.service.RunningService;
 import dev.warren.local.TestClient;
 import dev.warren.local.TestClient.Answer;
 import dev.warren.messaging.States.Change;

@@ -1,7 +1,7 @@
 package dev.warren.edge;
 
 import com.zaxxer.hikari.SQLExceptionOverride;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import io.micronaut.configuration.jdbc.hikari.DatasourceConfiguration;
 import io.micronaut.context.env.Environment;
 import io.micronaut.context.event.BeanCreatedEvent;

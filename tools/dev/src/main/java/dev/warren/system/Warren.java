@@ -1,7 +1,7 @@
 package dev.warren.system;
 
-import dev.warren.internal.jdbc.Failures;
-import dev.warren.local.LocalException;
+import dev.warren.internal.connections.Failures;
+import dev.warren.local.errors.LocalException;
 import dev.warren.system.commands.AfterRestoreCommand;
 import dev.warren.system.commands.CheckCommand;
 import dev.warren.system.commands.DeadLettersCommand;

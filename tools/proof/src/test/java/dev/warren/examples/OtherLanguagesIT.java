@@ -12,7 +12,7 @@ import com.rabbitmq.client.MessageProperties;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.Warren;
 import dev.warren.local.Await;
-import dev.warren.local.Ports;
+import dev.warren.local.internal.system.Ports;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestTool;

@@ -1,5 +1,7 @@
 package dev.warren.local;
 
+import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Ports;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;

@@ -42,10 +42,7 @@ class LibraryWordingTest {
     void no_string_names_the_services_and_variables_of_the_shop() throws IOException {
         var found = new ArrayList<String>();
         for (Path source : sources()) {
-            // The first reads the launcher's variables, and the second redirects a customer to any shop.
-            if (!source.endsWith("EarlyStart.java") && !source.endsWith("StripeStandIn.java")) {
-                found.addAll(matches(SHOP, source, COMMENT.matcher(text(source)).replaceAll("")));
-            }
+            found.addAll(matches(SHOP, source, COMMENT.matcher(text(source)).replaceAll("")));
         }
 
         assertThat(found).isEmpty();

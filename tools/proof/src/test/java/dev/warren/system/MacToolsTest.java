@@ -2,7 +2,7 @@ package dev.warren.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.local.Command;
+import dev.warren.local.internal.system.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

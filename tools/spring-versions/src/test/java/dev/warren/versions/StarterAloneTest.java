@@ -4,7 +4,7 @@ import static dev.warren.versions.TestApplication.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.example.shop.Orders;
-import dev.warren.local.Certificates;
+import dev.warren.local.internal.system.Certificates;
 import dev.warren.local.Door;
 import dev.warren.spring.WarrenTemplate;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import dev.warren.local.AccessMatrix;
 import dev.warren.local.AccessMatrix.Owners;
 import dev.warren.local.DocumentedAccess;
-import dev.warren.local.RunningService;
+import dev.warren.local.internal.service.RunningService;
 import dev.warren.local.TestClient.Answer;
 import dev.warren.local.TestTokens;
 import dev.warren.messaging.requests.Requests;

@@ -3,7 +3,7 @@ package dev.warren.users.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.warren.local.RunningService;
+import dev.warren.local.internal.service.RunningService;
 import dev.warren.local.TestClient.Answer;
 import dev.warren.local.Together;
 import dev.warren.users.Infrastructure;

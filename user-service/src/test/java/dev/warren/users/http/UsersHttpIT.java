@@ -11,7 +11,7 @@ import dev.warren.events.UserEvent.UserRegistered;
 import dev.warren.events.UserId;
 import dev.warren.internal.events.ReceivedEvent;
 import dev.warren.local.RefusalTable;
-import dev.warren.local.RunningService;
+import dev.warren.local.internal.service.RunningService;
 import dev.warren.local.TestClient;
 import dev.warren.local.TestClient.Answer;
 import dev.warren.users.Fixtures;

@@ -1,7 +1,7 @@
 package dev.warren.console.internal;
 
 import dev.warren.Warren;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.spi.Operations;
 import dev.warren.messaging.deadletters.RefusedException;
 import java.sql.SQLException;

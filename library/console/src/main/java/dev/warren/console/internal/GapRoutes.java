@@ -3,7 +3,7 @@ package dev.warren.console.internal;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.warren.console.internal.Call.Route;
 import dev.warren.internal.amqp.BrokerFailures;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.messaging.recovery.Gap;
 import dev.warren.messaging.recovery.Recovery;
 import dev.warren.messaging.recovery.RecoveryPeriod;

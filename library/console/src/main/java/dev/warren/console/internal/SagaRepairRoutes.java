@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.warren.Sagas;
 import dev.warren.console.internal.Call.Route;
 import dev.warren.internal.deadletters.CauseGroup;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.saga.SagaStatus;
 import dev.warren.saga.StepState;
 import dev.warren.saga.WaitingSagas;

@@ -2,7 +2,7 @@ package dev.warren.console.internal;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.warren.console.internal.Call.Route;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.saga.SagaForecast;
 import dev.warren.saga.SagaInstance;

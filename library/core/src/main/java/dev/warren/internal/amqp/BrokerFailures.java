@@ -2,7 +2,7 @@ package dev.warren.internal.amqp;
 
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.ShutdownSignalException;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import org.jspecify.annotations.Nullable;
 
 /** Why something on the broker did not go. */

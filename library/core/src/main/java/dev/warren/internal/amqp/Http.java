@@ -1,7 +1,7 @@
 package dev.warren.internal.amqp;
 
 import com.rabbitmq.client.ConnectionFactory;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.support.UntrustedPeerException;
 import java.io.IOException;
 import java.io.InputStream;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.impl.CredentialsProvider;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

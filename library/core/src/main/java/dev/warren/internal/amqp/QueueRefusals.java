@@ -2,7 +2,7 @@ package dev.warren.internal.amqp;
 
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.ShutdownSignalException;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import java.util.Optional;
 
 /** Recognizes a queue declaration for which the broker has closed the whole connection. */

@@ -1,6 +1,6 @@
 package dev.warren.internal.consume;
 
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.messaging.NonRetryableException;
 
 /** Commits a handler's changes with its inbox entry, and makes the message a dead letter that reports the cause. */

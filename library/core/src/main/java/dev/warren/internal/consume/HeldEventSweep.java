@@ -3,7 +3,7 @@ package dev.warren.internal.consume;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.events.Machine;
 import dev.warren.internal.events.Message;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.publish.Outbox;
 import dev.warren.internal.publish.Outgoing;
 import dev.warren.internal.publish.WireProperties;

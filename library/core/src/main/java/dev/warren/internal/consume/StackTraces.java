@@ -1,6 +1,6 @@
 package dev.warren.internal.consume;
 
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import java.util.ArrayList;
 import org.postgresql.util.PSQLException;
 

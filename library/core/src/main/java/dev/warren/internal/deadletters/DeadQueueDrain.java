@@ -8,7 +8,7 @@ import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.jdbc.FailurePolicy;
 import dev.warren.internal.jdbc.FailurePolicy.Action;
 import dev.warren.internal.jdbc.FailurePolicy.Work;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.support.Backoff;
 import dev.warren.internal.support.ProblemLog;
 import dev.warren.internal.support.Waits;

@@ -10,7 +10,7 @@ import dev.warren.internal.consume.Resequencer;
 import dev.warren.internal.consume.Trial;
 import dev.warren.internal.events.ErasedLetters;
 import dev.warren.internal.events.Message;
-import dev.warren.internal.jdbc.BorrowedConnection;
+import dev.warren.internal.connections.BorrowedConnection;
 import dev.warren.internal.publish.Outbox;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.Privacy;

@@ -5,7 +5,7 @@ import dev.warren.internal.consume.Deliveries;
 import dev.warren.internal.consume.OpenDeliveries;
 import dev.warren.internal.consume.Route;
 import dev.warren.internal.health.Unfinished;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.publish.Interval;
 import dev.warren.internal.support.Backoff;
 import dev.warren.internal.support.ProblemLog;

@@ -6,7 +6,7 @@ import dev.warren.internal.jdbc.FailurePolicy;
 import dev.warren.internal.jdbc.FailurePolicy.Action;
 import dev.warren.internal.jdbc.FailurePolicy.Verdict;
 import dev.warren.internal.jdbc.FailurePolicy.Work;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.publish.OutboxSweep;
 import dev.warren.internal.publish.Outgoing;
 import dev.warren.internal.publish.PollSchedule;

@@ -1,6 +1,6 @@
 package dev.warren.internal.events;
 
-import dev.warren.internal.jdbc.TransactionLease;
+import dev.warren.internal.connections.TransactionLease;
 import dev.warren.internal.support.Versions;
 import dev.warren.messaging.Privacy;
 import dev.warren.messaging.database.Row;

@@ -9,7 +9,7 @@ import dev.warren.internal.codec.Encodings;
 import dev.warren.internal.codec.ForeignMessage;
 import dev.warren.internal.codec.MessageBody;
 import dev.warren.internal.codec.MessageSource;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.support.Routes;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Participant;

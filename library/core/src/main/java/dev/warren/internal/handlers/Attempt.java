@@ -9,7 +9,7 @@ import dev.warren.internal.consume.Predecessors;
 import dev.warren.internal.consume.Resequencer;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.jdbc.Availability;
-import dev.warren.internal.jdbc.Eviction;
+import dev.warren.internal.connections.Eviction;
 import dev.warren.internal.jdbc.FailurePolicy.Stage;
 import dev.warren.internal.jdbc.Schema;
 import dev.warren.internal.support.FailPoint;

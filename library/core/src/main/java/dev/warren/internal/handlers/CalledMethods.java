@@ -1,6 +1,6 @@
 package dev.warren.internal.handlers;
 
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.messaging.NonRetryableException;
 import java.sql.Connection;
 import java.sql.SQLException;

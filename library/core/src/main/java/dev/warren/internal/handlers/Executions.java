@@ -11,7 +11,7 @@ import dev.warren.internal.jdbc.FailurePolicy.Action;
 import dev.warren.internal.jdbc.FailurePolicy.Stage;
 import dev.warren.internal.jdbc.FailurePolicy.Verdict;
 import dev.warren.internal.jdbc.FailurePolicy.Work;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.messaging.NonRetryableException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.warren.internal.health;
 
 import dev.warren.internal.jdbc.FailurePolicy;
-import dev.warren.internal.jdbc.Failures;
-import dev.warren.internal.jdbc.TransactionLease;
+import dev.warren.internal.connections.Failures;
+import dev.warren.internal.connections.TransactionLease;
 import dev.warren.internal.support.ProblemLog;
 import dev.warren.internal.support.Waits;
 import dev.warren.messaging.Participant;

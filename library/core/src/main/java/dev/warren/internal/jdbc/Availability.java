@@ -1,5 +1,12 @@
 package dev.warren.internal.jdbc;
 
+import dev.warren.internal.connections.ConnectionWatchdog;
+import dev.warren.internal.connections.Eviction;
+import dev.warren.internal.connections.Failures;
+import dev.warren.internal.connections.JdbcTransactions;
+import dev.warren.internal.connections.LoginRole;
+import dev.warren.internal.connections.Pipeline;
+import dev.warren.internal.connections.TransactionState;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Transactions;
 import java.sql.Connection;

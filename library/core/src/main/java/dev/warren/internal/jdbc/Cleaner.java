@@ -1,5 +1,7 @@
 package dev.warren.internal.jdbc;
 
+import dev.warren.internal.connections.BorrowedConnection;
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.support.ProblemLog;
 import dev.warren.internal.support.Waits;
 import io.micrometer.core.instrument.Counter;

@@ -1,5 +1,6 @@
 package dev.warren.internal.jdbc;
 
+import dev.warren.internal.connections.BorrowedConnection;
 import dev.warren.internal.support.Waits;
 import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;

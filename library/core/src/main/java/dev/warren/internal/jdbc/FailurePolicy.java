@@ -1,5 +1,7 @@
 package dev.warren.internal.jdbc;
 
+import dev.warren.internal.connections.Failures;
+import dev.warren.internal.connections.TransactionState;
 import dev.warren.messaging.database.Transactions;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;

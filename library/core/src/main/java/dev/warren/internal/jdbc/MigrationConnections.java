@@ -1,6 +1,7 @@
 package dev.warren.internal.jdbc;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.internal.connections.Forwarding;
 import dev.warren.internal.jdbc.MessagingConfiguration.MigrationsConfiguration;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;

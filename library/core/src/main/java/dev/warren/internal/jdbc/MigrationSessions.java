@@ -1,5 +1,6 @@
 package dev.warren.internal.jdbc;
 
+import dev.warren.internal.connections.Forwarding;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,6 +1,8 @@
 package dev.warren.internal.jdbc;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.internal.connections.BorrowedConnection;
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.jdbc.MessagingConfiguration.MigrationsConfiguration;
 import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;

@@ -1,5 +1,8 @@
 package dev.warren.internal.jdbc;
 
+import dev.warren.internal.connections.Forwarding;
+import dev.warren.internal.connections.JdbcTransactions;
+import dev.warren.internal.connections.TableMarkers;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Transactions;
 import java.sql.Connection;

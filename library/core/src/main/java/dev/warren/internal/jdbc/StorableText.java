@@ -2,6 +2,8 @@ package dev.warren.internal.jdbc;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.warren.internal.connections.Failures;
+import dev.warren.internal.connections.Pipeline;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;

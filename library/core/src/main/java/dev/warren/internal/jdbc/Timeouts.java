@@ -2,7 +2,9 @@ package dev.warren.internal.jdbc;
 
 import static org.postgresql.core.TransactionState.IDLE;
 
-import dev.warren.internal.jdbc.Forwarding.Call;
+import dev.warren.internal.connections.Driver;
+import dev.warren.internal.connections.Forwarding;
+import dev.warren.internal.connections.Forwarding.Call;
 import dev.warren.internal.support.ProcessPause;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

@@ -1,6 +1,4 @@
-/**
- * Borrows and watches database connections, classifies their failures, migrates the tables and deletes expired rows.
- */
+/** Migrates and checks Warren's tables, deletes expired rows, and decides what follows a database failure. */
 @NullMarked
 package dev.warren.internal.jdbc;
 

@@ -1,7 +1,7 @@
 package dev.warren.internal.publish;
 
 import dev.warren.internal.events.Message;
-import dev.warren.internal.jdbc.TransactionLease;
+import dev.warren.internal.connections.TransactionLease;
 import dev.warren.internal.support.FailPoint;
 import dev.warren.internal.support.ProblemLog;
 import dev.warren.internal.support.Waits;

@@ -8,7 +8,7 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.amqp.MessageSize;
 import dev.warren.internal.events.Message;
-import dev.warren.internal.jdbc.TransactionLease;
+import dev.warren.internal.connections.TransactionLease;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Sql.Values;

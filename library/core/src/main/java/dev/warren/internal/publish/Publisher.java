@@ -13,7 +13,7 @@ import dev.warren.internal.events.EventScope;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.events.Traces;
 import dev.warren.internal.jdbc.Schema;
-import dev.warren.internal.jdbc.TransactionLease;
+import dev.warren.internal.connections.TransactionLease;
 import dev.warren.internal.support.FailPoint;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.PublishInterceptor;

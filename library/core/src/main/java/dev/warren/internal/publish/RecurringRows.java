@@ -2,7 +2,7 @@ package dev.warren.internal.publish;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.amqp.Headers;
-import dev.warren.internal.jdbc.TransactionLease;
+import dev.warren.internal.connections.TransactionLease;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;

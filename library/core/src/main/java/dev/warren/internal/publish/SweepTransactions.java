@@ -5,7 +5,7 @@ import dev.warren.internal.jdbc.FailurePolicy;
 import dev.warren.internal.jdbc.FailurePolicy.Action;
 import dev.warren.internal.jdbc.FailurePolicy.Verdict;
 import dev.warren.internal.jdbc.FailurePolicy.Work;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.support.ProblemLog;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Transactions;

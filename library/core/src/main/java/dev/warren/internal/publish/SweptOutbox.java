@@ -1,6 +1,6 @@
 package dev.warren.internal.publish;
 
-import dev.warren.internal.jdbc.TransactionLease;
+import dev.warren.internal.connections.TransactionLease;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,7 +1,7 @@
 package dev.warren.internal.publish;
 
 import dev.warren.internal.amqp.QueueDepths;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.support.Waits;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Sql;

@@ -2,7 +2,7 @@ package dev.warren.internal.recovery;
 
 import dev.warren.internal.amqp.BrokerFailures;
 import dev.warren.internal.decider.RestoreStatus;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.jdbc.Schema;
 import dev.warren.internal.support.Backoff;
 import dev.warren.internal.support.Waits;

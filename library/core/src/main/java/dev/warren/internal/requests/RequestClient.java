@@ -11,7 +11,7 @@ import dev.warren.internal.amqp.QueueReader.Upkeep;
 import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.events.Traces;
 import dev.warren.internal.events.Tracing;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.requests.RequestMessages.Refusal;
 import dev.warren.messaging.requests.Format;
 import dev.warren.messaging.requests.Formats;

@@ -11,7 +11,7 @@ import dev.warren.internal.amqp.QueueReader.Upkeep;
 import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.codec.Encodings;
 import dev.warren.internal.events.Tracing;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.requests.RequestMessages.Received;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.requests.Answer;

@@ -6,7 +6,7 @@ import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.codec.ForeignMessage;
 import dev.warren.internal.consume.UnknownTypes;
 import dev.warren.internal.events.EventMessages;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.messaging.Participant;
 import java.util.HashSet;
 import java.util.Map;

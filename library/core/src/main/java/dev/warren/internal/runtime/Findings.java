@@ -1,6 +1,6 @@
 package dev.warren.internal.runtime;
 
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.support.Waits;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -21,7 +21,7 @@ import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.Machine;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.jdbc.Availability;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.jdbc.MessagingConfiguration;
 import dev.warren.internal.jdbc.Migrations;
 import dev.warren.internal.jdbc.TableOwner;

@@ -9,7 +9,7 @@ import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.consume.OpenDeliveries;
 import dev.warren.internal.consume.Outcome;
 import dev.warren.internal.jdbc.FailurePolicy;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.publish.OutboxTable;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Sql;

@@ -1,7 +1,7 @@
 package dev.warren.internal.runtime;
 
-import dev.warren.internal.jdbc.BorrowedConnection;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.BorrowedConnection;
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.jdbc.PoolSize;
 import dev.warren.internal.jdbc.Schema;
 import dev.warren.messaging.database.Sql;

@@ -1,6 +1,6 @@
 package dev.warren.internal.runtime;
 
-import dev.warren.internal.jdbc.BorrowedConnection;
+import dev.warren.internal.connections.BorrowedConnection;
 import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import javax.sql.DataSource;

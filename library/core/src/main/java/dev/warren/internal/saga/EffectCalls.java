@@ -1,6 +1,6 @@
 package dev.warren.internal.saga;
 
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.Retries;
 import dev.warren.saga.EffectHandler;

@@ -1,6 +1,6 @@
 package dev.warren.internal.spi;
 
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.support.Supervisor;
 import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;

@@ -1,6 +1,6 @@
 package dev.warren.messaging.database;
 
-import dev.warren.internal.jdbc.JdbcTransactions;
+import dev.warren.internal.connections.JdbcTransactions;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 

@@ -1,11 +1,11 @@
 package dev.warren.messaging.database;
 
-import dev.warren.internal.jdbc.BorrowedConnection;
-import dev.warren.internal.jdbc.Eviction;
-import dev.warren.internal.jdbc.Pipeline;
-import dev.warren.internal.jdbc.TableMarkers;
-import dev.warren.internal.jdbc.TransactionLease;
-import dev.warren.internal.jdbc.TransactionState;
+import dev.warren.internal.connections.BorrowedConnection;
+import dev.warren.internal.connections.Eviction;
+import dev.warren.internal.connections.Pipeline;
+import dev.warren.internal.connections.TableMarkers;
+import dev.warren.internal.connections.TransactionLease;
+import dev.warren.internal.connections.TransactionState;
 import dev.warren.internal.support.Waits;
 import java.io.ByteArrayInputStream;
 import java.sql.Connection;

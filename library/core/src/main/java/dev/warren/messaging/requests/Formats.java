@@ -15,7 +15,7 @@ import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import dev.warren.internal.codec.Encodings;
 import dev.warren.internal.codec.ZoneIds;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.messaging.encoding.Encoding;
 import java.io.IOException;
 import java.io.UncheckedIOException;

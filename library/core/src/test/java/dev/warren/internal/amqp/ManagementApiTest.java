@@ -12,7 +12,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import dev.warren.Warren;
 import dev.warren.local.Await;
-import dev.warren.local.Certificates;
+import dev.warren.local.internal.system.Certificates;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ProxySelector;

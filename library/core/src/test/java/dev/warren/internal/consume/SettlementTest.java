@@ -11,7 +11,7 @@ import dev.warren.internal.amqp.MessageSize;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.events.ReceivedEvent;
 import dev.warren.internal.events.Replays;
-import dev.warren.internal.jdbc.Forwarding;
+import dev.warren.internal.connections.Forwarding;
 import dev.warren.internal.publish.Outbox;
 import dev.warren.internal.publish.Outgoing;
 import dev.warren.messaging.NonRetryableException;

@@ -2,6 +2,7 @@ package dev.warren.internal.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.jdbc.FailurePolicy.Kind;
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.uuid.Generators;
+import dev.warren.internal.connections.Forwarding;
 import dev.warren.internal.consume.Inbox;
 import dev.warren.local.Await;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

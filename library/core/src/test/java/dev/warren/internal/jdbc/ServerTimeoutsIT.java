@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.support.Settings;
 import dev.warren.local.WithBrokerAndDatabase;
 import dev.warren.messaging.database.Sql;

@@ -5,6 +5,7 @@ import static dev.warren.messaging.database.Table.fixed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.internal.connections.Pipeline;
 import dev.warren.local.TestDatabase;
 import dev.warren.messaging.States.Change;
 import dev.warren.messaging.database.Sql;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.events.Message;
-import dev.warren.internal.jdbc.Forwarding;
+import dev.warren.internal.connections.Forwarding;
 import dev.warren.internal.jdbc.MessagingConfiguration.OutboxConfiguration;
 import dev.warren.internal.support.Settings;
 import java.sql.Connection;

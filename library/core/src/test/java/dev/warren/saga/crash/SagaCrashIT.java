@@ -8,7 +8,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.Warren;
 import dev.warren.internal.support.FailPoint;
 import dev.warren.local.Await;
-import dev.warren.local.Jvm;
+import dev.warren.local.internal.system.Jvm;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestSeed;

@@ -13,7 +13,7 @@ import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.QueueReader;
 import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.events.Tracing;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.requests.RequestClient;
 import dev.warren.internal.requests.RequestSettings;
 import dev.warren.messaging.requests.Format;

@@ -3,7 +3,7 @@ package dev.warren.payments.provider.simulated;
 import com.fasterxml.uuid.Generators;
 import com.fasterxml.uuid.impl.TimeBasedEpochGenerator;
 import dev.warren.internal.jdbc.AgedRows;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.messaging.database.Sql;
 import dev.warren.payments.provider.OutcomeUnknownException;
 import dev.warren.payments.provider.ProviderTerms;

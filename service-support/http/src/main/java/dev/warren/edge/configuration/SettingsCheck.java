@@ -2,7 +2,7 @@ package dev.warren.edge.configuration;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.support.Settings;
 import dev.warren.internal.support.Settings.Bounds;
 import dev.warren.messaging.Messaging;

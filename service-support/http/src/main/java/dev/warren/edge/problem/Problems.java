@@ -1,6 +1,6 @@
 package dev.warren.edge.problem;
 
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.UnavailableException;
 import io.micronaut.core.convert.exceptions.ConversionErrorException;

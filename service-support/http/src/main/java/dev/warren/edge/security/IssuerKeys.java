@@ -10,7 +10,7 @@ import com.nimbusds.jose.jwk.KeyUse;
 import com.nimbusds.jose.jwk.source.JWKSource;
 import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
 import com.nimbusds.jose.proc.SecurityContext;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import io.github.bucket4j.Bucket;
 import io.micronaut.context.annotation.Property;
 import io.micronaut.context.annotation.Requires;

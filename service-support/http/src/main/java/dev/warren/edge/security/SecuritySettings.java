@@ -1,7 +1,7 @@
 package dev.warren.edge.security;
 
 import com.nimbusds.jwt.JWTClaimsSet;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.context.annotation.Requires;
 import io.micronaut.context.exceptions.ConfigurationException;

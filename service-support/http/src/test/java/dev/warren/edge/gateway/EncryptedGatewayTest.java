@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.warren.edge.testing.Announced;
 import dev.warren.local.Await;
-import dev.warren.local.Certificates;
+import dev.warren.local.internal.system.Certificates;
 import dev.warren.local.SilentPeer;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.runtime.server.EmbeddedServer;

@@ -1,7 +1,7 @@
 package dev.warren.system.backup;
 
 import dev.warren.local.Await;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Matcher;

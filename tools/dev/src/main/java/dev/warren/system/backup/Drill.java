@@ -1,8 +1,8 @@
 package dev.warren.system.backup;
 
 import dev.warren.local.Await;
-import dev.warren.local.LocalException;
-import dev.warren.local.PrivateFile;
+import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.PrivateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

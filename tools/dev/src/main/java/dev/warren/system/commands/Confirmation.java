@@ -1,6 +1,6 @@
 package dev.warren.system.commands;
 
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

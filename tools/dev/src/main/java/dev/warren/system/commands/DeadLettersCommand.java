@@ -2,7 +2,7 @@ package dev.warren.system.commands;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.local.Await;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.Filter;
 import dev.warren.system.launcher.DeadLetterClient;

@@ -1,6 +1,6 @@
 package dev.warren.system.commands;
 
-import dev.warren.local.Folders;
+import dev.warren.local.internal.system.Folders;
 import dev.warren.local.Together;
 import dev.warren.system.launcher.CacheWriter;
 import dev.warren.system.launcher.ContainerBroker;

@@ -1,6 +1,6 @@
 package dev.warren.system.commands;
 
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.system.fixtures.FixtureBroker;
 import dev.warren.system.fixtures.FixtureFiles;
 import dev.warren.system.fixtures.ServiceFixtures;

@@ -1,8 +1,8 @@
 package dev.warren.system.commands;
 
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.recovery.StoredGap;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.system.launcher.DeadLetterSource;
 import java.sql.SQLException;
 import java.util.List;

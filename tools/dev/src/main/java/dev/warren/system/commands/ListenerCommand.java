@@ -1,7 +1,7 @@
 package dev.warren.system.commands;
 
-import dev.warren.local.Certificates;
-import dev.warren.local.LocalException;
+import dev.warren.local.internal.system.Certificates;
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.system.launcher.ForeignBroker;
 import dev.warren.system.launcher.Home;

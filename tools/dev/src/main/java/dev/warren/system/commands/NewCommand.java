@@ -1,7 +1,7 @@
 package dev.warren.system.commands;
 
 import dev.warren.events.ApprovalEvent;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.text.ShellWord;
 import dev.warren.system.topology.DescribedService;

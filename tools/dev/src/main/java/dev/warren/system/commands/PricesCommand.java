@@ -1,6 +1,6 @@
 package dev.warren.system.commands;
 
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.system.prices.NamedColumns;
 import dev.warren.system.prices.PriceFile;
 import dev.warren.system.prices.PriceImport.Missing;

@@ -1,7 +1,7 @@
 package dev.warren.system.commands;
 
-import dev.warren.internal.jdbc.Failures;
-import dev.warren.local.LocalException;
+import dev.warren.internal.connections.Failures;
+import dev.warren.local.errors.LocalException;
 import dev.warren.payments.provider.OutcomeUnknownException;
 import dev.warren.payments.provider.stripe.StripeReader;
 import dev.warren.system.launcher.PaymentSources;

@@ -3,7 +3,7 @@ package dev.warren.system.commands;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.events.ShopEvents;
 import dev.warren.internal.amqp.Tls;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.messaging.Participant;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.Running;

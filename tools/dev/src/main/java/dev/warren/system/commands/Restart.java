@@ -1,6 +1,6 @@
 package dev.warren.system.commands;
 
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.system.launcher.AddedServices;
 import dev.warren.system.launcher.Approvers;
 import dev.warren.system.launcher.Debugger;

@@ -3,7 +3,7 @@ package dev.warren.system.commands;
 import dev.warren.extras.settings.Change;
 import dev.warren.extras.settings.Changeable;
 import dev.warren.extras.settings.Changes;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.messaging.Participant;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.ToolsContainer;

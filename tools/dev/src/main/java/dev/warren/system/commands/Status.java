@@ -3,7 +3,7 @@ package dev.warren.system.commands;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.RunningProcess;
 import dev.warren.system.launcher.BrokerPart;
 import dev.warren.system.launcher.Handover;

@@ -1,6 +1,6 @@
 package dev.warren.system.commands;
 
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.payments.provider.OutcomeUnknownException;
 import dev.warren.system.check.Invariant;
 import dev.warren.system.check.Violation;

@@ -1,7 +1,7 @@
 package dev.warren.system.commands;
 
 import dev.warren.edge.security.TokenSigner;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.system.launcher.Containers;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.LocalTokens;

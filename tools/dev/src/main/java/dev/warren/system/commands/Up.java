@@ -1,9 +1,9 @@
 package dev.warren.system.commands;
 
-import dev.warren.local.Certificates;
-import dev.warren.local.Folders;
-import dev.warren.local.LocalException;
-import dev.warren.local.PrivateFile;
+import dev.warren.local.internal.system.Certificates;
+import dev.warren.local.internal.system.Folders;
+import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.PrivateFile;
 import dev.warren.system.launcher.AddedServices;
 import dev.warren.system.launcher.Approvers;
 import dev.warren.system.launcher.ChosenPorts;

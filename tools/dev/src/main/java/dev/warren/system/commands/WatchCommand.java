@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.local.EventSource;
 import dev.warren.local.EventSource.Event;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.Running;
 import dev.warren.system.launcher.Service;

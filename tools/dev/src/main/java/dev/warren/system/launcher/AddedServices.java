@@ -1,6 +1,6 @@
 package dev.warren.system.launcher;
 
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.system.topology.DescribedService;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package dev.warren.system.launcher;
 
 import dev.warren.local.BuiltJar;
-import dev.warren.local.Command;
-import dev.warren.local.Folders;
-import dev.warren.local.Jvm;
-import dev.warren.local.LocalException;
-import dev.warren.local.PrivateFile;
+import dev.warren.local.internal.system.Command;
+import dev.warren.local.internal.system.Folders;
+import dev.warren.local.internal.system.Jvm;
+import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.PrivateFile;
 import dev.warren.local.RunningProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;

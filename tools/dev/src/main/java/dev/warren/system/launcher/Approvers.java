@@ -2,7 +2,7 @@ package dev.warren.system.launcher;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.warren.system.launcher;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.warren.internal.jdbc.Failures;
-import dev.warren.local.LocalException;
+import dev.warren.internal.connections.Failures;
+import dev.warren.local.errors.LocalException;
 import dev.warren.system.load.Edge;
 import java.io.IOException;
 import java.net.URLEncoder;

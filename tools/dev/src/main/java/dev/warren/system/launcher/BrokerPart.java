@@ -1,8 +1,8 @@
 package dev.warren.system.launcher;
 
 import dev.warren.local.EarlyStart;
-import dev.warren.local.LocalException;
-import dev.warren.local.Ports;
+import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Ports;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RabbitAdmin.QueueView;
 import dev.warren.local.RabbitCluster;

@@ -1,7 +1,7 @@
 package dev.warren.system.launcher;
 
 import dev.warren.local.EarlyStart;
-import dev.warren.local.Ports;
+import dev.warren.local.internal.system.Ports;
 import dev.warren.system.launcher.State.Broker;
 import java.net.URI;
 

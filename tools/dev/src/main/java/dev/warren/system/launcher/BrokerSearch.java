@@ -2,11 +2,11 @@ package dev.warren.system.launcher;
 
 import dev.warren.local.BrokerCache;
 import dev.warren.local.BrokerData;
-import dev.warren.local.Certificates;
+import dev.warren.local.internal.system.Certificates;
 import dev.warren.local.EarlyStart;
-import dev.warren.local.Folders;
-import dev.warren.local.LocalException;
-import dev.warren.local.PrivateFile;
+import dev.warren.local.internal.system.Folders;
+import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.PrivateFile;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RabbitCluster;
 import dev.warren.local.RabbitInstallation;

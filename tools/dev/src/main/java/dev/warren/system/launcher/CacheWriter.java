@@ -1,8 +1,8 @@
 package dev.warren.system.launcher;
 
 import dev.warren.local.Await;
-import dev.warren.local.Jvm;
-import dev.warren.local.PrivateFile;
+import dev.warren.local.internal.system.Jvm;
+import dev.warren.local.internal.system.PrivateFile;
 import dev.warren.local.RunningProcess;
 import dev.warren.local.Together;
 import java.io.IOException;

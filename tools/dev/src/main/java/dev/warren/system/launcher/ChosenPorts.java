@@ -3,7 +3,7 @@ package dev.warren.system.launcher;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.warren.local.EarlyStart;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.system.topology.SystemTopology;
 import java.util.HashMap;
 import java.util.List;

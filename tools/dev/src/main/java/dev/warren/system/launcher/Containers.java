@@ -4,7 +4,7 @@ import dev.warren.edge.security.SigningSecret;
 import dev.warren.edge.security.TokenSigner;
 import dev.warren.local.Await;
 import dev.warren.local.DatabaseRole;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.system.check.collect.LiveSystem;
 import dev.warren.system.load.Edge;

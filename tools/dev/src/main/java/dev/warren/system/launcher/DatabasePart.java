@@ -3,7 +3,7 @@ package dev.warren.system.launcher;
 import dev.warren.local.DatabaseRole;
 import dev.warren.local.EarlyStart;
 import dev.warren.local.LocalPostgres;
-import dev.warren.local.Ports;
+import dev.warren.local.internal.system.Ports;
 import dev.warren.system.launcher.State.Database;
 import java.nio.file.Files;
 import java.util.LinkedHashMap;

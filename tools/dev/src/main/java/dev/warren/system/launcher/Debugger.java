@@ -1,7 +1,7 @@
 package dev.warren.system.launcher;
 
 import dev.warren.internal.support.ProcessPause;
-import dev.warren.local.Ports;
+import dev.warren.local.internal.system.Ports;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

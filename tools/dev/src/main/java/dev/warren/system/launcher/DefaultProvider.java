@@ -1,7 +1,7 @@
 package dev.warren.system.launcher;
 
-import dev.warren.local.LocalException;
-import dev.warren.local.files.TextFile;
+import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.files.TextFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

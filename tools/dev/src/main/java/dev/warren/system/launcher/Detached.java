@@ -1,8 +1,8 @@
 package dev.warren.system.launcher;
 
-import dev.warren.local.LocalException;
-import dev.warren.local.Ports;
-import dev.warren.local.PrivateFile;
+import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Ports;
+import dev.warren.local.internal.system.PrivateFile;
 import dev.warren.local.RunningProcess;
 import dev.warren.local.StartupWait;
 import java.io.File;

@@ -1,7 +1,7 @@
 package dev.warren.system.launcher;
 
-import dev.warren.local.LocalException;
-import dev.warren.local.Ports;
+import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Ports;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RabbitAdminException;
 import dev.warren.system.launcher.State.Broker;

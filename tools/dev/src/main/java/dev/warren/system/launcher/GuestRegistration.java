@@ -1,7 +1,7 @@
 package dev.warren.system.launcher;
 
 import dev.warren.local.Await;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.messaging.Participant;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package dev.warren.system.launcher;
 
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.messaging.Participant;
 import dev.warren.system.topology.DescribedService;
 import dev.warren.system.topology.SystemTopology;

@@ -1,9 +1,9 @@
 package dev.warren.system.launcher;
 
-import dev.warren.local.Folders;
-import dev.warren.local.LocalException;
-import dev.warren.local.Ports;
-import dev.warren.local.PrivateFile;
+import dev.warren.local.internal.system.Folders;
+import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Ports;
+import dev.warren.local.internal.system.PrivateFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringWriter;

@@ -1,9 +1,9 @@
 package dev.warren.system.launcher;
 
 import dev.warren.local.BuiltJar;
-import dev.warren.local.Certificates;
-import dev.warren.local.PrivateFile;
-import dev.warren.local.Secrets;
+import dev.warren.local.internal.system.Certificates;
+import dev.warren.local.internal.system.PrivateFile;
+import dev.warren.local.internal.system.Secrets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.warren.system.launcher;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.messaging.deadletters.Filter;
 import java.util.Optional;
 import java.util.UUID;

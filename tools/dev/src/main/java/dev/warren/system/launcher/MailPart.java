@@ -1,8 +1,8 @@
 package dev.warren.system.launcher;
 
 import dev.warren.local.BuiltJar;
-import dev.warren.local.Certificates;
-import dev.warren.local.Jvm;
+import dev.warren.local.internal.system.Certificates;
+import dev.warren.local.internal.system.Jvm;
 import dev.warren.local.MailSink;
 import dev.warren.local.RunningProcess;
 import dev.warren.local.StartupArchive;

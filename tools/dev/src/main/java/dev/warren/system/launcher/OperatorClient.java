@@ -2,8 +2,8 @@ package dev.warren.system.launcher;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.edge.problem.Shown;
-import dev.warren.internal.jdbc.Failures;
-import dev.warren.local.LocalException;
+import dev.warren.internal.connections.Failures;
+import dev.warren.local.errors.LocalException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;

@@ -1,6 +1,6 @@
 package dev.warren.system.launcher;
 
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.stripe.StripeStandIn;
 import java.util.List;
 import java.util.Map;

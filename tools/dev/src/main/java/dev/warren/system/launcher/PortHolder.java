@@ -1,10 +1,10 @@
 package dev.warren.system.launcher;
 
-import dev.warren.local.Command;
-import dev.warren.local.Docker;
+import dev.warren.local.internal.system.Command;
+import dev.warren.local.internal.system.Docker;
 import dev.warren.local.DockerCommand;
-import dev.warren.local.LocalException;
-import dev.warren.local.Ports;
+import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

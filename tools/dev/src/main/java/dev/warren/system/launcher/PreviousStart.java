@@ -2,7 +2,7 @@ package dev.warren.system.launcher;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import dev.warren.local.PrivateFile;
+import dev.warren.local.internal.system.PrivateFile;
 import dev.warren.system.text.ShellWord;
 import java.nio.file.Path;
 import java.util.ArrayList;

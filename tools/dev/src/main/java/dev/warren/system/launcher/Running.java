@@ -2,7 +2,7 @@ package dev.warren.system.launcher;
 
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.local.EventSource;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RabbitAdmin.QueueView;
 import dev.warren.messaging.Participant;

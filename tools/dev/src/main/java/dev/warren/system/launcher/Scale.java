@@ -1,6 +1,6 @@
 package dev.warren.system.launcher;
 
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.warren.system.launcher;
 
-import dev.warren.local.Command;
-import dev.warren.local.Jvm;
-import dev.warren.local.LocalException;
-import dev.warren.local.PrivateFile;
+import dev.warren.local.internal.system.Command;
+import dev.warren.local.internal.system.Jvm;
+import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.PrivateFile;
 import dev.warren.system.topology.DescribedService;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -3,7 +3,7 @@ package dev.warren.system.launcher;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.internal.amqp.ServiceNeeds;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.system.topology.MissingLines;
 import java.io.IOException;
 import java.io.UncheckedIOException;

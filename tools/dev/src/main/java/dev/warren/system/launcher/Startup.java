@@ -1,6 +1,6 @@
 package dev.warren.system.launcher;
 
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.system.launcher.BrokerSearch.TakenBroker;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.warren.system.launcher;
 
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.locks.ReadWriteLock;

@@ -1,6 +1,6 @@
 package dev.warren.system.launcher;
 
-import dev.warren.local.PrivateFile;
+import dev.warren.local.internal.system.PrivateFile;
 import java.nio.file.Path;
 import java.util.Set;
 

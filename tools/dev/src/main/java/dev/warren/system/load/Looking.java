@@ -1,7 +1,7 @@
 package dev.warren.system.load;
 
 import dev.warren.local.Await;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 

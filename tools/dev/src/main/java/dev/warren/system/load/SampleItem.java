@@ -1,7 +1,7 @@
 package dev.warren.system.load;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.warren.system.load;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 
 /** Reads the orders of the demo and the tour, which can continue only if the approvers grant them. */
 public final class SampleOrders {

@@ -1,6 +1,6 @@
 package dev.warren.system.prices;
 
-import dev.warren.local.files.TextFile;
+import dev.warren.local.internal.files.TextFile;
 import dev.warren.system.prices.Table.Cell;
 import dev.warren.system.prices.Table.Row;
 import java.io.IOException;

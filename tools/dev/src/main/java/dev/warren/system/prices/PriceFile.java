@@ -1,7 +1,7 @@
 package dev.warren.system.prices;
 
-import dev.warren.internal.jdbc.Failures;
-import dev.warren.local.LocalException;
+import dev.warren.internal.connections.Failures;
+import dev.warren.local.errors.LocalException;
 import dev.warren.orders.prices.Price;
 import java.io.Flushable;
 import java.io.IOException;

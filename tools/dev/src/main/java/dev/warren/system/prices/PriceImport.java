@@ -1,6 +1,6 @@
 package dev.warren.system.prices;
 
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.orders.prices.Price;
 import java.time.Instant;
 import java.util.ArrayList;

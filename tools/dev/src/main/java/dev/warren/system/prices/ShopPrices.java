@@ -50,7 +50,7 @@ public record ShopPrices(Edge shop, Consumer<String> report, Consumer<String> no
     /**
      * @param removesOthers whether to remove the articles that are not in the file
      * @param allowsFree whether the file may add a price of zero
-     * @throws dev.warren.local.LocalException {@code PRICES_MISSING} or {@code PRICES_FREE}, before any change
+     * @throws dev.warren.local.errors.LocalException {@code PRICES_MISSING} or {@code PRICES_FREE}, before any change
      */
     public void importFrom(Contents file, Missing missing, boolean removesOthers, boolean allowsFree) {
         List<Price> listed = all();

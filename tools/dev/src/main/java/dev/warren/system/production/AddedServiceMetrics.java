@@ -2,7 +2,7 @@ package dev.warren.system.production;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.recovery.StoredGap;
 import dev.warren.messaging.database.Sql;
 import dev.warren.system.load.Edge;

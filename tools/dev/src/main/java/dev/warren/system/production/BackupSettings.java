@@ -76,7 +76,7 @@ final class BackupSettings {
     /**
      * Returns empty if the operator has chosen to have none.
      *
-     * @throws dev.warren.local.LocalException {@code SETTINGS_INVALID}
+     * @throws dev.warren.local.errors.LocalException {@code SETTINGS_INVALID}
      */
     Optional<Destination> destination() {
         SettingsFile.refuseIfAny(problems);

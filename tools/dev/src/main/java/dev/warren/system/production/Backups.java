@@ -1,6 +1,6 @@
 package dev.warren.system.production;
 
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.system.backup.Cluster;
 import dev.warren.system.backup.ContinuousBackup;

@@ -1,6 +1,6 @@
 package dev.warren.system.production;
 
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.system.launcher.Guests;
 import dev.warren.system.launcher.Service;
 import java.io.IOException;

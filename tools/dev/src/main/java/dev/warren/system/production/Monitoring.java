@@ -2,8 +2,8 @@ package dev.warren.system.production;
 
 import dev.warren.edge.security.SigningSecret;
 import dev.warren.edge.security.TokenSigner;
-import dev.warren.local.LocalException;
-import dev.warren.local.files.TextFile;
+import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.files.TextFile;
 import dev.warren.system.launcher.OperatorClient;
 import dev.warren.system.launcher.Service;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.warren.system.production;
 
-import dev.warren.local.Folders;
-import dev.warren.local.Secrets;
+import dev.warren.local.internal.system.Folders;
+import dev.warren.local.internal.system.Secrets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

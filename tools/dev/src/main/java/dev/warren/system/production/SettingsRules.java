@@ -59,7 +59,7 @@ final class SettingsRules {
         this.services = services;
     }
 
-    /** @throws dev.warren.local.LocalException {@code SETTINGS_INVALID} with every problem */
+    /** @throws dev.warren.local.errors.LocalException {@code SETTINGS_INVALID} with every problem */
     static void check(SettingsFile settings, List<Service> services) {
         var rules = new SettingsRules(settings, services);
         rules.checkSpelling();

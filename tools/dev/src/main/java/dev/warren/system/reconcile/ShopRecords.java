@@ -1,6 +1,6 @@
 package dev.warren.system.reconcile;
 
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.messaging.database.Sql;
 import dev.warren.payments.provider.stripe.StripeReader.Intent;
 import java.sql.Connection;

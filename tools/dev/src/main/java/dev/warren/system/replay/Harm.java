@@ -1,6 +1,6 @@
 package dev.warren.system.replay;
 
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

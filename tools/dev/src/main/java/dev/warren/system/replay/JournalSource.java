@@ -9,7 +9,7 @@ import dev.warren.internal.journal.JournalEntry;
 import dev.warren.internal.journal.JournalListener;
 import dev.warren.internal.journal.JournalReader;
 import dev.warren.internal.journal.StartPosition;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

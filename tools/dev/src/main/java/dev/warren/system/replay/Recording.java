@@ -1,7 +1,7 @@
 package dev.warren.system.replay;
 
 import com.rabbitmq.client.ConnectionFactory;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.fixtures.FlowEvent;
 import dev.warren.local.fixtures.Wire;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.consume.SagaOrigin;
 import dev.warren.internal.events.Replays;
 import dev.warren.local.Await;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.internal.amqp.Connections;
 import dev.warren.internal.recovery.Marker;
 import dev.warren.internal.recovery.MarkerQueue;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.messaging.Participant;
 import java.io.IOException;
 import java.util.List;

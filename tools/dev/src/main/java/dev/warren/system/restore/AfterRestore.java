@@ -2,9 +2,9 @@ package dev.warren.system.restore;
 
 import dev.warren.internal.amqp.Connections;
 import dev.warren.internal.amqp.Definitions;
-import dev.warren.internal.jdbc.Failures;
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.recovery.MarkerQueue;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.RabbitAdmin.QueueView;
 import dev.warren.local.RabbitAdminException;
 import dev.warren.system.topology.SavedListeners;

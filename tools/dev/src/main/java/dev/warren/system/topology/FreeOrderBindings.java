@@ -2,7 +2,7 @@ package dev.warren.system.topology;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RabbitAdmin.BindingView;
 import dev.warren.messaging.Participant;

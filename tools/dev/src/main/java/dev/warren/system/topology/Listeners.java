@@ -2,11 +2,11 @@ package dev.warren.system.topology;
 
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.events.ShopEvents;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RabbitAdmin.BindingView;
 import dev.warren.local.RabbitAdmin.QueueView;
-import dev.warren.local.Secrets;
+import dev.warren.local.internal.system.Secrets;
 import dev.warren.messaging.Participant;
 import java.io.IOException;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.warren.system.tour;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rabbitmq.client.ConnectionFactory;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.system.load.Edge;
 import dev.warren.system.load.Looking;
 import dev.warren.system.load.SampleItem;

@@ -3,7 +3,7 @@ package dev.warren.system.tour;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.system.load.Edge;
 import dev.warren.system.load.Looking;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.warren.system.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.system.commands.Logs.LogLine;
 import dev.warren.system.launcher.Service;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.local.Await;
-import dev.warren.local.Certificates;
+import dev.warren.local.internal.system.Certificates;
 import dev.warren.system.commands.WatchCommand.Lanes;
 import dev.warren.system.launcher.Service;
 import dev.warren.system.launcher.ServicePart;

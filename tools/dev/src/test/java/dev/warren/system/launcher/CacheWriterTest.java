@@ -3,9 +3,9 @@ package dev.warren.system.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.local.Await;
-import dev.warren.local.Command;
-import dev.warren.local.Jvm;
-import dev.warren.local.PrivateFile;
+import dev.warren.local.internal.system.Command;
+import dev.warren.local.internal.system.Jvm;
+import dev.warren.local.internal.system.PrivateFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;

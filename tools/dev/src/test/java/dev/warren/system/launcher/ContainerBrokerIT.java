@@ -3,7 +3,7 @@ package dev.warren.system.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.warren.local.Ports;
+import dev.warren.local.internal.system.Ports;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;

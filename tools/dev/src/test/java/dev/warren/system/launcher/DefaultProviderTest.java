@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.local.PrivateFile;
+import dev.warren.local.internal.system.PrivateFile;
 import dev.warren.local.RunningProcess;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.warren.system.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.local.Command;
+import dev.warren.local.internal.system.Command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -3,8 +3,8 @@ package dev.warren.system.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.warren.local.Command;
-import dev.warren.local.Jvm;
+import dev.warren.local.internal.system.Command;
+import dev.warren.local.internal.system.Jvm;
 import dev.warren.system.text.ShellWord;
 import java.io.IOException;
 import java.nio.file.Files;

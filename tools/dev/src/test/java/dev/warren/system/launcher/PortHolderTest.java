@@ -3,8 +3,8 @@ package dev.warren.system.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.local.LocalException;
-import dev.warren.local.Ports;
+import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.local.DatabaseRole;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.RunningProcess;
 import dev.warren.messaging.Participant;
 import dev.warren.system.topology.DescribedService;

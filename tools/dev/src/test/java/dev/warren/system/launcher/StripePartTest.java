@@ -3,7 +3,7 @@ package dev.warren.system.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.local.Ports;
+import dev.warren.local.internal.system.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -13,7 +13,7 @@ import dev.warren.events.UserId;
 import dev.warren.internal.amqp.Definitions;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.local.Await;
-import dev.warren.local.TestInfrastructure;
+import dev.warren.local.internal.service.TestInfrastructure;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.system.demo.EventTap;

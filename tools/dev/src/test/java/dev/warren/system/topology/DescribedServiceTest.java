@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.messaging.Participant;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.warren.system.bench;
 
 import com.sun.management.OperatingSystemMXBean;
 import dev.warren.local.Await;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.system.bench.PerfTest.Limit;
 import dev.warren.system.check.Limits;
 import dev.warren.system.check.Violation;

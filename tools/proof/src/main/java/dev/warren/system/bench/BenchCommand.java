@@ -1,7 +1,7 @@
 package dev.warren.system.bench;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.system.bench.Comparison.Phase;
 import dev.warren.system.commands.WritingCommand;
 import dev.warren.system.launcher.Home;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.warren.local.Await;
 import dev.warren.local.DatabaseRole;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;

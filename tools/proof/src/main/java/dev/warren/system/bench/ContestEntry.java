@@ -1,6 +1,6 @@
 package dev.warren.system.bench;
 
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import java.util.List;
 
 /**

@@ -2,7 +2,7 @@ package dev.warren.system.bench;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.system.load.Orders;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;

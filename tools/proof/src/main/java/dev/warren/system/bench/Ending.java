@@ -1,7 +1,7 @@
 package dev.warren.system.bench;
 
 import dev.warren.local.Await;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.system.bench.Driver.Placed;
 import java.time.Duration;
 import java.time.Instant;

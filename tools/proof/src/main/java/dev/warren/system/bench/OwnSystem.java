@@ -1,9 +1,9 @@
 package dev.warren.system.bench;
 
 import dev.warren.local.Await;
-import dev.warren.local.LocalException;
-import dev.warren.local.Ports;
-import dev.warren.local.PrivateFile;
+import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Ports;
+import dev.warren.local.internal.system.PrivateFile;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RunningProcess;
 import dev.warren.messaging.Participant;

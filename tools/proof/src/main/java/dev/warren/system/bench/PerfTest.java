@@ -1,9 +1,9 @@
 package dev.warren.system.bench;
 
 import com.rabbitmq.client.ConnectionFactory;
-import dev.warren.local.Certificates;
-import dev.warren.local.Jvm;
-import dev.warren.local.LocalException;
+import dev.warren.local.internal.system.Certificates;
+import dev.warren.local.internal.system.Jvm;
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.RabbitAdmin;
 import java.io.BufferedReader;
 import java.io.IOException;

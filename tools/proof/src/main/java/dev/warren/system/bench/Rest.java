@@ -1,6 +1,6 @@
 package dev.warren.system.bench;
 
-import dev.warren.local.Command;
+import dev.warren.local.internal.system.Command;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.system.topology.SystemTopology;
 import java.time.Duration;

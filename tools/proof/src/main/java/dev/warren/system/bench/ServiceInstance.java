@@ -1,8 +1,8 @@
 package dev.warren.system.bench;
 
 import dev.warren.local.Await;
-import dev.warren.local.LocalException;
-import dev.warren.local.Ports;
+import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Ports;
 import dev.warren.system.load.Edge;
 import java.io.IOException;
 import java.net.URI;

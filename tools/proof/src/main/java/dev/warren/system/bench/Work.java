@@ -1,6 +1,6 @@
 package dev.warren.system.bench;
 
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.system.load.Edge;
 import dev.warren.system.topology.SystemTopology;

@@ -1,6 +1,6 @@
 package dev.warren.system.chaos;
 
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.system.chaos.Schedule.Plan;
 import dev.warren.system.chaos.handlers.HandlerChaos;
 import dev.warren.system.commands.WritingCommand;

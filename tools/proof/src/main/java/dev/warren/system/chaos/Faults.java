@@ -1,8 +1,8 @@
 package dev.warren.system.chaos;
 
 import dev.warren.local.Await;
-import dev.warren.local.LocalException;
-import dev.warren.local.Secrets;
+import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Secrets;
 import dev.warren.local.stripe.StripeGate.Luck;
 import dev.warren.system.chaos.Schedule.Planned;
 import dev.warren.system.check.Evidence.Instances.Pause;

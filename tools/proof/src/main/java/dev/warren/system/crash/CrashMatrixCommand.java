@@ -1,8 +1,8 @@
 package dev.warren.system.crash;
 
 import dev.warren.internal.support.FailPoint;
-import dev.warren.local.Folders;
-import dev.warren.local.PrivateFile;
+import dev.warren.local.internal.system.Folders;
+import dev.warren.local.internal.system.PrivateFile;
 import dev.warren.system.commands.WritingCommand;
 import dev.warren.system.crash.CrashMatrix.Result;
 import dev.warren.system.launcher.Home;

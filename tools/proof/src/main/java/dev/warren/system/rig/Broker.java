@@ -2,14 +2,14 @@ package dev.warren.system.rig;
 
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.local.DebianPackage;
-import dev.warren.local.Folders;
-import dev.warren.local.LocalException;
-import dev.warren.local.PrivateFile;
+import dev.warren.local.internal.system.Folders;
+import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.PrivateFile;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RabbitCluster;
 import dev.warren.local.RabbitInstallation;
 import dev.warren.local.RabbitNode;
-import dev.warren.local.Secrets;
+import dev.warren.local.internal.system.Secrets;
 import dev.warren.local.Together;
 import dev.warren.system.launcher.BrokerPart;
 import dev.warren.system.launcher.Definitions;

@@ -1,11 +1,11 @@
 package dev.warren.system.rig;
 
 import dev.warren.local.DatabaseRole;
-import dev.warren.local.Folders;
-import dev.warren.local.LocalException;
+import dev.warren.local.internal.system.Folders;
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.LocalPostgres;
-import dev.warren.local.Ports;
-import dev.warren.local.Secrets;
+import dev.warren.local.internal.system.Ports;
+import dev.warren.local.internal.system.Secrets;
 import dev.warren.messaging.Participant;
 import dev.warren.system.launcher.DatabasePart;
 import dev.warren.system.topology.DescribedService;

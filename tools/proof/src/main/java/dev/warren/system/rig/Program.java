@@ -1,7 +1,7 @@
 package dev.warren.system.rig;
 
 import dev.warren.local.BuiltJar;
-import dev.warren.local.Jvm;
+import dev.warren.local.internal.system.Jvm;
 import dev.warren.system.launcher.ServicePart;
 import dev.warren.system.topology.DescribedService;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package dev.warren.system.rig;
 
 import dev.warren.local.Await;
 import dev.warren.local.BuiltJar;
-import dev.warren.local.Folders;
-import dev.warren.local.LocalException;
+import dev.warren.local.internal.system.Folders;
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.MailSink;
-import dev.warren.local.PrivateFile;
+import dev.warren.local.internal.system.PrivateFile;
 import dev.warren.local.Together;
 import dev.warren.local.stripe.StripeStandIn;
 import dev.warren.messaging.Participant;

@@ -1,6 +1,6 @@
 package dev.warren.system.rig;
 
-import dev.warren.local.Jvm;
+import dev.warren.local.internal.system.Jvm;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.local.Await;
-import dev.warren.local.Folders;
+import dev.warren.local.internal.system.Folders;
 import dev.warren.local.TestTool;
 import dev.warren.system.rig.NeedsNoSystem;
 import java.io.IOException;

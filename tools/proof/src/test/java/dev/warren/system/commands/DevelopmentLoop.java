@@ -3,7 +3,7 @@ package dev.warren.system.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.warren.local.Jvm;
+import dev.warren.local.internal.system.Jvm;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.internal.support.UntrustedPeerException;
-import dev.warren.local.Certificates;
+import dev.warren.local.internal.system.Certificates;
 import dev.warren.system.launcher.DatabasePart;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.Service;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.warren.local.Certificates;
-import dev.warren.local.Command;
+import dev.warren.local.internal.system.Certificates;
+import dev.warren.local.internal.system.Command;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.Service;
 import dev.warren.system.launcher.State;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.warren.local.Command;
+import dev.warren.local.internal.system.Command;
 import dev.warren.local.NeedsLocalNode;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.system.launcher.Home;

@@ -3,10 +3,10 @@ package dev.warren.system.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.warren.local.Folders;
-import dev.warren.local.Jvm;
-import dev.warren.local.Ports;
-import dev.warren.local.PrivateFile;
+import dev.warren.local.internal.system.Folders;
+import dev.warren.local.internal.system.Jvm;
+import dev.warren.local.internal.system.Ports;
+import dev.warren.local.internal.system.PrivateFile;
 import dev.warren.local.RabbitInstallation;
 import dev.warren.local.TestDatabase;
 import dev.warren.system.launcher.Service;

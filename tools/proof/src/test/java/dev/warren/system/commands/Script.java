@@ -1,7 +1,7 @@
 package dev.warren.system.commands;
 
 import dev.warren.local.BuiltJar;
-import dev.warren.local.Jvm;
+import dev.warren.local.internal.system.Jvm;
 import dev.warren.local.StartupArchive;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.warren.system.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.local.Command;
-import dev.warren.local.Folders;
+import dev.warren.local.internal.system.Command;
+import dev.warren.local.internal.system.Folders;
 import dev.warren.system.rig.Database;
 import java.io.IOException;
 import java.nio.file.Files;

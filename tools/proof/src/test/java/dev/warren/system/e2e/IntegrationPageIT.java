@@ -2,7 +2,7 @@ package dev.warren.system.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.local.Command;
+import dev.warren.local.internal.system.Command;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.SharedRig;
 import java.nio.file.Files;

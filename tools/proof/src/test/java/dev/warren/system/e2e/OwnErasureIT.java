@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.edge.security.SigningSecret;
 import dev.warren.edge.security.TokenSigner;
-import dev.warren.local.Secrets;
+import dev.warren.local.internal.system.Secrets;
 import dev.warren.local.stripe.StripeStandIn;
 import dev.warren.system.load.Edge;
 import dev.warren.system.load.Orders;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.warren.local.Command;
+import dev.warren.local.internal.system.Command;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.SharedRig;
 import java.io.IOException;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.warren.local.Command;
-import dev.warren.local.Jvm;
-import dev.warren.local.Ports;
-import dev.warren.local.Secrets;
+import dev.warren.local.internal.system.Command;
+import dev.warren.local.internal.system.Jvm;
+import dev.warren.local.internal.system.Ports;
+import dev.warren.local.internal.system.Secrets;
 import dev.warren.system.images.Dockerfile.Image;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.load.Edge;

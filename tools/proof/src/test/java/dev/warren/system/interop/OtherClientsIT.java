@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.local.Await;
-import dev.warren.local.Jvm;
+import dev.warren.local.internal.system.Jvm;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
 import dev.warren.local.WithBrokerAndDatabase;

@@ -1,8 +1,8 @@
 package dev.warren.system.kubernetes;
 
-import dev.warren.local.Command;
-import dev.warren.local.Command.Outcome;
-import dev.warren.local.LocalException;
+import dev.warren.local.internal.system.Command;
+import dev.warren.local.internal.system.Command.Outcome;
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.TestTool;
 import java.nio.file.Path;
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.edge.configuration.Misspellings;
 import dev.warren.local.BuiltJar;
-import dev.warren.local.Command;
-import dev.warren.local.Jvm;
+import dev.warren.local.internal.system.Command;
+import dev.warren.local.internal.system.Jvm;
 import dev.warren.local.TestDatabase;
 import dev.warren.messaging.Participant;
 import dev.warren.system.kubernetes.Operators.PostgresCluster;

@@ -1,7 +1,7 @@
 package dev.warren.system.monitoring;
 
-import dev.warren.local.Command;
-import dev.warren.local.Command.Outcome;
+import dev.warren.local.internal.system.Command;
+import dev.warren.local.internal.system.Command.Outcome;
 import dev.warren.local.TestTool;
 import java.nio.file.Path;
 

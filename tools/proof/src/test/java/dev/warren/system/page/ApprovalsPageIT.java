@@ -9,7 +9,7 @@ import com.microsoft.playwright.options.AriaRole;
 import dev.warren.edge.security.SigningSecret;
 import dev.warren.edge.security.TokenSigner;
 import dev.warren.events.ApprovalEvent;
-import dev.warren.local.Secrets;
+import dev.warren.local.internal.system.Secrets;
 import dev.warren.system.load.Edge;
 import dev.warren.system.load.Orders;
 import dev.warren.system.rig.Rig;

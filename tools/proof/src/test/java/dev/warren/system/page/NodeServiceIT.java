@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Browser.NewContextOptions;
-import dev.warren.local.Command;
-import dev.warren.local.Ports;
+import dev.warren.local.internal.system.Command;
+import dev.warren.local.internal.system.Ports;
 import dev.warren.system.load.Customers;
 import dev.warren.system.load.Edge;
 import dev.warren.system.load.Orders;

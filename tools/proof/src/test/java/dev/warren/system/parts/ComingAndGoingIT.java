@@ -3,7 +3,7 @@ package dev.warren.system.parts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.warren.local.Command;
+import dev.warren.local.internal.system.Command;
 import dev.warren.system.load.Load;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.ServiceProcess;

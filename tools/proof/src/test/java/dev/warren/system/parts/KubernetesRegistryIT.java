@@ -3,10 +3,10 @@ package dev.warren.system.parts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.warren.local.Certificates;
-import dev.warren.local.Command;
-import dev.warren.local.Ports;
-import dev.warren.local.Secrets;
+import dev.warren.local.internal.system.Certificates;
+import dev.warren.local.internal.system.Command;
+import dev.warren.local.internal.system.Ports;
+import dev.warren.local.internal.system.Secrets;
 import dev.warren.local.TestTool;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.ServiceProcess;

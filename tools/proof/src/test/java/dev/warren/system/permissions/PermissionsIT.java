@@ -13,7 +13,7 @@ import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.internal.amqp.Definitions;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RabbitAdminException;
-import dev.warren.local.Secrets;
+import dev.warren.local.internal.system.Secrets;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestVhost;
 import dev.warren.messaging.Participant;

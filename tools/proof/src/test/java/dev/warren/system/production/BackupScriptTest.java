@@ -2,8 +2,8 @@ package dev.warren.system.production;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.local.Command;
-import dev.warren.local.Command.Outcome;
+import dev.warren.local.internal.system.Command;
+import dev.warren.local.internal.system.Command.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

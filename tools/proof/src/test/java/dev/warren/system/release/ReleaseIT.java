@@ -2,7 +2,7 @@ package dev.warren.system.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.local.Command;
+import dev.warren.local.internal.system.Command;
 import dev.warren.local.TestTool;
 import java.io.File;
 import java.io.IOException;

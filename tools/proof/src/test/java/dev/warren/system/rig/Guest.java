@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.warren.internal.amqp.Definitions;
 import dev.warren.internal.recovery.MarkerQueue;
-import dev.warren.local.Secrets;
+import dev.warren.local.internal.system.Secrets;
 import dev.warren.messaging.Participant;
 import dev.warren.system.topology.DescribedService;
 import dev.warren.system.topology.SystemTopology;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.warren.local.Jvm;
-import dev.warren.local.Ports;
+import dev.warren.local.internal.system.Jvm;
+import dev.warren.local.internal.system.Ports;
 import dev.warren.system.rig.Site.Extras;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.warren.extras.logs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.warren.local.Command;
-import dev.warren.local.Ports;
+import dev.warren.local.internal.system.Command;
+import dev.warren.local.internal.system.Ports;
 import io.micronaut.context.ApplicationContext;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;

@@ -6,7 +6,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import dev.warren.edge.settings.Live;
 import dev.warren.internal.support.Settings;
-import dev.warren.local.Ports;
+import dev.warren.local.internal.system.Ports;
 import dev.warren.local.TestClient;
 import dev.warren.local.TestTokens;
 import io.micronaut.context.ApplicationContext;

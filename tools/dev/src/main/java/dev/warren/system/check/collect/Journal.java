@@ -6,7 +6,7 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.events.ApprovalEvent;
 import dev.warren.events.EventType;
 import dev.warren.events.ShopEvents;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.system.check.Amount;
 import dev.warren.system.check.Traffic.Event;
 import dev.warren.system.replay.JournalSource;

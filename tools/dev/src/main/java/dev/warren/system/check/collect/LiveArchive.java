@@ -1,7 +1,7 @@
 package dev.warren.system.check.collect;
 
 import dev.warren.internal.amqp.Definitions;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.messaging.Participant;
 import dev.warren.system.check.Books;

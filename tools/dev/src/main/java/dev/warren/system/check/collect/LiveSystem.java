@@ -1,7 +1,7 @@
 package dev.warren.system.check.collect;
 
 import com.rabbitmq.client.ConnectionFactory;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.stripe.StripeBooks;
 import dev.warren.messaging.Participant;

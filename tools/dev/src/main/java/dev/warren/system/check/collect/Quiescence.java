@@ -1,7 +1,7 @@
 package dev.warren.system.check.collect;
 
 import dev.warren.local.Await;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.messaging.Participant;
 import dev.warren.system.check.Invariant;
 import dev.warren.system.check.Violation;

@@ -1,7 +1,7 @@
 package dev.warren.system.check.collect;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.system.check.Evidence.Mailroom.Mail;
 import dev.warren.system.load.Edge;
 import java.io.IOException;

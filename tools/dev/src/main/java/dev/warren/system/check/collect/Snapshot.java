@@ -1,6 +1,6 @@
 package dev.warren.system.check.collect;
 
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.system.check.Amount;
 import java.lang.reflect.RecordComponent;
 import java.sql.Connection;

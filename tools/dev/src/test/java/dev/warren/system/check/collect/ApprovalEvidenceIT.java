@@ -15,7 +15,7 @@ import dev.warren.internal.amqp.Definitions;
 import dev.warren.internal.consume.Recipient;
 import dev.warren.internal.spi.FrameworkHooks;
 import dev.warren.local.Await;
-import dev.warren.local.TestInfrastructure;
+import dev.warren.local.internal.service.TestInfrastructure;
 import dev.warren.local.TestVhost;
 import dev.warren.local.WithBrokerAndDatabase;
 import dev.warren.messaging.Participant;

@@ -1,12 +1,12 @@
 package dev.warren.system.chaos.handlers;
 
 import dev.warren.local.DatabaseRole;
-import dev.warren.local.Folders;
+import dev.warren.local.internal.system.Folders;
 import dev.warren.local.LocalPgBouncer;
 import dev.warren.local.LocalPostgres;
 import dev.warren.local.LocalStandby;
-import dev.warren.local.Ports;
-import dev.warren.local.Secrets;
+import dev.warren.local.internal.system.Ports;
+import dev.warren.local.internal.system.Secrets;
 import dev.warren.messaging.database.Sql;
 import java.nio.file.Path;
 import java.sql.Connection;

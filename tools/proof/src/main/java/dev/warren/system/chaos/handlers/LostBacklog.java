@@ -1,7 +1,7 @@
 package dev.warren.system.chaos.handlers;
 
 import dev.warren.local.Await;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.warren.system.chaos.handlers;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.GetResponse;
 import dev.warren.local.Await;
-import dev.warren.local.LocalException;
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.RabbitAdmin;
 import java.io.IOException;
 import java.util.ArrayList;

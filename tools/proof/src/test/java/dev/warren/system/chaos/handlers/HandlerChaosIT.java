@@ -2,9 +2,9 @@ package dev.warren.system.chaos.handlers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.local.Folders;
+import dev.warren.local.internal.system.Folders;
 import dev.warren.local.NeedsLocalNode;
-import dev.warren.local.PrivateFile;
+import dev.warren.local.internal.system.PrivateFile;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestSeed;

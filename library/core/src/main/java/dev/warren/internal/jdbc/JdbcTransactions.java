@@ -1,8 +1,0 @@
-package dev.warren.internal.jdbc;
-
-import javax.sql.DataSource;
-
-/** Marks transactions that no transaction manager controls, so their last statements may include the commit. */
-public interface JdbcTransactions {
-    DataSource database();
-}

@@ -1,0 +1,5 @@
+/** The exception with which the test kit reports what it cannot start, find or read. */
+@NullMarked
+package dev.warren.local.errors;
+
+import org.jspecify.annotations.NullMarked;
