@@ -27,6 +27,10 @@
             <groupId>io.micronaut.rabbitmq</groupId>
             <artifactId>micronaut-rabbitmq</artifactId>
         </dependency>
+        <dependency>
+            <groupId>dev.warren</groupId>
+            <artifactId>events-schema</artifactId>
+        </dependency>
         <!-- The console's own controller needs the Micronaut starter, so only dev.warren.edge.console serves it here. -->
         <dependency>
             <groupId>dev.warren</groupId>

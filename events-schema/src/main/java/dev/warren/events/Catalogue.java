@@ -28,8 +28,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists the shop's event types and request types, and converts events to and from JSON. It maps each wire name, such as
- * {@code order.placed.v2}, to a Java record and a JSON Schema. All methods are thread-safe.
+ * Lists the shop's event types and request types, and maps each wire name, such as {@code order.placed.v2}, to a Java
+ * record. {@link ShopEvents} also has the approval events, and writes events. All methods are thread-safe.
  *
  * @since 0.1.0
  */
@@ -112,11 +112,6 @@ public final class Catalogue {
         return EVENTS.types();
     }
 
-    /** Returns the wire names of every version of every event type. */
-    public static Set<String> names() {
-        return types().stream().map(EventType::name).collect(Collectors.toUnmodifiableSet());
-    }
-
     /** Returns the types of request that the services send to each other. */
     public static List<RequestType<?, ?>> requests() {
         return REQUESTS;
@@ -140,26 +135,7 @@ public final class Catalogue {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Returns the newest version of the event's type. */
-    public static EventType typeOf(Event event) {
-        return EVENTS.newest(event.getClass());
-    }
-
-    /**
-     * Returns the newest version of the type of an event record.
-     *
-     * @throws IllegalArgumentException if the class is an interface, such as {@link OrderEvent}, and not a record
-     */
-    public static EventType typeOf(Class<? extends Event> eventClass) {
-        return EVENTS.newest(eventClass);
-    }
-
-    /** Returns the newest version of the given type, which may be that type itself. */
-    public static EventType newest(EventType type) {
-        return EVENTS.newest(type.eventClass());
-    }
-
-    /** Returns the type with this wire name, or an empty result if the type or its version is unknown. */
+    /** Returns the type with this wire name, or an empty result if it is unknown or an {@link ApprovalEvent}. */
     public static Optional<EventType> find(@Nullable String type) {
         return EVENTS.find(type);
     }
@@ -176,31 +152,6 @@ public final class Catalogue {
      */
     public static Event read(@Nullable String type, byte[] json) {
         return EVENTS.read(type, json);
-    }
-
-    /** Serializes the event to compact UTF-8 JSON, in the newest version of its type. */
-    public static byte[] write(Event event) {
-        return write(typeOf(event).name(), event);
-    }
-
-    /**
-     * Serializes the event to compact UTF-8 JSON, in the given version of its type. Properties are written in the order
-     * of the record's components. Fields that an older version lacks are omitted.
-     *
-     * @throws UnknownEventTypeException if the type or its version is unknown
-     * @throws ClassCastException if the event is not of the given type
-     */
-    public static byte[] write(String type, Event event) {
-        return EVENTS.write(type, event);
-    }
-
-    /**
-     * Returns the JSON Schema (2020-12) of an event type. It refers to {@link #sharedSchema()}.
-     *
-     * @throws UnknownEventTypeException if the type or its version is unknown
-     */
-    public static String schema(String type) {
-        return resource("/schemas/" + EVENTS.codec(type).type().name() + ".json");
     }
 
     /** Returns the JSON Schema with the shared definitions. Its {@code $id} is {@code urn:warren:schema:common}. */

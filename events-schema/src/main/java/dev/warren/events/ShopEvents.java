@@ -9,8 +9,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All event types of the shop: each {@link Event} and each {@link ApprovalEvent}. The methods behave like those of
- * {@link Catalogue} and {@link Event} with the same names. Thread-safe.
+ * All event types of the shop: each {@link Event} and each {@link ApprovalEvent}. Thread-safe.
  *
  * @since 0.1.0
  */
@@ -37,6 +36,7 @@ public final class ShopEvents {
         return types().stream().map(EventType::name).collect(Collectors.toUnmodifiableSet());
     }
 
+    /** Returns the type with this wire name, or an empty result if the type or its version is unknown. */
     public static Optional<EventType> find(@Nullable String type) {
         return EVENTS.find(type);
     }
@@ -45,6 +45,7 @@ public final class ShopEvents {
         return typeOf(event.getClass());
     }
 
+    /** Returns the newest version of the type of an event record. */
     public static EventType typeOf(Class<?> eventClass) {
         return EVENTS.newest(eventClass);
     }
@@ -53,6 +54,7 @@ public final class ShopEvents {
         return typeOf(type.eventClass());
     }
 
+    /** Like {@link Catalogue#read}, for every type. */
     public static Object read(@Nullable String type, byte[] json) {
         return EVENTS.read(type, json);
     }
@@ -61,10 +63,12 @@ public final class ShopEvents {
         return write(typeOf(event).name(), event);
     }
 
+    /** Serializes the event to compact UTF-8 JSON in the given version. Fields that this version lacks are omitted. */
     public static byte[] write(String type, Object event) {
         return EVENTS.write(type, event);
     }
 
+    /** Returns the JSON Schema (2020-12) of an event type. It refers to {@link Catalogue#sharedSchema()}. */
     public static String schema(String type) {
         return Catalogue.resource("/schemas/" + EVENTS.codec(type).type().name() + ".json");
     }

@@ -33,15 +33,15 @@ class AnyEventTest {
 
     @Property(tries = 3000)
     void whatever_is_said_keeps_its_schema_and_is_understood_as_it_was_meant(@ForAll("sayings") Saying it) {
-        byte[] json = Catalogue.write(it.type().name(), it.event());
+        byte[] json = ShopEvents.write(it.type().name(), it.event());
 
         assertThat(Schemas.errors(it.type(), new String(json, UTF_8))).isEmpty();
         assertThat(Schemas.errorsAtFirst(it.type(), new String(json, UTF_8))).isEmpty();
         Event understood = Catalogue.read(it.type().name(), json);
-        if (it.type().equals(Catalogue.newest(it.type()))) {
+        if (it.type().equals(ShopEvents.newest(it.type()))) {
             assertThat(understood).isEqualTo(it.event());
         }
-        assertThat(Catalogue.write(it.type().name(), understood)).isEqualTo(json);
+        assertThat(ShopEvents.write(it.type().name(), understood)).isEqualTo(json);
     }
 
     @Provide

@@ -71,7 +71,7 @@ class BrokenDocumentsTest {
     }
 
     private static void refusedByTheRecordAlone(String path, String reason, byte[] placed) {
-        EventType type = Catalogue.find("order.placed.v1").orElseThrow();
+        EventType type = ShopEvents.find("order.placed.v1").orElseThrow();
         assertThat(Schemas.errors(type, new String(placed, US_ASCII))).isEmpty();
         assertThatExceptionOfType(InvalidEventException.class)
                 .isThrownBy(() -> Catalogue.read(type.name(), placed))

@@ -56,7 +56,7 @@ class CatalogueTest {
     @Test
     void every_record_of_an_event_has_one_newest_type() {
         assertThat(Catalogue.types().stream()
-                        .filter(type -> Catalogue.newest(type).equals(type)))
+                        .filter(type -> ShopEvents.newest(type).equals(type)))
                 .<Class<?>>map(EventType::eventClass)
                 .containsExactlyInAnyOrderElementsOf(
                         Golden.records(Event.class).distinct().toList());
@@ -71,12 +71,12 @@ class CatalogueTest {
 
     @Test
     void a_type_knows_where_it_goes_and_what_describes_it() {
-        EventType placed = Catalogue.typeOf(OrderPlaced.class);
+        EventType placed = ShopEvents.typeOf(OrderPlaced.class);
 
         assertThat(placed)
                 .isEqualTo(Catalogue.find("order.placed.v2").orElseThrow())
-                .isEqualTo(Catalogue.typeOf(Golden.event("order.placed.v1")))
-                .isEqualTo(Catalogue.typeOf(Golden.event("order.placed.v2")));
+                .isEqualTo(ShopEvents.typeOf(Golden.event("order.placed.v1")))
+                .isEqualTo(ShopEvents.typeOf(Golden.event("order.placed.v2")));
         assertThat(placed.exchange()).isEqualTo("order.events");
         assertThat(placed.dataSchema()).isEqualTo(URI.create("urn:warren:schema:order.placed.v2"));
         assertThat(Catalogue.types())
@@ -93,7 +93,7 @@ class CatalogueTest {
     @Test
     void an_interface_of_events_has_no_type() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Catalogue.typeOf(OrderEvent.class))
+                .isThrownBy(() -> ShopEvents.typeOf(OrderEvent.class))
                 .withMessage("dev.warren.events.OrderEvent is not an event record; pass the record class of one event");
     }
 
@@ -102,7 +102,7 @@ class CatalogueTest {
         assertUnknown(
                 "order.placed.v3", "\"order.placed.v3\" is not a known event type; the known versions are v1, v2");
         assertThatExceptionOfType(UnknownEventTypeException.class)
-                .isThrownBy(() -> Catalogue.schema("order.placed.v3"))
+                .isThrownBy(() -> ShopEvents.schema("order.placed.v3"))
                 .satisfies(unknown -> assertThat(unknown.type()).isEqualTo("order.placed.v3"));
     }
 

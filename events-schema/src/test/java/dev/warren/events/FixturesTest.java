@@ -29,7 +29,7 @@ class FixturesTest {
             Event read = Catalogue.read(event.type(), body);
             EventType type = Catalogue.find(event.type()).orElseThrow();
 
-            assertThat(Catalogue.write(event.type(), read))
+            assertThat(ShopEvents.write(event.type(), read))
                     .asString(UTF_8)
                     .isEqualTo(event.data().toString());
             assertThat(event.subject()).isEqualTo(read.subject().toString());

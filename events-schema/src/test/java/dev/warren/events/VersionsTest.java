@@ -24,7 +24,7 @@ class VersionsTest {
 
     @Test
     void an_order_said_in_version_1_has_the_token_alone_and_neither_country_nor_tax() {
-        byte[] said = Catalogue.write("order.placed.v1", Golden.event("order.placed.v2"));
+        byte[] said = ShopEvents.write("order.placed.v1", Golden.event("order.placed.v2"));
 
         assertThat(new String(said, UTF_8))
                 .isEqualTo(Golden.tree("order.placed.v1").toString());
@@ -40,7 +40,7 @@ class VersionsTest {
 
     @Test
     void a_version_of_another_event_cannot_be_said() {
-        assertThatThrownBy(() -> Catalogue.write("order.confirmed.v1", Golden.event("order.placed.v2")))
+        assertThatThrownBy(() -> ShopEvents.write("order.confirmed.v1", Golden.event("order.placed.v2")))
                 .isInstanceOf(ClassCastException.class);
     }
 

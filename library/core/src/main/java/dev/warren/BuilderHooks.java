@@ -1,13 +1,15 @@
 package dev.warren;
 
+import dev.warren.internal.runtime.Hosting;
+import dev.warren.internal.runtime.DeclaredEvents;
 import dev.warren.internal.codec.CheckedCodec;
 import dev.warren.internal.codec.FrameworkHeaders;
 import dev.warren.internal.declarations.EventDefinition;
 import dev.warren.internal.declarations.TypeNames;
 import dev.warren.internal.handlers.ListenerDeclaration;
 import dev.warren.internal.spi.FrameworkHooks;
-import dev.warren.messaging.Contract;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.codec.Contract;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Sql;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +33,16 @@ record BuilderHooks(Description service, EngineOptions options) implements Frame
     @Override
     public Set<Class<?>> consumed() {
         return Set.copyOf(service.consumed);
+    }
+
+    @Override
+    public DeclaredEvents declaredEvents() {
+        return service.declaredEvents();
+    }
+
+    @Override
+    public void host(Hosting hosting) {
+        service.host(hosting);
     }
 
     @Override

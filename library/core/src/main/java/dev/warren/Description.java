@@ -16,11 +16,13 @@ import dev.warren.internal.handlers.HandlerDefinition;
 import dev.warren.internal.handlers.Invocation;
 import dev.warren.internal.jdbc.Schema;
 import dev.warren.internal.publish.RecurringEvent;
+import dev.warren.internal.runtime.DeclaredEvents;
+import dev.warren.internal.runtime.Hosting;
 import dev.warren.internal.support.Routes;
 import dev.warren.messaging.ConsumeInterceptor;
-import dev.warren.messaging.Contract;
-import dev.warren.messaging.Participant;
-import dev.warren.messaging.Privacy;
+import dev.warren.internal.codec.Contract;
+import dev.warren.internal.support.Participant;
+import dev.warren.internal.support.Privacy;
 import dev.warren.messaging.PublishInterceptor;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.requests.Answer;
@@ -95,20 +97,25 @@ final class Description {
 
     Formats requestFormats = new Formats(new JavaTimeModule());
 
-    /** Set if the application has written them itself, so that they do not follow from event classes. */
-    private @Nullable Participant givenParticipant;
-
-    private @Nullable Contract<Object> givenContract;
+    /** Set for a service of the shop, whose names and formats do not follow from event classes. */
+    @Nullable
+    Hosting hosting;
 
     Description(String name) {
         this.name = name;
     }
 
-    @SuppressWarnings("unchecked") // publishing an event of another contract fails with a ClassCastException
-    Description(Participant participant, Contract<?> contract) {
-        this(participant.name());
-        givenParticipant = participant;
-        givenContract = (Contract<Object>) contract;
+    DeclaredEvents declaredEvents() {
+        return new DeclaredEvents(name, Set.copyOf(published), Set.copyOf(consumed), erasingEvent, requests(), catchesUp);
+    }
+
+    /** The hosting stands for the declared classes from now on, because they have no {@link Event} annotation. */
+    void host(Hosting hosting) {
+        this.hosting = hosting;
+        requestFormats = hosting.requestFormats();
+        published.clear();
+        consumed.clear();
+        erasingEvent = null;
     }
 
     @SuppressWarnings("unchecked") // a permitted subclass of E is an E
@@ -175,25 +182,23 @@ final class Description {
     }
 
     Contract<Object> contract() {
-        if (givenContract != null) {
-            return givenContract;
+        if (hosting != null) {
+            return hosting.contract();
         }
         var writer = new EventWriter(
                 codec, Set.copyOf(routing.destinations.keySet()), routing.frameworkHeaders, routing.marksMapper);
         return events().contract(names(published.stream()), writer, privacy());
     }
 
-    /** Only a hand-written contract can convert an event to one of its older versions. */
-    Contract<Object> contract(List<String> versions) {
-        return givenContract != null ? givenContract.publishing(versions) : contract();
-    }
-
-    /** Returns the consumed types that the journal does not keep, or empty for a hand-written contract. */
-    Optional<Set<String>> unjournalled() {
-        return givenContract != null
-                ? Optional.empty()
-                : Optional.of(
-                        names(consumed.stream().filter(it -> !definition(it).journal())));
+    /** Returns the consumed types that the journal does not keep. */
+    Set<String> unjournalled() {
+        if (hosting != null) {
+            Privacy privacy = hosting.contract().privacy();
+            return hosting.participant().consumes().stream()
+                    .filter(type -> !privacy.isImpersonal(type))
+                    .collect(Collectors.toSet());
+        }
+        return names(consumed.stream().filter(it -> !definition(it).journal()));
     }
 
     Set<Class<?>> ordered() {
@@ -223,10 +228,10 @@ final class Description {
     }
 
     Participant participant() {
-        if (givenParticipant != null) {
-            return givenParticipant;
+        if (hosting != null) {
+            return hosting.participant();
         }
-        var requests = answers.stream().map(it -> it.request().name()).collect(Collectors.toSet());
+        var requests = requests();
         var service = new Participant(name, noun(), names(consumed.stream()), requests, catchesUp, catchesUp);
         var queues = new HashMap<>(service.queues());
         if (!handlers.isEmpty() || !sagas.isEmpty()) {
@@ -243,6 +248,10 @@ final class Description {
         Routes routes = routing.routes(this, shared, new ReservedQueues(service, definitions));
         return new Participant(
                 name, service.noun(), service.consumes(), requests, catchesUp, catchesUp, queues, routes);
+    }
+
+    private Set<String> requests() {
+        return answers.stream().map(it -> it.request().name()).collect(Collectors.toSet());
     }
 
     List<HandlerDefinition> declaredHandlers() {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** The database, broker and settings that a {@link WarrenBuilder} collects. */
 final class EngineOptions {
     private final Description service;
-    private final Map<String, Object> settings = new HashMap<>(EngineSettings.BUILDER_DEFAULTS);
+    private final Map<String, Object> settings = new HashMap<>();
 
     @Nullable
     DataSource database;
@@ -93,7 +93,10 @@ final class EngineOptions {
     }
 
     Settings.Source source() {
-        return (setting, type) -> settings.get(setting);
+        var hosting = service.hosting;
+        Settings.Source defaults =
+                hosting == null ? (setting, type) -> EngineSettings.BUILDER_DEFAULTS.get(setting) : hosting.settings();
+        return (setting, type) -> settings.containsKey(setting) ? settings.get(setting) : defaults.find(setting, type);
     }
 
     private static Type rawOf(Type type) {

@@ -5,7 +5,7 @@ import dev.warren.internal.declarations.EventDefinition;
 import dev.warren.internal.declarations.IdClasses;
 import dev.warren.internal.events.Subjects;
 import dev.warren.internal.support.Versions;
-import dev.warren.messaging.Privacy;
+import dev.warren.internal.support.Privacy;
 import dev.warren.saga.SagaModel;
 import java.util.HashMap;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.warren.internal.health.Declared;
 import dev.warren.internal.health.Declared.Kind;
 import dev.warren.internal.health.InstanceDeclarations;
 import dev.warren.internal.support.Routes;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.LinkedHashSet;

@@ -8,7 +8,7 @@ import dev.warren.internal.consume.WaitingEvents;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.publish.Outbox;
 import dev.warren.internal.publish.WireProperties;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;

@@ -1,7 +1,7 @@
 package dev.warren;
 
 import dev.warren.internal.consume.Guard;
-import dev.warren.internal.decider.ServiceRuntime.Service;
+import dev.warren.internal.decider.DeciderService;
 import dev.warren.internal.declarations.SagaRecoveryWarnings;
 import dev.warren.internal.health.ProgressMonitor;
 import dev.warren.internal.health.Unfinished;
@@ -74,11 +74,11 @@ final class SagaRuntime {
     }
 
     /** Returns the decider that executes the sagas, or empty if there are none. */
-    Optional<Service<Object, SagaKey, StoredSaga, Command, SagaEngine.SagaEffect>> decider() {
+    Optional<DeciderService<Object, SagaKey, StoredSaga, Command, SagaEngine.SagaEffect>> decider() {
         return service.sagas.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        new Service<>(service.participant(), service.contract(), engine, table, Optional.of(engine)));
+                        new DeciderService<>(service.participant(), service.contract(), engine, table, Optional.of(engine)));
     }
 
     /** Counts on another thread, because a pool waits long for an unavailable database. */

@@ -23,7 +23,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeoutException;
 
 /** Checks and exports a builder's service without starting it. */
@@ -67,7 +66,7 @@ record ServiceInspector(Description service, EngineOptions options) {
         var inspection = new QueueInspection(
                 service.participant(),
                 service.contract(),
-                service.unjournalled().orElse(Set.of()),
+                service.unjournalled(),
                 Instant.now().minus(Collections.min(List.of(kept.inbox(), kept.deadLetters(), kept.audit()))));
         try (var connection = connect()) {
             return inspection.run(connection);

@@ -2,7 +2,7 @@ package dev.warren;
 
 import dev.warren.internal.amqp.BrokerNames;
 import dev.warren.internal.support.Routes;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;

@@ -9,10 +9,7 @@ import dev.warren.internal.spi.OnDemandParts;
 import dev.warren.internal.spi.Operations;
 import dev.warren.internal.support.FailPoint;
 import dev.warren.internal.support.Lifecycle;
-import dev.warren.messaging.Contract;
 import dev.warren.messaging.MessageMetadata;
-import dev.warren.messaging.Messaging;
-import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.recovery.Recovery;
@@ -158,25 +155,6 @@ public final class Warren implements AutoCloseable {
     }
 
     /**
-     * Returns a builder for a service with a hand-written contract, such as one that is shared as a library.
-     *
-     * @param engine has the service's settings, database and broker; the code that created it also closes it
-     */
-    public static ContractServiceBuilder service(Participant participant, Contract<?> contract, Messaging engine) {
-        return new ContractServiceBuilder(participant, contract, engine);
-    }
-
-    /**
-     * Returns a view, for a console, of the service that an engine already runs. Closing it leaves the engine running.
-     *
-     * @throws IllegalStateException if the engine runs no service
-     * @hidden
-     */
-    public static Warren runningOn(Messaging messaging) {
-        return ServiceAssembly.attachTo(messaging);
-    }
-
-    /**
      * Starts an instance of a saga as part of the caller's transaction, so that it starts if and only if that
      * transaction commits. Blocks on the database, but not on the broker.
      *
@@ -316,10 +294,7 @@ public final class Warren implements AutoCloseable {
         return requests().ask(request, question, deadline);
     }
 
-    /**
-     * Returns the client behind {@link #ask}. In a service that was {@linkplain ContractServiceBuilder started in the
-     * background}, the first call creates it, so make that call during startup.
-     */
+    /** Returns the client behind {@link #ask}. */
     public Requests requests() {
         return administration.onDemand().requests();
     }

@@ -6,14 +6,14 @@ import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.Warren.Handler;
 import dev.warren.internal.amqp.Tls;
 import dev.warren.internal.codec.Jackson2Codec;
-import dev.warren.internal.decider.ServiceRuntime.Service;
+import dev.warren.internal.decider.DeciderService;
 import dev.warren.internal.events.Tracing;
 import dev.warren.internal.publish.RecurringEvent;
 import dev.warren.messaging.ConsumeInterceptor;
-import dev.warren.messaging.Contract;
+import dev.warren.internal.codec.Contract;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Effects;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.PublishInterceptor;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.States;
@@ -476,7 +476,7 @@ public final class WarrenBuilder {
     public Warren start() throws InterruptedException {
         service.check().requireHandlers();
         service.check().requireReadableEvents();
-        return new ServiceStarter(service, engineOptions, startupTimeout).startHandlers(engineOptions.tableCheck);
+        return new ServiceAssembly(service, engineOptions, startupTimeout).startHandlers(engineOptions.tableCheck);
     }
 
     /**
@@ -505,8 +505,8 @@ public final class WarrenBuilder {
             throws InterruptedException {
         service.check().requireNoHandlers();
         service.check().requireReadableEvents();
-        var checked = new Service<>(participant(), contract(), decider, states, effects);
-        return new ServiceStarter(service, engineOptions, startupTimeout).startDecider(checked);
+        var checked = new DeciderService<>(participant(), contract(), decider, states, effects);
+        return new ServiceAssembly(service, engineOptions, startupTimeout).startDecider(checked);
     }
 
     /**

@@ -17,7 +17,7 @@ import dev.warren.local.RabbitInstallation;
 import dev.warren.local.RabbitNode;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestVhost;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.DeadLetter.Status;

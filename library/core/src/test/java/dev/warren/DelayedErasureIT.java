@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.warren.internal.events.Erasures;
 import dev.warren.local.Await;
 import dev.warren.messaging.NonRetryableException;
-import dev.warren.messaging.Privacy;
+import dev.warren.internal.support.Privacy;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;

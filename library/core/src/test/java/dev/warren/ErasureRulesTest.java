@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.events.Subjects;
 import dev.warren.internal.publish.WireProperties;
-import dev.warren.messaging.Privacy;
+import dev.warren.internal.support.Privacy;
 import dev.warren.saga.SagaDefinition;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;

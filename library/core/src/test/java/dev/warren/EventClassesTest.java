@@ -224,8 +224,7 @@ class EventClassesTest {
         assertThat(consuming(Shape.class).participant().consumes()).containsOnly("class.circle.v1", "class.square.v1");
         assertThat(consuming(Polymorphic.class)
                         .contract()
-                        .read()
-                        .apply(
+                        .read(
                                 "class.polymorphic.v1",
                                 "{\"@type\":\"EventClassesTest$Variant\",\"id\":\"a\"}".getBytes(UTF_8)))
                 .isEqualTo(new Variant("a"));

@@ -66,7 +66,7 @@ class EventModelTest {
 
         Message message = message(service, owner);
 
-        assertThat(service.contract().read().apply("owner.registered.v1", message.body()))
+        assertThat(service.contract().read("owner.registered.v1", message.body()))
                 .usingRecursiveComparison()
                 .isEqualTo(owner);
         assertThat(header(message, "cloudEvents:subject"))
@@ -135,7 +135,7 @@ class EventModelTest {
         assertThat(message(service, new VisitBooked(3, "Rex")).body())
                 .asString(StandardCharsets.UTF_8)
                 .isEqualTo("{}");
-        assertThatThrownBy(() -> service.contract().read().apply("visit.booked.v1", new byte[0]))
+        assertThatThrownBy(() -> service.contract().read("visit.booked.v1", new byte[0]))
                 .hasMessage("visit.booked.v1 cannot be deserialized as VisitBooked: no pet");
     }
 

@@ -11,7 +11,7 @@ import dev.warren.Workshop.Job;
 import dev.warren.Workshop.Note;
 import dev.warren.internal.events.Erasures;
 import dev.warren.messaging.MessageMetadata;
-import dev.warren.messaging.Privacy;
+import dev.warren.internal.support.Privacy;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetter;

@@ -37,8 +37,7 @@ class MisnamedFieldsTest {
     private static Object read(WarrenBuilder service, String json) {
         return service.publishes(Loaded.class)
                 .contract()
-                .read()
-                .apply("depot.loaded.v1", json.replace('\'', '"').getBytes(UTF_8));
+                .read("depot.loaded.v1", json.replace('\'', '"').getBytes(UTF_8));
     }
 
     @ParameterizedTest
@@ -124,7 +123,7 @@ class MisnamedFieldsTest {
         Scanned sent = new Scanned.Builder().qCode("q7").isSealed(true).build();
 
         Object received =
-                contract.read().apply("depot.scanned.v1", contract.write().apply("depot.scanned.v1", sent));
+                contract.read("depot.scanned.v1", contract.write("depot.scanned.v1", sent));
 
         assertThat(received).usingRecursiveComparison().isEqualTo(sent);
     }

@@ -7,7 +7,7 @@ import dev.warren.Workshop.Job;
 import dev.warren.Workshop.Note;
 import dev.warren.Workshop.Step;
 import dev.warren.internal.consume.Recipient;
-import dev.warren.messaging.Participant.Binding;
+import dev.warren.internal.support.Participant.Binding;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;

@@ -134,15 +134,13 @@ class ValuesTest {
 
     private static byte[] write(WarrenBuilder service, Object event) {
         return service.contract()
-                .write()
-                .apply(EventBuilder.annotated(event.getClass()).name(), event);
+                .write(EventBuilder.annotated(event.getClass()).name(), event);
     }
 
     private static Object read(Class<?> type, String body) {
         return service(type)
                 .contract()
-                .read()
-                .apply(EventBuilder.annotated(type).name(), body.getBytes(UTF_8));
+                .read(EventBuilder.annotated(type).name(), body.getBytes(UTF_8));
     }
 
     @ParameterizedTest

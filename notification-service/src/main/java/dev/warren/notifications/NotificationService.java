@@ -1,14 +1,24 @@
 package dev.warren.notifications;
 
 import com.fasterxml.jackson.databind.Module;
+import dev.warren.Saga;
 import dev.warren.Warren;
+import dev.warren.edge.beans.ServiceDescription;
+import dev.warren.edge.beans.ServiceHost;
 import dev.warren.events.ContractModule;
-import dev.warren.events.EventContract;
 import dev.warren.events.NotificationEvent;
+import dev.warren.events.OrderEvent.FreeOrderCancelled;
+import dev.warren.events.OrderEvent.FreeOrderConfirmed;
+import dev.warren.events.OrderEvent.OrderCancelled;
+import dev.warren.events.OrderEvent.OrderConfirmed;
+import dev.warren.events.PaymentStep.PaymentSettling;
+import dev.warren.events.PaymentStep.RefundCancelled;
+import dev.warren.events.PaymentStep.RefundFailed;
+import dev.warren.events.PaymentStep.RefundSucceeded;
+import dev.warren.events.UserEvent.UserErased;
+import dev.warren.events.UserEvent.UserRegistered;
+import dev.warren.events.UserEvent.UserUpdated;
 import dev.warren.messaging.Commands;
-import dev.warren.messaging.Messaging;
-import dev.warren.messaging.Participant;
-import dev.warren.messaging.requests.Formats;
 import dev.warren.notifications.domain.NotificationDecider;
 import dev.warren.notifications.domain.NotificationInput;
 import dev.warren.notifications.domain.NotificationSettings;
@@ -20,46 +30,38 @@ import io.micronaut.context.annotation.Context;
 import io.micronaut.context.annotation.Factory;
 import io.micronaut.runtime.Micronaut;
 import jakarta.inject.Singleton;
-import java.util.Set;
 
-/**
- * Emails customers about their orders. {@link NotificationDecider} decides on the consumed events that are listed
- * below, and publishes the events of {@link NotificationEvent}.
- */
+/** Emails customers about their orders. {@link NotificationDecider} decides on the consumed events. */
 @Factory
 public final class NotificationService {
 
-    public static final Participant PARTICIPANT = new Participant(
-            "notification-service",
-            "notification",
-            Set.of(
-                    "user.registered.v1",
-                    "user.updated.v1",
-                    "user.erased.v1",
-                    "order.confirmed.v1",
-                    "order.cancelled.v1",
-                    "order.free-confirmed.v1",
-                    "order.free-cancelled.v1",
-                    "payment.settling.v1",
-                    "payment.refund-succeeded.v1",
-                    "payment.refund-failed.v1",
-                    "payment.refund-cancelled.v1"));
+    public static final ServiceDescription DESCRIPTION = new ServiceDescription(() -> Warren.service("notification-service")
+            .publishes(NotificationEvent.class)
+            .consumes(UserRegistered.class, UserUpdated.class, UserErased.class)
+            .consumes(OrderConfirmed.class, OrderCancelled.class, FreeOrderConfirmed.class, FreeOrderCancelled.class)
+            .consumes(PaymentSettling.class, RefundSucceeded.class, RefundFailed.class, RefundCancelled.class)
+            .erasesSubjectOn(UserErased.class));
 
     public static void main(String[] arguments) {
         Micronaut.run(NotificationService.class, arguments);
     }
 
     @Context
-    Commands<NotificationInput, Recipient> commands(
-            Messaging messaging,
+    Saga<NotificationInput, Recipient> saga(
+            ServiceHost host,
             RecipientStates states,
             Notifier notifier,
             UserDirectory users,
-            NotificationSettings settings) {
-        var saga = Warren.service(PARTICIPANT, EventContract.PERSONAL, messaging)
-                .requestFormats(new Formats(ContractModule.forEvents()))
+            NotificationSettings settings)
+            throws InterruptedException {
+        var saga = host.configure(DESCRIPTION)
                 .start(new NotificationDecider(settings.channel(), settings.addressDeadline()), states, notifier);
         users.use(saga.warren().requests());
+        return saga;
+    }
+
+    @Context
+    Commands<NotificationInput, Recipient> commands(Saga<NotificationInput, Recipient> saga) {
         return saga.commands();
     }
 

@@ -13,7 +13,7 @@ import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.events.Tracing;
 import dev.warren.internal.requests.RequestServer;
 import dev.warren.internal.requests.RequestSettings;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.requests.Answer;
 import dev.warren.messaging.requests.Formats;
 import dev.warren.messaging.requests.Handler;

@@ -1,6 +1,6 @@
 package dev.warren.notifications;
 
-import dev.warren.events.Catalogue;
+import dev.warren.events.ShopEvents;
 import dev.warren.events.UserId;
 import dev.warren.events.UserLookup;
 import dev.warren.internal.amqp.Definitions;
@@ -35,12 +35,12 @@ class FixturesIT extends FixtureTest {
 
         NotificationStage() {
             super(
-                    NotificationService.PARTICIPANT.name(),
-                    NotificationService.PARTICIPANT.consumes(),
+                    NotificationService.DESCRIPTION.participant().name(),
+                    NotificationService.DESCRIPTION.participant().consumes(),
                     vhost -> Definitions.of(
                             vhost,
-                            List.of(NotificationService.PARTICIPANT, FakeUserService.PARTICIPANT),
-                            Catalogue.names(),
+                            List.of(NotificationService.DESCRIPTION.participant(), FakeUserService.PARTICIPANT),
+                            ShopEvents.names(),
                             Set.of()));
         }
 

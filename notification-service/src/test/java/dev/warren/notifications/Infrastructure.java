@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.uuid.Generators;
 import com.fasterxml.uuid.impl.TimeBasedEpochGenerator;
 import com.rabbitmq.client.ConnectionFactory;
+import dev.warren.edge.beans.ShopContract;
 import dev.warren.events.CancellationReason;
 import dev.warren.events.Catalogue;
 import dev.warren.events.Event;
-import dev.warren.events.EventContract;
 import dev.warren.events.NotificationEvent;
 import dev.warren.events.OrderEvent;
 import dev.warren.events.OrderId;
@@ -22,7 +22,7 @@ import dev.warren.internal.events.Message;
 import dev.warren.local.MailSink;
 import dev.warren.local.ReceivedMail;
 import dev.warren.local.internal.service.TestInfrastructure;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.messaging.requests.RequestException;
 import io.opentelemetry.api.trace.SpanContext;
@@ -57,7 +57,7 @@ public final class Infrastructure extends TestInfrastructure {
     public Infrastructure() {
         super(vhost -> Definitions.of(
                 vhost,
-                List.of(USERS, ORDERS, PAYMENTS, WITNESS, NotificationService.PARTICIPANT),
+                List.of(USERS, ORDERS, PAYMENTS, WITNESS, NotificationService.DESCRIPTION.participant()),
                 WITNESS.consumes(),
                 Set.of()));
     }
@@ -150,7 +150,7 @@ public final class Infrastructure extends TestInfrastructure {
     private static Message messageOf(Event event, long sequence) {
         var speaker = event instanceof UserEvent ? USERS : event instanceof PaymentStep ? PAYMENTS : ORDERS;
         var said = new PublishedEvent(event, sequence, Instant.now().truncatedTo(ChronoUnit.MILLIS));
-        return new EventMessages<>(speaker, EventContract.PERSONAL).write(said, null, SpanContext.getInvalid());
+        return new EventMessages<>(speaker, ShopContract.PERSONAL).write(said, null, SpanContext.getInvalid());
     }
 
     public void publish(Message message) {
@@ -159,7 +159,7 @@ public final class Infrastructure extends TestInfrastructure {
 
     /** What was said of an order so far, in the order in which it was heard. */
     public Stream<NotificationEvent> heardOf(OrderId order) {
-        var messages = new EventMessages<>(WITNESS, EventContract.PERSONAL);
+        var messages = new EventMessages<>(WITNESS, ShopContract.PERSONAL);
         for (var next : take(WITNESS.queue())) {
             heard.add((NotificationEvent)
                     messages.read(next.getProps(), next.getBody()).event());

@@ -5,6 +5,7 @@ import static dev.warren.notifications.Infrastructure.newUser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.warren.Warren;
 import dev.warren.events.CancellationReason;
 import dev.warren.events.Channel;
 import dev.warren.events.NotificationEvent;
@@ -13,7 +14,6 @@ import dev.warren.events.OrderId;
 import dev.warren.events.Template;
 import dev.warren.events.UserId;
 import dev.warren.local.internal.service.RunningService;
-import dev.warren.messaging.Messaging;
 import dev.warren.messaging.States.Change;
 import dev.warren.messaging.requests.RequestException;
 import dev.warren.notifications.domain.Notice;
@@ -46,7 +46,7 @@ class NotificationServiceIT {
     private final Infrastructure surroundings = new Infrastructure();
 
     private final RunningService service = surroundings.startService();
-    private final Messaging messaging = service.bean(Messaging.class);
+    private final Warren warren = service.bean(Warren.class);
 
     @AfterAll
     void nothing_was_put_aside() {
@@ -224,7 +224,7 @@ class NotificationServiceIT {
         surroundings.withoutMailServer(() -> {
             orders.subList(0, 25).forEach(order -> surroundings.confirm(order, user));
             await().until(() -> !isMailServerUp());
-            assertThat(messaging.engine().service().consumers.condition().inWords())
+            assertThat(warren.health())
                     .containsEntry(
                             "consuming",
                             "paused: mail-server is down: messages stay queued until an automatic probe succeeds");
@@ -239,7 +239,7 @@ class NotificationServiceIT {
     }
 
     private boolean isMailServerUp() {
-        return messaging.engine().service().path.dependency().orElseThrow().isUp();
+        return !warren.health().get("mail-server").toString().startsWith("down");
     }
 
     @Test

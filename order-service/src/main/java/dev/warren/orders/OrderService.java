@@ -3,23 +3,27 @@ package dev.warren.orders;
 import com.fasterxml.jackson.databind.Module;
 import dev.warren.Saga;
 import dev.warren.Warren;
+import dev.warren.edge.beans.ServiceDescription;
+import dev.warren.edge.beans.ServiceHost;
 import dev.warren.edge.settings.LiveSettings;
-import dev.warren.events.ApprovalEvent;
+import dev.warren.events.ApprovalEvent.ApprovalGranted;
+import dev.warren.events.ApprovalEvent.ApprovalRefused;
+import dev.warren.events.ApprovalEvent.ApprovalRequested;
 import dev.warren.events.Catalogue;
 import dev.warren.events.ContractModule;
 import dev.warren.events.EventContract;
 import dev.warren.events.OrderEvent;
-import dev.warren.events.OrderId;
+import dev.warren.events.PaymentEvent.PaymentCaptured;
+import dev.warren.events.PaymentEvent.PaymentChargedBack;
+import dev.warren.events.PaymentEvent.PaymentDeclined;
+import dev.warren.events.PaymentEvent.PaymentRefunded;
+import dev.warren.events.PaymentStep;
 import dev.warren.events.Provider;
 import dev.warren.events.Search;
-import dev.warren.events.ShopEvents;
+import dev.warren.events.UserEvent.CreditRefused;
+import dev.warren.events.UserEvent.CreditReleased;
+import dev.warren.events.UserEvent.CreditReserved;
 import dev.warren.messaging.Commands;
-import dev.warren.messaging.Contract;
-import dev.warren.messaging.Messaging;
-import dev.warren.messaging.Participant;
-import dev.warren.messaging.Privacy;
-import dev.warren.messaging.requests.Answer;
-import dev.warren.messaging.requests.Formats;
 import dev.warren.messaging.requests.Requests;
 import dev.warren.orders.saga.Approvals;
 import dev.warren.orders.saga.Deadlines;
@@ -36,51 +40,21 @@ import io.micronaut.core.convert.ConversionService;
 import io.micronaut.runtime.Micronaut;
 import jakarta.inject.Singleton;
 import java.util.List;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Takes orders and runs the order saga. {@link OrderSaga} decides on the consumed events that are listed below, and
- * publishes the events of {@link OrderEvent} and the request for approval.
- */
+/** Takes orders and runs the order saga. {@link OrderSaga} decides on the consumed events. */
 @Factory
 public final class OrderService {
 
     private static final Logger log = LoggerFactory.getLogger(OrderService.class);
 
-    public static final Participant PARTICIPANT = new Participant(
-                    "order-service",
-                    "order",
-                    Set.of(
-                            "user.credit-reserved.v1",
-                            "user.credit-refused.v1",
-                            "user.credit-released.v1",
-                            ApprovalEvent.GRANTED,
-                            ApprovalEvent.REFUSED,
-                            "payment.captured.v1",
-                            "payment.declined.v1",
-                            "payment.refunded.v1",
-                            "payment.charged-back.v1",
-                            "payment.action-required.v1",
-                            "payment.settling.v1",
-                            "payment.refund-succeeded.v1",
-                            "payment.refund-failed.v1",
-                            "payment.refund-cancelled.v1",
-                            "payment.disputed.v1",
-                            "payment.dispute-closed.v1"),
-                    Set.of(Catalogue.OPEN_ORDERS.name()))
-            .readingJournal();
-
-    public static final Contract<Object> CONTRACT = new Contract<>(
-            ShopEvents.names(),
-            event -> ShopEvents.typeOf(event).name(),
-            type -> ShopEvents.find(type).orElseThrow().dataSchema(),
-            ShopEvents::read,
-            ShopEvents::write,
-            ShopEvents::subject,
-            event -> ShopEvents.order(event).map(OrderId::value),
-            Privacy.NONE);
+    public static final ServiceDescription DESCRIPTION = new ServiceDescription(() -> Warren.service("order-service")
+            .publishes(OrderEvent.class, ApprovalRequested.class)
+            .consumes(CreditReserved.class, CreditRefused.class, CreditReleased.class)
+            .consumes(ApprovalGranted.class, ApprovalRefused.class)
+            .consumes(PaymentCaptured.class, PaymentDeclined.class, PaymentRefunded.class, PaymentChargedBack.class)
+            .consumes(PaymentStep.class));
 
     public static void main(String[] arguments) {
         Micronaut.run(OrderService.class, arguments);
@@ -88,12 +62,13 @@ public final class OrderService {
 
     @Context
     Saga<OrderInput, Order> saga(
-            Messaging messaging,
+            ServiceHost host,
             Deadlines deadlines,
             Approvals approvals,
             OrderStates states,
             Orders orders,
-            LiveSettings live) {
+            LiveSettings live)
+            throws InterruptedException {
         List<String> approvers = approvals.approvers();
         if (approvers.isEmpty()) {
             log.info("Orders need no approval, because orders.approvals is not set");
@@ -103,11 +78,11 @@ public final class OrderService {
                     String.join(", ", approvers),
                     approvals.approvalDeadline());
         }
-        return Warren.service(PARTICIPANT, CONTRACT, messaging)
-                .requestFormats(new Formats(ContractModule.forEvents()))
-                .answers(List.of(new Answer<>(
+        return host.readingJournal()
+                .configure(DESCRIPTION)
+                .answers(
                         EventContract.request(Catalogue.OPEN_ORDERS),
-                        user -> new Search.Hits(orders.unsettled(user.userId(), Search.MOST_HITS + 1)))))
+                        user -> new Search.Hits(orders.unsettled(user.userId(), Search.MOST_HITS + 1)))
                 .start(new OrderSaga(live.follow(deadlines), approvals), states);
     }
 

@@ -26,15 +26,15 @@ import java.util.stream.Collectors;
 /** Repeats the commands of customers and staff that a flow implies, and lets its deadlines pass. */
 final class OrderStage extends Stage {
 
-    private static final String SERVICE = OrderService.PARTICIPANT.name();
+    private static final String SERVICE = OrderService.DESCRIPTION.participant().name();
 
     private List<FlowEvent> own = List.of();
 
     OrderStage() {
         super(
                 SERVICE,
-                OrderService.PARTICIPANT.consumes(),
-                vhost -> Definitions.of(vhost, List.of(OrderService.PARTICIPANT), ShopEvents.names(), Set.of()));
+                OrderService.DESCRIPTION.participant().consumes(),
+                vhost -> Definitions.of(vhost, List.of(OrderService.DESCRIPTION.participant()), ShopEvents.names(), Set.of()));
     }
 
     /** A command can overtake a reply that is already published. */
@@ -55,7 +55,7 @@ final class OrderStage extends Stage {
     private Predicate<FlowEvent> consumedAfter(int index) {
         boolean isCancelled = own.subList(0, index + 1).stream().anyMatch(OrderStage::isCancellation);
         return reply -> {
-            if (!OrderService.PARTICIPANT.consumes().contains(reply.type())) {
+            if (!OrderService.DESCRIPTION.participant().consumes().contains(reply.type())) {
                 return false;
             }
             int effect = own.stream().map(FlowEvent::cause).toList().indexOf(reply.id());
@@ -170,6 +170,6 @@ final class OrderStage extends Stage {
     /** Returns whether an event is in the timeline of its order. */
     static boolean concerns(FlowEvent event) {
         return event.publisher().equals(SERVICE)
-                || OrderService.PARTICIPANT.consumes().contains(event.type());
+                || OrderService.DESCRIPTION.participant().consumes().contains(event.type());
     }
 }

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 public final class RunningOrderService extends TestInfrastructure {
 
     private final HttpClient http = HttpClient.newHttpClient();
-    private final String heard = listen(OrderService.PARTICIPANT.exchange());
+    private final String heard = listen(OrderService.DESCRIPTION.participant().exchange());
     private final ArrayDeque<Delivery> said = new ArrayDeque<>();
     private final List<RunningService> instances;
     private final AtomicInteger requests = new AtomicInteger();
@@ -49,7 +49,7 @@ public final class RunningOrderService extends TestInfrastructure {
         return Definitions.of(
                 vhost,
                 List.of(
-                        OrderService.PARTICIPANT,
+                        OrderService.DESCRIPTION.participant(),
                         Somebody.INSTEAD_OF_USER_SERVICE,
                         Somebody.INSTEAD_OF_PAYMENT_SERVICE),
                 ShopEvents.names(),

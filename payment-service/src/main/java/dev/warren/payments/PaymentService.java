@@ -1,18 +1,19 @@
 package dev.warren.payments;
 
 import com.fasterxml.jackson.databind.Module;
+import dev.warren.Saga;
 import dev.warren.Warren;
+import dev.warren.edge.beans.ServiceDescription;
+import dev.warren.edge.beans.ServiceHost;
 import dev.warren.edge.problem.Ids;
 import dev.warren.events.Catalogue;
 import dev.warren.events.ContractModule;
 import dev.warren.events.EventContract;
+import dev.warren.events.OrderEvent.OrderCancelled;
+import dev.warren.events.OrderEvent.PaymentRequested;
 import dev.warren.events.PaymentEvent;
 import dev.warren.events.Search;
 import dev.warren.messaging.Commands;
-import dev.warren.messaging.Messaging;
-import dev.warren.messaging.Participant;
-import dev.warren.messaging.requests.Answer;
-import dev.warren.messaging.requests.Formats;
 import dev.warren.payments.adoption.Adoption;
 import dev.warren.payments.domain.Payment;
 import dev.warren.payments.domain.PaymentDecider;
@@ -29,55 +30,46 @@ import io.micronaut.runtime.Micronaut;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
 import java.time.Clock;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 
-/**
- * Captures and refunds money through a payment provider. {@link PaymentDecider} decides on the consumed events that
- * are listed below, and publishes the events of {@link PaymentEvent}.
- */
+/** Captures and refunds money through a payment provider. {@link PaymentDecider} decides on the consumed events. */
 @Factory
 public final class PaymentService {
 
-    public static final Participant PARTICIPANT = new Participant(
-            "payment-service",
-            "payment",
-            Set.of("order.payment-requested.v1", "order.cancelled.v1"),
-            Set.of(Catalogue.PAYMENT_SEARCH.name(), Catalogue.OPEN_PAYMENTS.name(), Catalogue.PAYMENT_HOLDS.name()));
+    public static final ServiceDescription DESCRIPTION = new ServiceDescription(() -> Warren.service("payment-service")
+            .publishes(PaymentEvent.class)
+            .consumes(PaymentRequested.class, OrderCancelled.class));
 
     public static void main(String[] arguments) {
         Micronaut.run(PaymentService.class, arguments);
     }
 
     @Context
-    Commands<PaymentInput, Payment> commands(
-            Messaging messaging,
+    Saga<PaymentInput, Payment> saga(
+            ServiceHost host,
             PaymentStates states,
             PaymentProvider provider,
             Adoption adoption,
             ProviderTerms terms,
             Payments payments,
             SimulatedPayments simulated,
-            Clock clock) {
+            Clock clock)
+            throws InterruptedException {
         simulated.checkAtStartup();
         var calls = new ProviderCalls(provider, clock, provider.isExternal() ? adoption : null);
-        return Warren.service(PARTICIPANT, EventContract.IMPERSONAL, messaging)
-                .requestFormats(new Formats(ContractModule.forEvents()))
-                .answers(List.of(
-                        new Answer<>(
-                                EventContract.request(Catalogue.PAYMENT_SEARCH),
-                                search -> orders(payments, search.text())),
-                        new Answer<>(
-                                EventContract.request(Catalogue.OPEN_PAYMENTS),
-                                user -> new Search.Hits(
-                                        payments.openOrders(user.userId().value(), Search.MOST_HITS + 1))),
-                        new Answer<>(
-                                EventContract.request(Catalogue.PAYMENT_HOLDS),
-                                asked -> payments.holds(asked.orderIds()))))
-                .start(new PaymentDecider(terms), states, calls)
-                .commands();
+        return host.configure(DESCRIPTION)
+                .answers(EventContract.request(Catalogue.PAYMENT_SEARCH), search -> orders(payments, search.text()))
+                .answers(
+                        EventContract.request(Catalogue.OPEN_PAYMENTS),
+                        user -> new Search.Hits(payments.openOrders(user.userId().value(), Search.MOST_HITS + 1)))
+                .answers(EventContract.request(Catalogue.PAYMENT_HOLDS), asked -> payments.holds(asked.orderIds()))
+                .start(new PaymentDecider(terms), states, calls);
+    }
+
+    @Context
+    Commands<PaymentInput, Payment> commands(Saga<PaymentInput, Payment> saga) {
+        return saga.commands();
     }
 
     private static Search.Hits orders(Payments payments, String text) throws SQLException {

@@ -2,7 +2,7 @@ package dev.warren.payments;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.events.Catalogue;
+import dev.warren.events.ShopEvents;
 import dev.warren.internal.amqp.Definitions;
 import dev.warren.local.fixtures.FixtureTest;
 import dev.warren.local.fixtures.Flow;
@@ -36,16 +36,16 @@ class FixturesIT extends FixtureTest {
 
         PaymentStage() {
             super(
-                    PaymentService.PARTICIPANT.name(),
-                    PaymentService.PARTICIPANT.consumes(),
-                    vhost -> Definitions.of(vhost, List.of(PaymentService.PARTICIPANT), Catalogue.names(), Set.of()));
+                    PaymentService.DESCRIPTION.participant().name(),
+                    PaymentService.DESCRIPTION.participant().consumes(),
+                    vhost -> Definitions.of(vhost, List.of(PaymentService.DESCRIPTION.participant()), ShopEvents.names(), Set.of()));
         }
 
         /** A refund that an operator requested before the cancellation can complete after it. */
         @Override
         protected Flow arrange(Flow recorded) {
             Flow flow = recorded;
-            for (FlowEvent event : recorded.publishedBy(PaymentService.PARTICIPANT.name())) {
+            for (FlowEvent event : recorded.publishedBy(PaymentService.DESCRIPTION.participant().name())) {
                 String reference = event.data().path("providerReference").asText("sim_");
                 if (SIMULATED.stream().noneMatch(event::isA) || !reference.startsWith("sim_")) {
                     throw new AssertionError(

@@ -2,9 +2,9 @@ package dev.warren.payments;
 
 import com.fasterxml.uuid.Generators;
 import com.fasterxml.uuid.impl.TimeBasedEpochGenerator;
+import dev.warren.edge.beans.ShopContract;
 import dev.warren.events.CancellationReason;
 import dev.warren.events.Event;
-import dev.warren.events.EventContract;
 import dev.warren.events.OrderEvent;
 import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
@@ -13,7 +13,7 @@ import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.ReceivedEvent;
 import dev.warren.local.internal.service.RunningService;
 import dev.warren.local.internal.service.TestInfrastructure;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.PublishedEvent;
 import io.opentelemetry.api.trace.SpanContext;
 import java.time.Instant;
@@ -33,11 +33,11 @@ public final class Infrastructure extends TestInfrastructure {
 
     private static final TimeBasedEpochGenerator IDS = Generators.timeBasedEpochGenerator();
 
-    private final EventMessages<Event> messages = new EventMessages<>(ORDERS, EventContract.IMPERSONAL);
+    private final EventMessages<Object> messages = new EventMessages<>(ORDERS, ShopContract.IMPERSONAL);
     private final List<ReceivedEvent> heard = new ArrayList<>();
 
     public Infrastructure() {
-        super(vhost -> Definitions.of(vhost, List.of(ORDERS, PaymentService.PARTICIPANT), ORDERS.consumes(), Set.of()));
+        super(vhost -> Definitions.of(vhost, List.of(ORDERS, PaymentService.DESCRIPTION.participant()), ORDERS.consumes(), Set.of()));
     }
 
     /** Starts a service that needs tokens, and simulates its payments. */

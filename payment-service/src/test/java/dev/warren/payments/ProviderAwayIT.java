@@ -3,9 +3,9 @@ package dev.warren.payments;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.warren.Warren;
 import dev.warren.events.OrderId;
 import dev.warren.local.internal.service.RunningService;
-import dev.warren.messaging.Messaging;
 import dev.warren.payments.provider.CaptureAnswer;
 import dev.warren.payments.provider.Charge;
 import dev.warren.payments.provider.NextAction;
@@ -106,7 +106,7 @@ class ProviderAwayIT {
         await().until(() -> !isProviderUp());
         await().until(() -> provider.inVain.get() > provider.keys.size());
         int asked = provider.inVain.get();
-        assertThat(surroundings.waiting(PaymentService.PARTICIPANT.queue()))
+        assertThat(surroundings.waiting(PaymentService.DESCRIPTION.participant().queue()))
                 .as("left in the queue")
                 .isGreaterThan(100);
         assertThat(asked).as("calls in vain").isLessThan(WHILE_AWAY);
@@ -131,13 +131,7 @@ class ProviderAwayIT {
     }
 
     private boolean isProviderUp() {
-        return service.bean(Messaging.class)
-                .engine()
-                .service()
-                .path
-                .dependency()
-                .orElseThrow()
-                .isUp();
+        return !service.bean(Warren.class).health().get("payment-provider").toString().startsWith("down");
     }
 
     private long captures() {

@@ -1,7 +1,7 @@
 package dev.warren.users;
 
-import dev.warren.internal.jdbc.AgedRows;
-import dev.warren.internal.support.Settings;
+import dev.warren.edge.support.ExpiringRows;
+import dev.warren.edge.support.Ranges;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.context.annotation.Factory;
 import io.micronaut.core.bind.annotation.Bindable;
@@ -13,8 +13,8 @@ import java.time.Duration;
 final class KeyRetention {
 
     @Singleton
-    AgedRows idempotencyKeys(RetentionSettings settings) {
-        return AgedRows.deleted("registrations", "registered_at", settings.idempotencyRetention());
+    ExpiringRows idempotencyKeys(RetentionSettings settings) {
+        return ExpiringRows.deleted("registrations", "registered_at", settings.idempotencyRetention());
     }
 
     /**
@@ -26,7 +26,7 @@ final class KeyRetention {
     record RetentionSettings(@Bindable(defaultValue = "30d") Duration idempotencyRetention) {
 
         RetentionSettings {
-            Settings.between(
+            Ranges.require(
                     "users.idempotency-retention", idempotencyRetention, Duration.ofDays(1), Duration.ofDays(3650));
         }
     }

@@ -1,23 +1,18 @@
 package dev.warren.users;
 
-import dev.warren.events.Catalogue;
-import dev.warren.events.EventContract;
 import dev.warren.events.Search;
 import dev.warren.events.UserLookup;
-import dev.warren.messaging.requests.Answer;
-import dev.warren.messaging.requests.Handler;
 import dev.warren.messaging.requests.RequestException;
 import dev.warren.messaging.requests.RequestException.Reason;
 import dev.warren.users.domain.User;
 import dev.warren.users.storage.Users;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.Optional;
 
 /** Tells other services who a user is. Reads without a lock: the answer is as old as its way back anyhow. */
 @Singleton
-final class LookingUp implements Handler<UserLookup, UserLookup.Found> {
+final class LookingUp {
 
     private final Users users;
 
@@ -25,16 +20,11 @@ final class LookingUp implements Handler<UserLookup, UserLookup.Found> {
         this.users = users;
     }
 
-    List<Answer<?, ?>> answers() {
-        return List.of(
-                new Answer<>(EventContract.request(Catalogue.USER_LOOKUP), this),
-                new Answer<>(
-                        EventContract.request(Catalogue.USER_SEARCH),
-                        it -> new Search.Hits(users.search(it.text(), Search.MOST_HITS + 1))));
+    Search.Hits search(Search search) throws SQLException {
+        return new Search.Hits(users.search(search.text(), Search.MOST_HITS + 1));
     }
 
-    @Override
-    public UserLookup.Found answer(UserLookup question) throws SQLException {
+    UserLookup.Found find(UserLookup question) throws SQLException {
         return users.find(question.userId().value())
                 .flatMap(LookingUp::found)
                 .orElseThrow(() -> new RequestException(Reason.NOT_FOUND, "there is no user " + question.userId()));

@@ -3,13 +3,17 @@ package dev.warren.users;
 import com.fasterxml.jackson.databind.Module;
 import dev.warren.Saga;
 import dev.warren.Warren;
+import dev.warren.edge.beans.ServiceDescription;
+import dev.warren.edge.beans.ServiceHost;
+import dev.warren.events.Catalogue;
 import dev.warren.events.ContractModule;
 import dev.warren.events.EventContract;
+import dev.warren.events.OrderEvent.OrderCancelled;
+import dev.warren.events.OrderEvent.OrderConfirmed;
+import dev.warren.events.OrderEvent.OrderPlaced;
 import dev.warren.events.UserEvent;
+import dev.warren.events.UserEvent.UserErased;
 import dev.warren.messaging.Commands;
-import dev.warren.messaging.Messaging;
-import dev.warren.messaging.Participant;
-import dev.warren.messaging.requests.Formats;
 import dev.warren.messaging.requests.Requests;
 import dev.warren.users.domain.Account;
 import dev.warren.users.domain.CreditDecider;
@@ -20,32 +24,27 @@ import io.micronaut.context.annotation.Context;
 import io.micronaut.context.annotation.Factory;
 import io.micronaut.runtime.Micronaut;
 import jakarta.inject.Singleton;
-import java.util.Set;
 
 // manual:begin
-/**
- * Keeps accounts and their credit limits. {@link CreditDecider} decides on the consumed events that are listed
- * below, and publishes the events of {@link UserEvent}.
- */
+/** Keeps accounts and their credit limits. {@link CreditDecider} decides on the consumed events. */
 @Factory
 public final class UserService {
 
-    public static final Participant PARTICIPANT = new Participant(
-            "user-service",
-            "user",
-            Set.of("order.placed.v1", "order.placed.v2", "order.confirmed.v1", "order.cancelled.v1"),
-            Set.of("user.lookup.v1", "user.search.v1"));
+    public static final ServiceDescription DESCRIPTION = new ServiceDescription(() -> Warren.service("user-service")
+            .publishes(UserEvent.class)
+            .consumes(OrderPlaced.class, OrderConfirmed.class, OrderCancelled.class)
+            .erasesSubjectOn(UserErased.class));
 
     public static void main(String[] arguments) {
         Micronaut.run(UserService.class, arguments);
     }
 
     @Context
-    Saga<UserInput, Account> saga(
-            Messaging messaging, AccountStates states, LookingUp lookingUp, CreditSettings credit) {
-        return Warren.service(PARTICIPANT, EventContract.PERSONAL, messaging)
-                .requestFormats(new Formats(ContractModule.forEvents()))
-                .answers(lookingUp.answers())
+    Saga<UserInput, Account> saga(ServiceHost host, AccountStates states, LookingUp users, CreditSettings credit)
+            throws InterruptedException {
+        return host.configure(DESCRIPTION)
+                .answers(EventContract.request(Catalogue.USER_LOOKUP), users::find)
+                .answers(EventContract.request(Catalogue.USER_SEARCH), users::search)
                 .start(new CreditDecider(credit), states);
     }
 

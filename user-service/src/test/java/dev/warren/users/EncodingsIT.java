@@ -176,7 +176,7 @@ class EncodingsIT {
                 "",
                 new BasicProperties.Builder()
                         .messageId(id.toString())
-                        .type(UserService.PARTICIPANT.queue())
+                        .type(UserService.DESCRIPTION.participant().queue())
                         .contentType(contentType)
                         .build(),
                 body);

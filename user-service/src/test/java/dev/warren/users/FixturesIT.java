@@ -1,6 +1,6 @@
 package dev.warren.users;
 
-import dev.warren.events.Catalogue;
+import dev.warren.events.ShopEvents;
 import dev.warren.internal.amqp.Definitions;
 import dev.warren.local.fixtures.FixtureTest;
 import dev.warren.local.fixtures.Flow;
@@ -20,9 +20,9 @@ class FixturesIT extends FixtureTest {
 
         UserStage() {
             super(
-                    UserService.PARTICIPANT.name(),
-                    UserService.PARTICIPANT.consumes(),
-                    vhost -> Definitions.of(vhost, List.of(UserService.PARTICIPANT), Catalogue.names(), Set.of()));
+                    UserService.DESCRIPTION.participant().name(),
+                    UserService.DESCRIPTION.participant().consumes(),
+                    vhost -> Definitions.of(vhost, List.of(UserService.DESCRIPTION.participant()), ShopEvents.names(), Set.of()));
         }
 
         @Override

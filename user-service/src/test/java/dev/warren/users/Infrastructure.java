@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.uuid.Generators;
 import com.fasterxml.uuid.impl.TimeBasedEpochGenerator;
+import dev.warren.edge.beans.ShopContract;
 import dev.warren.events.CancellationReason;
 import dev.warren.events.Catalogue;
 import dev.warren.events.Event;
-import dev.warren.events.EventContract;
 import dev.warren.events.OrderEvent;
 import dev.warren.events.OrderId;
 import dev.warren.events.OrderItem;
@@ -19,7 +19,7 @@ import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.events.ReceivedEvent;
 import dev.warren.local.internal.service.TestInfrastructure;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.PublishedEvent;
 import io.opentelemetry.api.trace.SpanContext;
 import java.time.Instant;
@@ -52,15 +52,15 @@ public final class Infrastructure extends TestInfrastructure {
 
     private static final TimeBasedEpochGenerator IDS = Generators.timeBasedEpochGenerator();
 
-    private final EventMessages<Event> messages = new EventMessages<>(ORDERS, EventContract.PERSONAL);
-    private final EventMessages<Event> yesterdaysMessages =
-            new EventMessages<>(ORDERS, EventContract.PERSONAL.publishing(List.of("order.placed.v1")));
+    private final EventMessages<Object> messages = new EventMessages<>(ORDERS, ShopContract.PERSONAL);
+    private final EventMessages<Object> yesterdaysMessages =
+            new EventMessages<>(ORDERS, ShopContract.PERSONAL.publishing(List.of("order.placed.v1")));
     private final List<ReceivedEvent> heard = new ArrayList<>();
     private Instant lastSaid = Instant.EPOCH;
 
     public Infrastructure() {
         super(vhost ->
-                Definitions.of(vhost, List.of(ORDERS, PAYMENTS, UserService.PARTICIPANT), ORDERS.consumes(), Set.of()));
+                Definitions.of(vhost, List.of(ORDERS, PAYMENTS, UserService.DESCRIPTION.participant()), ORDERS.consumes(), Set.of()));
     }
 
     public static OrderId newOrder() {

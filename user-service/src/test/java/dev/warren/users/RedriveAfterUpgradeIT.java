@@ -10,9 +10,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.ConnectionFactory;
+import dev.warren.Warren;
+import dev.warren.edge.beans.ShopContract;
 import dev.warren.events.CancellationReason;
 import dev.warren.events.Event;
-import dev.warren.events.EventContract;
 import dev.warren.events.OrderEvent.OrderCancelled;
 import dev.warren.events.OrderEvent.OrderConfirmed;
 import dev.warren.events.OrderId;
@@ -21,7 +22,6 @@ import dev.warren.internal.consume.FailedMessages;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.Message;
 import dev.warren.local.internal.service.RunningService;
-import dev.warren.messaging.Messaging;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.DeadLetters;
@@ -54,7 +54,7 @@ class RedriveAfterUpgradeIT {
 
     private final RunningService service = surroundings.startService();
     private final DeadLetters letters =
-            service.bean(Messaging.class).deadLetters().orElseThrow();
+            service.bean(Warren.class).deadLetters();
     private final UserId user = new UserId(UUID.randomUUID());
 
     @Test
@@ -105,7 +105,7 @@ class RedriveAfterUpgradeIT {
     }
 
     private static Message message(Event event) {
-        return new EventMessages<>(Infrastructure.ORDERS, EventContract.PERSONAL)
+        return new EventMessages<>(Infrastructure.ORDERS, ShopContract.PERSONAL)
                 .write(new PublishedEvent(event, 3, Instant.now()), null, SpanContext.getInvalid());
     }
 
@@ -122,7 +122,7 @@ class RedriveAfterUpgradeIT {
         try (var connection = factory.newConnection()) {
             connection
                     .createChannel()
-                    .basicPublish("", UserService.PARTICIPANT.deadQueue(), failed.properties(), failed.body());
+                    .basicPublish("", UserService.DESCRIPTION.participant().deadQueue(), failed.properties(), failed.body());
         }
         return await().until(() -> letterOf(message), Optional::isPresent).orElseThrow();
     }

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.uuid.Generators;
+import dev.warren.Warren;
 import dev.warren.events.Catalogue;
 import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
@@ -18,7 +19,6 @@ import dev.warren.events.UserLookup;
 import dev.warren.internal.events.Message;
 import dev.warren.local.Await;
 import dev.warren.local.internal.service.RunningService;
-import dev.warren.messaging.Messaging;
 import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.deadletters.Edit;
 import dev.warren.messaging.deadletters.Filter;
@@ -49,7 +49,7 @@ class UserServiceIT {
     private final Infrastructure surroundings = new Infrastructure();
 
     private final RunningService service = surroundings.startService();
-    private final Messaging messaging = service.bean(Messaging.class);
+    private final Warren warren = service.bean(Warren.class);
     private final Users users = service.bean(Users.class);
     private final Requests requests = service.bean(Requests.class);
     private UserId user;
@@ -103,7 +103,7 @@ class UserServiceIT {
                 .getBytes(UTF_8);
         surroundings.publish(new Message(good.id(), good.exchange(), good.routingKey(), good.properties(), bad));
 
-        DeadLetters letters = messaging.deadLetters().orElseThrow();
+        DeadLetters letters = warren.deadLetters();
         var onlyV1 = new Filter(Optional.empty(), Optional.of("order.placed.v1"), Optional.empty());
         var letter = await().until(() -> letters.list(onlyV1, Optional.empty(), 1), page -> !page.isEmpty())
                 .getFirst();

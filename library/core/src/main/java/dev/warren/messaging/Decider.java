@@ -56,7 +56,7 @@ public interface Decider<K extends Comparable<K>, S, I, F> {
 
     /**
      * Like {@link #decide}, for an event that is replayed from the journal, the stream of past events. It is called
-     * only if the service {@linkplain Participant#catchesUp() catches up}. The default delegates to {@code decide}.
+     * only if the service catches up. The default delegates to {@code decide}.
      *
      * <p>If the decision contains an effect, Warren discards the whole decision, because the deadline of the new state
      * would otherwise trigger the effect later. Override this method if a decision without effects sets a deadline that

@@ -8,7 +8,7 @@ import java.time.Instant;
  * <p>Its message id is derived from the event's subject, the sequence and the time. Publishing the event again with the
  * same sequence and time produces the same id, so consumers that have already handled it skip it.
  *
- * @param event an event of the service's {@link Contract}
+ * @param event an event that the service publishes
  * @param sequence the aggregate's version: 1 for its first event, and one more for each further event
  * @param at when the event happened, in whole milliseconds
  * @since 0.1.0

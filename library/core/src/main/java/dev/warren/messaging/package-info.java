@@ -1,7 +1,4 @@
-/**
- * Types for writing handlers and sagas, such as deciders, retry schedules and interceptors, and the low-level
- * {@link dev.warren.messaging.Messaging} API that runs them.
- */
+/** Types for writing handlers and sagas, such as deciders, retry schedules and interceptors. */
 @NullMarked
 package dev.warren.messaging;
 

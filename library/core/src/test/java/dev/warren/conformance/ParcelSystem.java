@@ -10,7 +10,7 @@ import com.rabbitmq.client.Delivery;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.WarrenBuilder;
 import dev.warren.local.TestBroker;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Sql;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import com.sun.management.ThreadMXBean;
 import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.deadletters.JdbcDeadLetters;
 import dev.warren.internal.events.Message;
-import dev.warren.messaging.Privacy;
+import dev.warren.internal.support.Privacy;
 import dev.warren.messaging.deadletters.Audit;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.DeadLetter.Status;

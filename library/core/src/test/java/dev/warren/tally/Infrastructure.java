@@ -8,7 +8,7 @@ import dev.warren.internal.amqp.Connections;
 import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.local.Await;
 import dev.warren.local.TestDatabase;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.decider.BatchLoop;
 import dev.warren.internal.decider.Database;
-import dev.warren.internal.decider.ServiceRuntime.Service;
+import dev.warren.internal.decider.DeciderService;
 import dev.warren.internal.events.Machine;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.events.Tracing;
@@ -91,7 +91,7 @@ class RoundTripsIT {
             }
         };
         var loop = new BatchLoop<>(
-                new Service<>(
+                new DeciderService<>(
                         TallyService.TALLY, TallyEvent.CONTRACT, new TallyDecider(), new Tallies(), Optional.empty()),
                 Settings.read(MessagingConfiguration.class, (name, type) -> null),
                 new BatchLoop.Surroundings(

@@ -2,10 +2,10 @@ package dev.warren.tally;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.warren.messaging.Contract;
+import dev.warren.internal.events.TestContract;
+import dev.warren.internal.codec.Contract;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -29,9 +29,8 @@ sealed interface TallyEvent {
                     DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
             .build();
 
-    Contract<TallyEvent> CONTRACT = new Contract<>(
+    Contract<TallyEvent> CONTRACT = new TestContract<>(
             TallyEvent::type,
-            type -> URI.create("urn:test:" + type),
             TallyEvent::read,
             TallyEvent::write,
             TallyEvent::tally,

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.internal.amqp.BrokerConnections;
 import dev.warren.internal.decider.Resources;
-import dev.warren.internal.decider.ServiceRuntime.Service;
+import dev.warren.internal.decider.DeciderService;
 import dev.warren.internal.events.Machine;
 import dev.warren.internal.events.Tracing;
 import dev.warren.internal.jdbc.MessagingConfiguration;
@@ -17,7 +17,7 @@ import dev.warren.internal.support.Settings;
 import dev.warren.local.Await;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.Effects;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.tally.TallyDecider.FindNumber;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -97,7 +97,7 @@ final class TallyService implements AutoCloseable {
                 MessagingConfiguration.class, (name, type) -> setup.settings().get(name));
         database = surroundings.database();
         links = new BrokerConnections(surroundings.link("publishes"), surroundings.link("consumes"));
-        var service = new Service<>(
+        var service = new DeciderService<>(
                 setup.participant(),
                 TallyEvent.CONTRACT,
                 new TallyDecider(),

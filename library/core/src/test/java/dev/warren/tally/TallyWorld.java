@@ -13,7 +13,7 @@ import dev.warren.local.RabbitNode;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.tally.TallyEvent.Asked;
 import dev.warren.tally.TallyService.Setup;

@@ -51,7 +51,7 @@ final class RecordingBackend extends AbstractRecordingBackend implements Backend
     @Override
     protected void requireWritable(Object event) {
         var contract = started().contract();
-        var unused = contract.write().apply(contract.type().apply(event), event);
+        var unused = contract.write(contract.type(event), event);
     }
 
     @Override

@@ -6,9 +6,9 @@ import dev.warren.WarrenBuilder;
 import dev.warren.internal.amqp.ManagementAddress;
 import dev.warren.internal.spi.FrameworkHooks;
 import dev.warren.internal.starter.SagaBeans;
+import dev.warren.internal.runtime.EngineSettings;
 import dev.warren.internal.support.Settings;
 import dev.warren.messaging.ConsumeInterceptor;
-import dev.warren.messaging.Messaging;
 import dev.warren.messaging.PublishInterceptor;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micronaut.context.ApplicationContext;
@@ -139,7 +139,7 @@ final class WarrenStartup implements ApplicationEventListener<StartupEvent>, Ord
     }
 
     private void applySettings(WarrenBuilder service) {
-        Messaging.SETTINGS.stream()
+        EngineSettings.GROUPS.stream()
                 .flatMap(group -> Settings.of(group).stream())
                 .filter(setting -> context.containsProperty(setting.name()))
                 .forEach(setting -> service.set(setting.name(), valueOf(setting)));

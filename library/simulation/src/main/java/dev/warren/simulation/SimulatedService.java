@@ -1,10 +1,10 @@
 package dev.warren.simulation;
 
-import dev.warren.messaging.Contract;
+import dev.warren.internal.codec.Contract;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Effects;
 import dev.warren.messaging.NonRetryableException;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.UnavailableException;
 import dev.warren.simulation.internal.Process;
 import dev.warren.simulation.internal.Waiting;
@@ -106,7 +106,7 @@ public final class SimulatedService<K extends Comparable<K>, S, I, F> {
         return world.broker.published().stream()
                 .filter(message -> participant.exchanges().contains(message.exchange())
                         && participant.name().equals(message.properties().getAppId()))
-                .<Object>map(message -> contract.read().apply(message.routingKey(), message.body()))
+                .<Object>map(message -> contract.read(message.routingKey(), message.body()))
                 .toList();
     }
 

@@ -9,10 +9,10 @@ import dev.warren.internal.handlers.ListenerDeclaration;
 import dev.warren.internal.handlers.ListenerTransaction;
 import dev.warren.internal.spi.FrameworkHooks;
 import dev.warren.internal.starter.SagaBeans;
+import dev.warren.internal.runtime.EngineSettings;
 import dev.warren.internal.support.Routes;
 import dev.warren.internal.support.Settings;
 import dev.warren.messaging.ConsumeInterceptor;
-import dev.warren.messaging.Messaging;
 import dev.warren.messaging.PublishInterceptor;
 import io.opentelemetry.api.OpenTelemetry;
 import java.util.HashMap;
@@ -64,7 +64,7 @@ record Application(ConfigurableListableBeanFactory beans, Environment environmen
             Stream.of(published).filter(EventSources::hasIncidentalSource).forEach(Application::refuseSource);
         }
         beans.getBeanProvider(OpenTelemetry.class).ifUnique(builder::tracing);
-        Messaging.SETTINGS.stream()
+        EngineSettings.GROUPS.stream()
                 .flatMap(group -> Settings.of(group).stream())
                 .forEach(setting -> properties
                         .bind(setting.name(), bindable(setting))

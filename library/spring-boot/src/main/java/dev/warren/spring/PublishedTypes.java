@@ -1,7 +1,7 @@
 package dev.warren.spring;
 
 import dev.warren.internal.codec.EventClass;
-import dev.warren.messaging.Contract;
+import dev.warren.internal.codec.Contract;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -20,7 +20,7 @@ final class PublishedTypes {
     boolean include(Object event) {
         return answers.computeIfAbsent(event.getClass(), type -> {
             try {
-                return contract.types().contains(contract.type().apply(event));
+                return contract.types().contains(contract.type(event));
             } catch (IllegalArgumentException notPublished) {
                 return false;
             }
@@ -41,6 +41,6 @@ final class PublishedTypes {
     /** @throws IllegalArgumentException if the event cannot be written as JSON */
     void requireWritable(Object event) {
         require(event);
-        var unused = contract.write().apply(contract.type().apply(event), event);
+        var unused = contract.write(contract.type(event), event);
     }
 }

@@ -67,7 +67,7 @@ class ConverterCodecTest {
                 new BasicProperties.Builder().contentType("application/json").build();
         var message = new ForeignMessage(
                 "readings", "", properties, body.replace('\'', '"').getBytes(UTF_8), false);
-        return ((ForeignMessage.Reader) service(setting).unwrap(FrameworkHooks.class).contract().read()).read(TYPE, message);
+        return service(setting).unwrap(FrameworkHooks.class).contract().read(TYPE, message.body(), message);
     }
 
     record Visit(String guestName, OffsetDateTime at) {}
@@ -90,9 +90,7 @@ class ConverterCodecTest {
     private Object readVisit(ApplicationJson setting, ForeignMessage message) {
         var service = Warren.service("meters").event(Visit.class, "meter.visited.v1");
         ApplicationJson.apply(setting, service.unwrap(FrameworkHooks.class), beans);
-        return ((ForeignMessage.Reader)
-                        service.publishes(Visit.class).unwrap(FrameworkHooks.class).contract().read())
-                .read("meter.visited.v1", message);
+        return service.publishes(Visit.class).unwrap(FrameworkHooks.class).contract().read("meter.visited.v1", message.body(), message);
     }
 
     private static JsonMapper readingMilliseconds() {
@@ -136,7 +134,7 @@ class ConverterCodecTest {
         var service = Warren.service("meters").event(Bill.class, TYPE).publishes(Bill.class);
         ApplicationJson.apply(setting, service.unwrap(FrameworkHooks.class), beans);
         var message = new ForeignMessage("bills", "", json().build(), bytes(body), isFromWarren);
-        return (Bill) ((ForeignMessage.Reader) service.unwrap(FrameworkHooks.class).contract().read()).read(TYPE, message);
+        return (Bill) service.unwrap(FrameworkHooks.class).contract().read(TYPE, message.body(), message);
     }
 
     @Test
@@ -344,6 +342,6 @@ class ConverterCodecTest {
     private byte[] write(@Nullable ApplicationJson setting) {
         var service = service(setting);
         service.unwrap(FrameworkHooks.class).checkEventClasses();
-        return service.unwrap(FrameworkHooks.class).contract().write().apply(TYPE, new Reading("m", 5));
+        return service.unwrap(FrameworkHooks.class).contract().write(TYPE, new Reading("m", 5));
     }
 }

@@ -59,21 +59,21 @@ class ReleasedJsonTest {
     private static Object read(WarrenBuilder service, String json, boolean isFromWarren) {
         var properties =
                 new BasicProperties.Builder().contentType("application/json").build();
-        return ((ForeignMessage.Reader) service.unwrap(FrameworkHooks.class).contract().read())
-                .read(TYPE, new ForeignMessage("bookings", "", properties, bytes(json), isFromWarren));
+        var message = new ForeignMessage("bookings", "", properties, bytes(json), isFromWarren);
+        return service.unwrap(FrameworkHooks.class).contract().read(TYPE, message.body(), message);
     }
 
     @ParameterizedTest
     @CsvSource({"warren.json=format-8, APRIL, false", "warren.enabled=false, MARCH, true"})
     void each_format_keeps_its_messages(String property, Month third, boolean usesTypeIds) {
         var service = describe(withoutDatabase().withPropertyValues(property));
-        var writer = (MessageBody.Writer) service.unwrap(FrameworkHooks.class).contract().write();
+        var writer = service.unwrap(FrameworkHooks.class).contract();
 
-        assertThat(writer.body(booked(Month.MARCH)).json())
+        assertThat(writer.body(TYPE, booked(Month.MARCH)).json())
                 .isEqualTo(
                         bytes(
                                 "{'from':'2027-03-01T10:15:30.123+00:00','stay':90.000000000,'month':'MARCH','extras':[],'note':''}"));
-        assertThat(writer.body(new Washed()).json()).isEqualTo(bytes("{'car':'A-7'}"));
+        assertThat(writer.body(TYPE, new Washed()).json()).isEqualTo(bytes("{'car':'A-7'}"));
         assertThat(read(service, "{'from':1803896130123,'stay':90.000000000,'month':3,'extras':[],'note':''}", false))
                 .isEqualTo(booked(third));
         assertThat(writer.frameworkHeaders() instanceof TemplateHeaders).isEqualTo(usesTypeIds);

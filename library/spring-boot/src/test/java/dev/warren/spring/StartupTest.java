@@ -99,7 +99,7 @@ class StartupTest {
     }
 
     private static byte[] json(ApplicationContextRunner application) {
-        return describe(application).unwrap(FrameworkHooks.class).contract().write().apply("invoice.sent.v1", new InvoiceSent("Ada"));
+        return describe(application).unwrap(FrameworkHooks.class).contract().write("invoice.sent.v1", new InvoiceSent("Ada"));
     }
 
     private static WarrenBuilder describe(ApplicationContextRunner application) {

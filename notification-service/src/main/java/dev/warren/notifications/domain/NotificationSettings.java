@@ -1,7 +1,7 @@
 package dev.warren.notifications.domain;
 
+import dev.warren.edge.support.Ranges;
 import dev.warren.events.Channel;
-import dev.warren.internal.support.Settings;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.context.exceptions.ConfigurationException;
 import io.micronaut.core.bind.annotation.Bindable;
@@ -36,7 +36,7 @@ public record NotificationSettings(
         if (channel != Channel.EMAIL && channel != Channel.RECORD) {
             throw new ConfigurationException("notifications.channel must be email or record but was " + channel);
         }
-        Settings.between("notifications.address-deadline", addressDeadline, Duration.ofMillis(10), Duration.ofDays(30));
+        Ranges.require("notifications.address-deadline", addressDeadline, Duration.ofMillis(10), Duration.ofDays(30));
     }
 
     /**
@@ -90,12 +90,12 @@ public record NotificationSettings(
         }
 
         public SmtpSettings {
-            Settings.between("notifications.smtp.port", port, 1, 65_535);
+            Ranges.require("notifications.smtp.port", port, 1, 65_535);
             if (connections != null) {
-                Settings.between("notifications.smtp.connections", connections, 1, 64);
+                Ranges.require("notifications.smtp.connections", connections, 1, 64);
             }
             if (timeout != null) {
-                Settings.between("notifications.smtp.timeout", timeout, Duration.ofMillis(100), Duration.ofMinutes(15));
+                Ranges.require("notifications.smtp.timeout", timeout, Duration.ofMillis(100), Duration.ofMinutes(15));
             }
             long passwords =
                     Stream.of(password, passwordFile).filter(Objects::nonNull).count();

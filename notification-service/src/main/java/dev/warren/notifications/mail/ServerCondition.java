@@ -2,6 +2,7 @@ package dev.warren.notifications.mail;
 
 import dev.warren.internal.connections.Failures;
 import dev.warren.internal.support.UntrustedPeerException;
+import dev.warren.edge.support.Causes;
 import dev.warren.notifications.mail.SmtpLogin.MailServerException;
 import jakarta.mail.MessagingException;
 import java.util.Optional;
@@ -86,7 +87,7 @@ final class ServerCondition {
         if (answer.isForGood()) {
             return Optional.of(senderRefused(answer));
         }
-        return UntrustedPeerException.of(server, failure).map(Throwable::getMessage);
+        return Causes.untrusted(server, failure);
     }
 
     private String senderRefused(SmtpAnswer answer) {
@@ -98,6 +99,6 @@ final class ServerCondition {
     /** The kind of what went wrong, as messages can hold an address. */
     private static String kind(MessagingException failure) {
         Exception cause = failure.getNextException();
-        return Failures.kind(cause == null ? failure : cause);
+        return Causes.kind(cause == null ? failure : cause);
     }
 }

@@ -1,6 +1,6 @@
 package dev.warren.notifications.mail;
 
-import dev.warren.internal.support.FailPoint;
+import dev.warren.edge.support.CrashPoints;
 import dev.warren.notifications.mail.MailAddresses.UnusableAddressException;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
@@ -184,7 +184,7 @@ final class SmtpConnections implements AutoCloseable {
         protected void sendCommand(String command) throws MessagingException {
             super.sendCommand(command);
             if (command.equals(END_OF_MAIL)) {
-                FailPoint.EFFECT_UNANSWERED.reached();
+                CrashPoints.effectUnanswered();
             }
         }
     }

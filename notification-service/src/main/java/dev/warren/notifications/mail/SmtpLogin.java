@@ -2,6 +2,7 @@ package dev.warren.notifications.mail;
 
 import dev.warren.internal.connections.Failures;
 import dev.warren.internal.support.MonotonicClock;
+import dev.warren.edge.support.Causes;
 import dev.warren.notifications.domain.NotificationSettings.SmtpSettings;
 import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.MessagingException;
@@ -26,7 +27,12 @@ final class SmtpLogin {
     /** The library's own words, where the server offers neither PLAIN nor LOGIN, or no XOAUTH2. */
     private static final String NOTHING_IN_COMMON = "No authentication mechanisms";
 
-    private record Refused(String password, Instant until, MailServerException why) {}
+    private record Refused(String password, Instant at, MailServerException why) {
+        /** A clock that was set back ends the pause, which would otherwise last as much longer. */
+        boolean pausesAt(Instant now) {
+            return !now.isBefore(at) && now.isBefore(at.plus(PAUSE));
+        }
+    }
 
     private final SmtpSettings settings;
     private final Clock clock;
@@ -36,7 +42,7 @@ final class SmtpLogin {
 
     SmtpLogin(SmtpSettings settings, Clock clock) {
         this.settings = settings;
-        this.clock = new MonotonicClock(clock);
+        this.clock = clock;
     }
 
     /** @throws MailServerException {@code SMTP_LOGIN_REFUSED} or {@code SMTP_PASSWORD_FILE} */
@@ -53,9 +59,7 @@ final class SmtpLogin {
         firstTry.lock();
         try {
             Refused last = refused;
-            if (last != null
-                    && last.password().equals(password)
-                    && clock.instant().isBefore(last.until())) {
+            if (last != null && last.password().equals(password) && last.pausesAt(clock.instant())) {
                 throw last.why();
             }
             connect(connection, password);
@@ -86,7 +90,7 @@ final class SmtpLogin {
                                                     + " notifications.smtp.login",
                                     PAUSE.toMinutes()),
                     null);
-            refused = new Refused(password, clock.instant().plus(PAUSE), why);
+            refused = new Refused(password, clock.instant(), why);
             taken = null;
             throw why;
         }
@@ -104,7 +108,7 @@ final class SmtpLogin {
             throw new MailServerException(
                     ("SMTP_PASSWORD_FILE: Cannot read the password file %s (%s). Make it readable, or change the"
                                     + " setting notifications.smtp.password-file")
-                            .formatted(settings.passwordFile(), Failures.kind(e)),
+                            .formatted(settings.passwordFile(), Causes.kind(e)),
                     e);
         }
     }

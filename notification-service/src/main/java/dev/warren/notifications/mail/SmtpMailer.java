@@ -1,6 +1,7 @@
 package dev.warren.notifications.mail;
 
 import dev.warren.internal.connections.Failures;
+import dev.warren.edge.support.Causes;
 import dev.warren.notifications.domain.NotificationChannel;
 import dev.warren.notifications.domain.NotificationInput;
 import dev.warren.notifications.domain.NotificationInput.MailResult;
@@ -83,7 +84,7 @@ public final class SmtpMailer implements NotificationChannel {
             // The service stops; the deadline of the notification asks again after the next start.
             return mail.unknown();
         } catch (ExecutionException e) {
-            throw withoutWords(mail, Failures.deepest(e));
+            throw withoutWords(mail, Causes.deepest(e));
         }
     }
 
@@ -109,7 +110,7 @@ public final class SmtpMailer implements NotificationChannel {
 
     /** A defect, with its kind and its place but not its message, which can hold an address. */
     private static IllegalStateException withoutWords(SendMail mail, Throwable defect) {
-        var told = new IllegalStateException(mail + " cannot be sent: " + Failures.kind(defect));
+        var told = new IllegalStateException(mail + " cannot be sent: " + Causes.kind(defect));
         told.setStackTrace(defect.getStackTrace());
         return told;
     }

@@ -1,6 +1,7 @@
 package dev.warren.notifications.mail;
 
 import dev.warren.internal.connections.Failures;
+import dev.warren.edge.support.Causes;
 import dev.warren.notifications.domain.NotificationSettings.SmtpSettings;
 import dev.warren.notifications.domain.NotificationSettings.SmtpSettings.Login;
 import dev.warren.notifications.domain.NotificationSettings.SmtpSettings.Tls;
@@ -110,7 +111,7 @@ record SmtpSessions(Session usual, Session international) {
                 context.init(null, trust.getTrustManagers(), null);
                 return context;
             } catch (IOException | GeneralSecurityException e) {
-                throw unusable(pem, Failures.kind(e), e);
+                throw unusable(pem, Causes.kind(e), e);
             }
         }
 

@@ -1,5 +1,6 @@
 package dev.warren.notifications.users;
 
+import dev.warren.edge.support.Causes;
 import dev.warren.events.UserId;
 import dev.warren.events.UserLookup;
 import dev.warren.internal.connections.Failures;
@@ -61,7 +62,7 @@ public final class Notifier implements Effects<NotificationInput, Notify> {
             log.info(
                     "Notification {} is postponed, because the database cannot be read: {}",
                     effect.notice().id(),
-                    Failures.reason(e));
+                    Causes.reason(e));
             return effect.postponed();
         } catch (RequestException alreadyLogged) {
             return effect.postponed();

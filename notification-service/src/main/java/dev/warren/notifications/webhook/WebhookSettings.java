@@ -1,8 +1,8 @@
 package dev.warren.notifications.webhook;
 
+import dev.warren.edge.support.Ranges;
 import dev.warren.extras.webhooks.Signer;
 import dev.warren.extras.webhooks.WebhookEndpoint;
-import dev.warren.internal.support.Settings;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.context.exceptions.ConfigurationException;
 import io.micronaut.core.bind.annotation.Bindable;
@@ -34,7 +34,7 @@ record WebhookSettings(
     private static final Pattern LOOPBACK = Pattern.compile("(?i)localhost|127(\\.\\d{1,3}){3}|\\[::1]");
 
     WebhookSettings {
-        Settings.between("notifications.webhook.timeout", timeout, Duration.ofMillis(100), Duration.ofMinutes(5));
+        Ranges.require("notifications.webhook.timeout", timeout, Duration.ofMillis(100), Duration.ofMinutes(5));
         url = url == null || url.isBlank() ? null : url;
         if (url != null) {
             check(url, allowHttp);

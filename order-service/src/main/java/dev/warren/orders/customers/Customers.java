@@ -1,11 +1,11 @@
 package dev.warren.orders.customers;
 
 import dev.warren.edge.problem.ProblemException;
+import dev.warren.edge.support.Ranges;
 import dev.warren.events.Catalogue;
 import dev.warren.events.EventContract;
 import dev.warren.events.UserId;
 import dev.warren.events.UserLookup;
-import dev.warren.internal.support.Settings;
 import dev.warren.messaging.UnavailableException;
 import dev.warren.messaging.requests.Format;
 import dev.warren.messaging.requests.Request;
@@ -85,7 +85,7 @@ public final class Customers {
     record LookupSettings(@Bindable(defaultValue = "500ms") Duration userLookupDeadline) {
 
         LookupSettings {
-            Settings.between(
+            Ranges.require(
                     "orders.user-lookup-deadline", userLookupDeadline, Duration.ofMillis(1), Duration.ofSeconds(30));
         }
     }

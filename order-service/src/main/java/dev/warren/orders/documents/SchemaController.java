@@ -5,7 +5,6 @@ import dev.warren.edge.problem.ProblemException;
 import dev.warren.events.Catalogue;
 import dev.warren.events.EventType;
 import dev.warren.events.ShopEvents;
-import dev.warren.internal.requests.RegistryEvent;
 import io.micronaut.core.annotation.Introspected;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
@@ -37,7 +36,7 @@ final class SchemaController {
                     ShopEvents.types().stream().map(EventType::name),
                     Catalogue.requests().stream()
                             .flatMap(it -> Stream.of(it.name() + ".question", it.name() + ".answer")),
-                    RegistryEvent.types().stream().sorted())
+                    Stream.of("registry.heartbeat.v1", "registry.left.v1"))
             .flatMap(names -> names)
             .map(EventSchema::of)
             .toList();

@@ -2,17 +2,19 @@ package dev.warren.orders.feed;
 
 import static dev.warren.edge.feed.Selection.covers;
 
+import dev.warren.edge.feed.JournalTypes;
 import dev.warren.edge.feed.Selection;
 import dev.warren.edge.feed.SelectionCheck;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.events.EventType;
 import dev.warren.events.ShopEvents;
-import dev.warren.messaging.Messaging;
+import io.micronaut.context.annotation.Property;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Refuses an entry of {@code types} that can match no new event, because its reader would miss events unnoticed. */
 @Singleton
@@ -26,9 +28,9 @@ final class TypeFilterCheck implements SelectionCheck {
     private final JournalTypes journal;
     private final List<String> chosenVersions;
 
-    TypeFilterCheck(JournalTypes journal, Messaging messaging) {
+    TypeFilterCheck(JournalTypes journal, @Property(name = "messaging.versions") @Nullable List<String> versions) {
         this.journal = journal;
-        chosenVersions = messaging.configuration().versions();
+        chosenVersions = versions == null ? List.of() : versions;
     }
 
     @Override

@@ -1,18 +1,14 @@
 package dev.warren.orders.metrics;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.warren.internal.amqp.ManagementApi;
-import dev.warren.messaging.Messaging;
+import dev.warren.edge.beans.BrokerAccess;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micronaut.context.annotation.Context;
 import io.micronaut.scheduling.annotation.Scheduled;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,38 +20,24 @@ import org.slf4j.LoggerFactory;
 final class ListenerDeadLetters {
 
     private static final String SUFFIX = ".listener.dead";
-    private static final String QUERY = "?page=1&page_size=500&columns=name,messages&use_regex=true&name="
-            + ManagementApi.encoded(SUFFIX.replace(".", "\\.") + "$");
-
     private static final Logger log = LoggerFactory.getLogger(ListenerDeadLetters.class);
 
-    private final ManagementApi management;
+    private final BrokerAccess broker;
     private final MeterRegistry meters;
     private final Set<String> registered = ConcurrentHashMap.newKeySet();
     private volatile boolean isFailing;
     private volatile Map<String, Long> counts = Map.of();
 
-    ListenerDeadLetters(Messaging messaging, MeterRegistry meters) {
-        management = new ManagementApi(
-                messaging.configuration().managementUri(),
-                messaging.infrastructure().broker(),
-                Duration.ofSeconds(5));
+    ListenerDeadLetters(BrokerAccess broker, MeterRegistry meters) {
+        this.broker = broker;
         this.meters = meters;
     }
 
     /** Keeps the last numbers while the broker does not answer, so that an alert does not end without a redrive. */
     @Scheduled(initialDelay = "10s", fixedDelay = "10s")
     void count() throws InterruptedException {
-        if (!management.isConfigured()) {
-            return;
-        }
         try {
-            JsonNode queues =
-                    management.get(management.inVhost("queues") + QUERY).path("items");
-            counts = queues.valueStream()
-                    .collect(Collectors.toMap(
-                            it -> it.path("name").asText().replace(SUFFIX, ""),
-                            it -> it.path("messages").asLong()));
+            counts = broker.queueLengths(SUFFIX);
             for (String listener : counts.keySet()) {
                 if (registered.add(listener)) {
                     register(listener);

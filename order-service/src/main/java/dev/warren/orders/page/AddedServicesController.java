@@ -1,6 +1,7 @@
 package dev.warren.orders.page;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.warren.Warren;
 import dev.warren.edge.discovery.Addresses;
 import dev.warren.edge.discovery.LiveInstances;
 import dev.warren.edge.problem.Codes;
@@ -8,7 +9,6 @@ import dev.warren.edge.problem.Ids;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Roles;
 import dev.warren.edge.security.SecuritySettings;
-import dev.warren.messaging.Messaging;
 import dev.warren.messaging.registry.Instance;
 import io.micronaut.core.annotation.Introspected;
 import io.micronaut.http.HttpStatus;
@@ -45,7 +45,7 @@ class AddedServicesController {
     private final LiveInstances instances;
     private final KnownServices known;
     private final Addresses addresses;
-    private final Messaging messaging;
+    private final Warren warren;
     private final HttpClient client;
     private final Optional<SecuritySettings> security;
 
@@ -53,14 +53,14 @@ class AddedServicesController {
             LiveInstances instances,
             KnownServices known,
             Addresses addresses,
-            Messaging messaging,
+            Warren warren,
             @Client("gateway") HttpClient client,
             Optional<SecuritySettings> security) {
         this.security = security;
         this.instances = instances;
         this.known = known;
         this.addresses = addresses;
-        this.messaging = messaging;
+        this.warren = warren;
         this.client = client;
     }
 
@@ -75,7 +75,7 @@ class AddedServicesController {
     /** Includes the services that have stopped, until they are dismissed. */
     @Get
     List<Service> services() {
-        Map<String, Long> deadLetters = messaging.registry().orElseThrow().deadLetters();
+        Map<String, Long> deadLetters = warren.registry().deadLetters();
         return known.all().stream()
                 .map(it -> new Service(
                         it.service(),

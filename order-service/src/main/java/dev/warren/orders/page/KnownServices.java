@@ -1,7 +1,8 @@
 package dev.warren.orders.page;
 
-import dev.warren.messaging.Messaging;
+import dev.warren.Warren;
 import dev.warren.messaging.registry.Instance;
+import dev.warren.messaging.registry.Registry;
 import io.micronaut.scheduling.annotation.Scheduled;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -15,25 +16,24 @@ class KnownServices {
     /** Bounds the memory, like the registry's own limit. */
     private static final int MOST = 2_000;
 
-    private final Messaging messaging;
+    private final Warren warren;
     private final Map<String, Instance> latest = new TreeMap<>();
 
-    KnownServices(Messaging messaging) {
-        this.messaging = messaging;
+    KnownServices(Warren warren) {
+        this.warren = warren;
     }
 
     /** Also runs while no page is open, so that a page that is opened later knows what has stopped. */
     @Scheduled(fixedDelay = "1s")
     synchronized void update() {
-        messaging.registry().ifPresent(registry -> {
-            for (Instance instance : registry.instances()) {
-                if (latest.size() < MOST || latest.containsKey(instance.service())) {
-                    latest.put(instance.service(), instance);
-                }
+        Registry registry = warren.registry();
+        for (Instance instance : registry.instances()) {
+            if (latest.size() < MOST || latest.containsKey(instance.service())) {
+                latest.put(instance.service(), instance);
             }
-            // The registry keeps these itself, and their dismissal must not leave them behind as stopped.
-            registry.missing().forEach(it -> latest.remove(it.service()));
-        });
+        }
+        // The registry keeps these itself, and their dismissal must not leave them behind as stopped.
+        registry.missing().forEach(it -> latest.remove(it.service()));
     }
 
     /** Returns the latest instance of each service that is running or has deregistered, by name. */

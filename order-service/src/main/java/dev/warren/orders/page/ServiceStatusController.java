@@ -1,8 +1,9 @@
 package dev.warren.orders.page;
 
+import dev.warren.Warren;
+import dev.warren.edge.beans.ServiceHost;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Roles;
-import dev.warren.messaging.Messaging;
 import dev.warren.messaging.UnavailableException;
 import dev.warren.messaging.registry.Instance;
 import dev.warren.messaging.registry.Registry;
@@ -35,12 +36,14 @@ class ServiceStatusController {
 
     private static final Logger log = LoggerFactory.getLogger(ServiceStatusController.class);
 
-    private final Messaging messaging;
+    private final Warren warren;
+    private final ServiceHost host;
     private final Diagnosis diagnosis;
     private final KnownServices known;
 
-    ServiceStatusController(Messaging messaging, Diagnosis diagnosis, KnownServices known) {
-        this.messaging = messaging;
+    ServiceStatusController(Warren warren, ServiceHost host, Diagnosis diagnosis, KnownServices known) {
+        this.warren = warren;
+        this.host = host;
         this.diagnosis = diagnosis;
         this.known = known;
     }
@@ -66,7 +69,7 @@ class ServiceStatusController {
 
     @Get("/missing")
     List<Missing> missing() {
-        return registry().missing().stream().map(Missing::of).toList();
+        return warren.registry().missing().stream().map(Missing::of).toList();
     }
 
     /** @param messages null if the broker does not report them; newer brokers do so only to the queue's own users */
@@ -89,7 +92,7 @@ class ServiceStatusController {
     private Backlog backlogOf(Instance instance) {
         String queue = queueOf(instance);
         try {
-            return new Backlog(queue == null ? null : messaging.queueLength(queue));
+            return new Backlog(queue == null ? null : host.queueLength(queue));
         } catch (IOException e) {
             log.debug("The broker did not report the length of queue {}", queue, e);
             return new Backlog(null);
@@ -100,20 +103,16 @@ class ServiceStatusController {
     @Delete("/missing/{name}")
     @Status(HttpStatus.NO_CONTENT)
     void dismiss(String name) {
-        if (!registry().dismiss(find(name)).join()) {
+        if (!warren.registry().dismiss(find(name)).join()) {
             throw new UnavailableException(
                     "the dismissal could not be published to the broker", Duration.ofSeconds(1), null);
         }
     }
 
     private Instance find(String name) {
-        return registry().missing().stream()
+        return warren.registry().missing().stream()
                 .filter(it -> it.service().equals(name))
                 .findFirst()
                 .orElseThrow(() -> ProblemException.notFound("missing service", name));
-    }
-
-    private Registry registry() {
-        return messaging.registry().orElseThrow();
     }
 }

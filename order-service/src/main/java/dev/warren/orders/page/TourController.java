@@ -3,14 +3,13 @@ package dev.warren.orders.page;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.edge.beans.ServiceHost;
 import dev.warren.edge.problem.Ids;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Roles;
 import dev.warren.events.OrderId;
 import dev.warren.events.Provider;
-import dev.warren.messaging.Messaging;
 import dev.warren.messaging.UnavailableException;
-import dev.warren.orders.OrderService;
 import dev.warren.orders.saga.Order;
 import dev.warren.orders.storage.OrderEvents;
 import dev.warren.orders.storage.Orders;
@@ -46,13 +45,13 @@ class TourController {
 
     private final Orders orders;
     private final OrderEvents events;
-    private final Messaging messaging;
+    private final ServiceHost host;
     private final Provider provider;
 
-    TourController(Orders orders, OrderEvents events, Messaging messaging, Provider provider) {
+    TourController(Orders orders, OrderEvents events, ServiceHost host, Provider provider) {
         this.orders = orders;
         this.events = events;
-        this.messaging = messaging;
+        this.host = host;
         this.provider = provider;
     }
 
@@ -119,13 +118,8 @@ class TourController {
     }
 
     private void publish(BasicProperties properties, String body) throws InterruptedException {
-        var infrastructure = messaging.infrastructure();
-        var service = OrderService.PARTICIPANT;
-        try (var connection = infrastructure.broker().newConnection(infrastructure.nodes(), "order-service tour");
-                var channel = connection.createChannel()) {
-            channel.confirmSelect();
-            channel.basicPublish(service.ownExchange(), service.queue(), properties, body.getBytes(UTF_8));
-            channel.waitForConfirmsOrDie(CONFIRM_TIMEOUT.toMillis());
+        try {
+            host.sendToSelf(properties, body.getBytes(UTF_8), CONFIRM_TIMEOUT);
         } catch (IOException | TimeoutException e) {
             throw new UnavailableException("the broker did not accept the message", Duration.ofSeconds(2), e);
         }

@@ -1,7 +1,7 @@
 package dev.warren.orders.placing;
 
 import dev.warren.edge.problem.ProblemException;
-import dev.warren.internal.support.Settings;
+import dev.warren.edge.support.Ranges;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.context.annotation.Context;
 import io.micronaut.context.exceptions.ConfigurationException;
@@ -33,7 +33,7 @@ public record CheckoutRules(
     private static final Pattern DOT_SEGMENT = Pattern.compile("(^|[/\\\\])\\.\\.?([/\\\\;]|$)");
 
     public CheckoutRules {
-        Settings.between("orders.cancellation-window", cancellationWindow, Duration.ZERO, Duration.ofDays(3650));
+        Ranges.require("orders.cancellation-window", cancellationWindow, Duration.ZERO, Duration.ofDays(3650));
         for (String url : Objects.requireNonNullElse(returnUrls, List.<String>of())) {
             if (parse(url)
                     .filter(it -> it.getQuery() == null && it.getFragment() == null)

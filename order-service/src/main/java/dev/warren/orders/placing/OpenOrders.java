@@ -1,9 +1,9 @@
 package dev.warren.orders.placing;
 
+import dev.warren.edge.beans.ServiceHost;
 import dev.warren.edge.settings.Live;
 import dev.warren.edge.settings.LiveSettings;
-import dev.warren.internal.support.Settings;
-import dev.warren.messaging.Messaging;
+import dev.warren.edge.support.Ranges;
 import dev.warren.messaging.UnavailableException;
 import dev.warren.orders.storage.Orders;
 import io.micrometer.core.instrument.Gauge;
@@ -32,13 +32,13 @@ final class OpenOrders {
 
     private final Orders orders;
     private final Supplier<PlacingSettings> settings;
-    private final Messaging messaging;
+    private final ServiceHost host;
     private volatile int open;
     private volatile boolean full;
     private long ticks;
 
-    OpenOrders(Orders orders, PlacingSettings settings, LiveSettings live, Messaging messaging, MeterRegistry meters) {
-        this.messaging = messaging;
+    OpenOrders(Orders orders, PlacingSettings settings, LiveSettings live, ServiceHost host, MeterRegistry meters) {
+        this.host = host;
         this.orders = orders;
         this.settings = live.follow(settings);
         Gauge.builder("warren.orders.open", () -> open)
@@ -49,7 +49,7 @@ final class OpenOrders {
     @Scheduled(fixedDelay = "1s")
     void count() {
         // An open order has a deadline, and whichever instance took it, a near one ends the rest.
-        if (open == 0 && messaging.isIdle() && ticks++ % TICKS_AT_REST != 0) {
+        if (open == 0 && host.isIdle() && ticks++ % TICKS_AT_REST != 0) {
             return;
         }
         try {
@@ -90,7 +90,7 @@ final class OpenOrders {
     record PlacingSettings(@Bindable(defaultValue = "50000") int openLimit) {
 
         PlacingSettings {
-            Settings.between("orders.open-limit", openLimit, 1, 10_000_000);
+            Ranges.require("orders.open-limit", openLimit, 1, 10_000_000);
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.warren.orders.restore;
 
 import dev.warren.internal.connections.Failures;
+import dev.warren.edge.support.Causes;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.orders.restore.Restores.Cursor;
@@ -62,7 +63,7 @@ final class Resending {
         } catch (SQLException | ExecutionException e) {
             // Without a known restore, this is an outage, which the health check reports.
             if (restore != null && !hasFailed) {
-                log.info("The resending after the restore is delayed, and will be retried: {}", Failures.inWords(e));
+                log.info("The resending after the restore is delayed, and will be retried: {}", Causes.inWords(e));
                 hasFailed = true;
             }
         } catch (InterruptedException shutdown) {

@@ -1,7 +1,7 @@
 package dev.warren.orders.saga;
 
+import dev.warren.edge.support.Ranges;
 import dev.warren.events.ApprovalEvent;
-import dev.warren.internal.support.Settings;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.core.bind.annotation.Bindable;
 import java.time.Duration;
@@ -30,7 +30,7 @@ public record Approvals(
                             + " starts with a letter")
                     .formatted(approvals));
         }
-        Settings.between("orders.approval-deadline", approvalDeadline, Duration.ofMillis(1), Duration.ofHours(24));
+        Ranges.require("orders.approval-deadline", approvalDeadline, Duration.ofMillis(1), Duration.ofHours(24));
     }
 
     /** Returns the sorted names, which are empty if orders need no approval. */

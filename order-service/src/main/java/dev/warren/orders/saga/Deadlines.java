@@ -1,7 +1,7 @@
 package dev.warren.orders.saga;
 
 import dev.warren.edge.settings.Live;
-import dev.warren.internal.support.Settings;
+import dev.warren.edge.support.Ranges;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.core.bind.annotation.Bindable;
 import java.time.Duration;
@@ -22,7 +22,7 @@ public record Deadlines(
     private static final Duration MOST = Duration.ofHours(24);
 
     public Deadlines {
-        Settings.between("orders.credit-deadline", creditDeadline, LEAST, MOST);
-        Settings.between("orders.payment-deadline", paymentDeadline, LEAST, MOST);
+        Ranges.require("orders.credit-deadline", creditDeadline, LEAST, MOST);
+        Ranges.require("orders.payment-deadline", paymentDeadline, LEAST, MOST);
     }
 }

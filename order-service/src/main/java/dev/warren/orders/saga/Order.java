@@ -1,10 +1,9 @@
 package dev.warren.orders.saga;
 
+import dev.warren.edge.support.StateWithHeaders;
 import dev.warren.events.ApprovalEvent;
 import dev.warren.events.CancellationReason;
 import dev.warren.events.OrderId;
-import dev.warren.internal.decider.Envelopes;
-import dev.warren.internal.events.Message;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -168,7 +167,7 @@ public sealed interface Order {
             @Nullable Instant fulfilledAt,
             @Nullable Refusal refusal,
             @Nullable String cancelledBy)
-            implements Order, Envelopes {
+            implements Order, StateWithHeaders {
         public Cancelled(Purchase purchase, Progress progress, CancellationReason reason, Outstanding outstanding) {
             this(purchase, progress, reason, outstanding, null, null, null, null);
         }
@@ -179,16 +178,19 @@ public sealed interface Order {
         }
 
         @Override
-        public Message address(long sequence, Message message) {
+        public Map<String, String> headers(String eventType) {
             // A resend also repeats the payment request.
-            if (!message.properties().getType().contains("cancelled")) {
-                return message;
+            if (!eventType.contains("cancelled")) {
+                return Map.of();
             }
-            var marked =
-                    message.withHeaders(Map.of(ApprovalEvent.FULFILLED_HEADER, String.valueOf(fulfilledAt != null)));
+            String fulfilled = String.valueOf(fulfilledAt != null);
             return refusal == null
-                    ? marked
-                    : marked.withHeaders(Map.of(ApprovalEvent.REFUSAL_CODE_HEADER, refusal.code()));
+                    ? Map.of(ApprovalEvent.FULFILLED_HEADER, fulfilled)
+                    : Map.of(
+                            ApprovalEvent.FULFILLED_HEADER,
+                            fulfilled,
+                            ApprovalEvent.REFUSAL_CODE_HEADER,
+                            refusal.code());
         }
 
         Cancelled again(Instant now) {

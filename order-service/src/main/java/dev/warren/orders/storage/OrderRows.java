@@ -19,6 +19,7 @@ import dev.warren.events.OrderEvent.Placement;
 import dev.warren.events.OrderId;
 import dev.warren.events.OrderItem;
 import dev.warren.events.PaymentMethod;
+import dev.warren.events.ShopEvents;
 import dev.warren.events.TaxRate;
 import dev.warren.events.UserId;
 import dev.warren.messaging.database.Row;
@@ -213,7 +214,7 @@ final class OrderRows {
                 order.total(),
                 order.paymentMethod(),
                 placed.deliveryCountry());
-        return loaded.equals(placed) ? null : new String(Catalogue.write(typeOf(order.total()), placed), UTF_8);
+        return loaded.equals(placed) ? null : new String(ShopEvents.write(typeOf(order.total()), placed), UTF_8);
     }
 
     private static String typeOf(Money total) {

@@ -1,7 +1,7 @@
 package dev.warren.orders.storage;
 
-import dev.warren.internal.jdbc.AgedRows;
-import dev.warren.internal.support.Settings;
+import dev.warren.edge.support.ExpiringRows;
+import dev.warren.edge.support.Ranges;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.context.annotation.Factory;
 import io.micronaut.core.bind.annotation.Bindable;
@@ -13,18 +13,18 @@ import java.time.Duration;
 final class Retention {
 
     @Singleton
-    AgedRows idempotencyKeys(RetentionSettings settings) {
-        return AgedRows.emptied("orders", "idempotency_key", "placed_at", settings.idempotencyRetention());
+    ExpiringRows idempotencyKeys(RetentionSettings settings) {
+        return ExpiringRows.emptied("orders", "idempotency_key", "placed_at", settings.idempotencyRetention());
     }
 
     @Singleton
-    AgedRows searches(RetentionSettings settings) {
-        return AgedRows.deleted("searches", "at", settings.searchRetention());
+    ExpiringRows searches(RetentionSettings settings) {
+        return ExpiringRows.deleted("searches", "at", settings.searchRetention());
     }
 
     @Singleton
-    AgedRows timelines(RetentionSettings settings) {
-        return AgedRows.deleted("order_events", "handled_at", settings.timelineRetention());
+    ExpiringRows timelines(RetentionSettings settings) {
+        return ExpiringRows.deleted("order_events", "handled_at", settings.timelineRetention());
     }
 
     /**
@@ -45,9 +45,9 @@ final class Retention {
         private static final Duration MOST = Duration.ofDays(3650);
 
         RetentionSettings {
-            Settings.between("orders.idempotency-retention", idempotencyRetention, LEAST, MOST);
-            Settings.between("orders.timeline-retention", timelineRetention, LEAST, MOST);
-            Settings.between("orders.search-retention", searchRetention, LEAST, MOST);
+            Ranges.require("orders.idempotency-retention", idempotencyRetention, LEAST, MOST);
+            Ranges.require("orders.timeline-retention", timelineRetention, LEAST, MOST);
+            Ranges.require("orders.search-retention", searchRetention, LEAST, MOST);
         }
     }
 }

@@ -1,8 +1,8 @@
 package dev.warren.orders.support;
 
+import dev.warren.Warren;
 import dev.warren.edge.discovery.LiveInstances;
 import dev.warren.events.Provider;
-import dev.warren.messaging.Messaging;
 import dev.warren.messaging.registry.Instance;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.TreeSet;
 
 /** Whom a wait is due to, by what this instance knows without asking anybody, and the one step that helps. */
 @Singleton
-public record Diagnosis(Messaging messaging, LiveInstances instances, Provider provider) {
+public record Diagnosis(Warren warren, LiveInstances instances, Provider provider) {
 
     private static final String RESEND = "resend the requests, which is safe to repeat: ./warren orders resend ";
 
@@ -47,13 +47,13 @@ public record Diagnosis(Messaging messaging, LiveInstances instances, Provider p
     }
 
     private Optional<Advice> ownProblem() {
-        if (messaging.isPaused()) {
+        if (warren.health().containsKey("handlers")) {
             return Optional.of(new Advice(
                     "order-service, which is paused",
                     "ask an operator to resume order-service; the deadlines are extended by the pause",
                     false));
         }
-        if (!"up".equals(messaging.health().get("broker"))) {
+        if (!"up".equals(warren.health().get("broker"))) {
             return Optional.of(new Advice(
                     "the broker", "restore the connection to the broker; check it with ./warren status", false));
         }

@@ -1,6 +1,6 @@
 package dev.warren.orders.support;
 
-import dev.warren.internal.support.Settings;
+import dev.warren.edge.support.Ranges;
 import dev.warren.messaging.database.Sql;
 import dev.warren.orders.saga.OrderStatus;
 import dev.warren.orders.storage.Orders.Condition;
@@ -143,7 +143,7 @@ public final class WaitingOrders {
     @ConfigurationProperties("orders")
     record WaitSettings(@Bindable(defaultValue = "30s") Duration usualWait) {
         WaitSettings {
-            Settings.between("orders.usual-wait", usualWait, Duration.ofMillis(1), Duration.ofHours(24));
+            Ranges.require("orders.usual-wait", usualWait, Duration.ofMillis(1), Duration.ofHours(24));
         }
     }
 }

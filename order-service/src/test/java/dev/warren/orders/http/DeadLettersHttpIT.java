@@ -104,7 +104,7 @@ class DeadLettersHttpIT {
 
     @Test
     void a_pause_holds_the_events_and_deadlines_of_all_instances_while_orders_are_still_accepted() {
-        String queue = OrderService.PARTICIPANT.queue();
+        String queue = OrderService.DESCRIPTION.participant().queue();
         String everywhere = "{\"name\":\"order-service\",\"scope\":\"service\"}";
         assertThat(service.post(CONSOLE + "handlers/pause", "{\"name\":\"order-service\"}")
                         .json(400)

@@ -15,13 +15,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.events.CancellationReason;
-import dev.warren.events.Catalogue;
 import dev.warren.events.OrderEvent.FreeOrderConfirmed;
 import dev.warren.events.OrderEvent.OrderPlaced;
 import dev.warren.events.OrderEvent.Placement;
 import dev.warren.events.OrderId;
 import dev.warren.events.OrderItem;
 import dev.warren.events.PaymentMethod;
+import dev.warren.events.ShopEvents;
 import dev.warren.events.TaxRate;
 import dev.warren.events.UserId;
 import dev.warren.local.MigratedDatabase;
@@ -152,7 +152,7 @@ class OrderStatesIT {
         insert(anOrderAwaitingCredit());
         Placement said = aPurchase(ORDER, USER, List.of(new OrderItem("TEA", 1, Fixtures.TOTAL)), null)
                 .placed();
-        Sql.update(connection, "update orders set placed = ?", new String(Catalogue.write(said), UTF_8));
+        Sql.update(connection, "update orders set placed = ?", new String(ShopEvents.write(said), UTF_8));
 
         assertThat(load(ORDER).get(ORDER).purchase().placed()).isEqualTo(said);
     }
@@ -163,7 +163,7 @@ class OrderStatesIT {
         var inColumns = new FreeOrderConfirmed(ORDER, USER, sample, Money.parse("EUR 0"), "DE");
         var inEvent = new FreeOrderConfirmed(ORDER, USER, sample, Money.parse("EUR 0"), "FR");
         insert(new Confirmed(new Purchase(inColumns, null), Fixtures.after(1)));
-        Sql.update(connection, "update orders set placed = ?", new String(Catalogue.write(inEvent), UTF_8));
+        Sql.update(connection, "update orders set placed = ?", new String(ShopEvents.write(inEvent), UTF_8));
 
         assertThat(load(ORDER).get(ORDER).purchase().placed()).isEqualTo(inEvent);
     }

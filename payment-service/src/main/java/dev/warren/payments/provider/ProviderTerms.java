@@ -1,6 +1,6 @@
 package dev.warren.payments.provider;
 
-import dev.warren.internal.support.Settings;
+import dev.warren.edge.support.Ranges;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.core.bind.annotation.Bindable;
 import java.time.Duration;
@@ -32,13 +32,13 @@ public record ProviderTerms(
     private static final int MOST_DOUBLINGS = 20;
 
     public ProviderTerms {
-        Settings.between("payments.provider.call-timeout", callTimeout, Duration.ofMillis(100), Duration.ofMinutes(5));
-        Settings.between("payments.provider.slack", slack, Duration.ofMillis(100), Duration.ofMinutes(5));
-        Settings.between("payments.provider.first-back-off", firstBackOff, Duration.ofMillis(1), Duration.ofMinutes(1));
-        Settings.between("payments.provider.longest-back-off", longestBackOff, firstBackOff, Duration.ofHours(1));
-        Settings.between("payments.provider.keys-valid-for", keysValidFor, Duration.ofMinutes(1), Duration.ofDays(30));
-        Settings.between("payments.provider.customer-wait", customerWait, Duration.ofSeconds(1), Duration.ofHours(24));
-        Settings.between("payments.provider.bank-wait", bankWait, Duration.ofSeconds(1), Duration.ofDays(60));
+        Ranges.require("payments.provider.call-timeout", callTimeout, Duration.ofMillis(100), Duration.ofMinutes(5));
+        Ranges.require("payments.provider.slack", slack, Duration.ofMillis(100), Duration.ofMinutes(5));
+        Ranges.require("payments.provider.first-back-off", firstBackOff, Duration.ofMillis(1), Duration.ofMinutes(1));
+        Ranges.require("payments.provider.longest-back-off", longestBackOff, firstBackOff, Duration.ofHours(1));
+        Ranges.require("payments.provider.keys-valid-for", keysValidFor, Duration.ofMinutes(1), Duration.ofDays(30));
+        Ranges.require("payments.provider.customer-wait", customerWait, Duration.ofSeconds(1), Duration.ofHours(24));
+        Ranges.require("payments.provider.bank-wait", bankWait, Duration.ofSeconds(1), Duration.ofDays(60));
     }
 
     /** How long a call may stay unanswered before it is made again. */

@@ -1,6 +1,6 @@
 package dev.warren.edge;
 
-import dev.warren.messaging.Messaging;
+import dev.warren.edge.beans.ServiceHost;
 import io.micronaut.context.annotation.Requires;
 import io.micronaut.context.condition.Condition;
 import io.micronaut.context.condition.ConditionContext;
@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
  */
 @Singleton
 @Requires(condition = RestingHeap.IsWanted.class)
-@Requires(beans = Messaging.class)
+@Requires(beans = ServiceHost.class)
 final class RestingHeap {
 
     private final BooleanSupplier isAtRest;
@@ -27,8 +27,8 @@ final class RestingHeap {
     private long shrunkTo;
 
     @Inject
-    RestingHeap(Messaging messaging) {
-        this(messaging::isIdle, Runtime.getRuntime()::totalMemory, System::gc);
+    RestingHeap(ServiceHost host) {
+        this(host::isIdle, Runtime.getRuntime()::totalMemory, System::gc);
     }
 
     RestingHeap(BooleanSupplier isAtRest, LongSupplier size, Runnable collect) {

@@ -10,7 +10,6 @@ import dev.warren.Warren;
 import dev.warren.internal.connections.Failures;
 import dev.warren.internal.saga.SagaEngine;
 import dev.warren.internal.support.Lifecycle;
-import dev.warren.messaging.Messaging;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,7 +95,7 @@ class CoreLayersTest {
 
     private static String packageOf(JavaClass type) {
         String outermost = type.getBaseComponentType().getName().split("\\$", 2)[0];
-        return outermost.equals(Messaging.class.getName()) ? ROOT : type.getPackageName();
+        return type.getPackageName();
     }
 
     private static List<String> packages() throws IOException {

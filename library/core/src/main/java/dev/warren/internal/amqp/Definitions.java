@@ -2,8 +2,8 @@ package dev.warren.internal.amqp;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.warren.messaging.Contract;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.codec.Contract;
+import dev.warren.internal.support.Participant;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

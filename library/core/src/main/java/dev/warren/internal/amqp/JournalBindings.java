@@ -2,8 +2,8 @@ package dev.warren.internal.amqp;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rabbitmq.client.Connection;
-import dev.warren.messaging.Contract;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.codec.Contract;
+import dev.warren.internal.support.Participant;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

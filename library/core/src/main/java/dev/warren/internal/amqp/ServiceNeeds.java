@@ -1,7 +1,7 @@
 package dev.warren.internal.amqp;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

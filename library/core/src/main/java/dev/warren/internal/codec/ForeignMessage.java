@@ -2,7 +2,6 @@ package dev.warren.internal.codec;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -47,16 +46,5 @@ public record ForeignMessage(
                             .formatted(remedy));
         }
         return Optional.empty();
-    }
-
-    /** Reads a body with the {@code read} function of a contract, which gets the whole message if there is one. */
-    public static Object read(
-            BiFunction<String, byte[], ?> read, String type, byte[] json, @Nullable ForeignMessage message) {
-        return message != null && read instanceof Reader reader ? reader.read(type, message) : read.apply(type, json);
-    }
-
-    /** The {@code read} function of a contract implements this if it needs more of such a message than its body. */
-    public interface Reader {
-        Object read(String type, ForeignMessage message);
     }
 }

@@ -45,11 +45,4 @@ public record MessageBody(byte[] json, Mapper mapper, Map<String, Object> source
             return this == UNMARKED ? Map.of() : Map.of(MARKER, marker());
         }
     }
-
-    /** The {@code write} function of a contract implements this if its messages may need more than a body. */
-    public interface Writer {
-        MessageBody body(Object event);
-
-        FrameworkHeaders frameworkHeaders();
-    }
 }

@@ -11,7 +11,7 @@ import dev.warren.internal.events.Replays;
 import dev.warren.internal.events.UnreadableMessageException;
 import dev.warren.internal.events.VersionsHeader;
 import dev.warren.internal.support.Versions;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.Retries;
 import java.util.List;
 import java.util.Optional;

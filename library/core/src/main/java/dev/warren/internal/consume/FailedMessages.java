@@ -6,7 +6,7 @@ import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.amqp.MessageSize;
 import dev.warren.internal.events.Message;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.Retries;
 import java.time.Duration;
 import java.time.Instant;

@@ -8,7 +8,7 @@ import dev.warren.internal.publish.Outbox;
 import dev.warren.internal.publish.Outgoing;
 import dev.warren.internal.publish.WireProperties;
 import dev.warren.internal.support.ProblemLog;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.time.Duration;

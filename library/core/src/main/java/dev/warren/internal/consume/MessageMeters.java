@@ -1,7 +1,7 @@
 package dev.warren.internal.consume;
 
 import dev.warren.internal.events.ReceivedEvent;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.MeterRegistry;

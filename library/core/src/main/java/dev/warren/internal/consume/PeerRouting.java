@@ -9,7 +9,7 @@ import dev.warren.internal.health.Declared.Kind;
 import dev.warren.internal.health.InstanceDeclarations;
 import dev.warren.internal.health.Peers;
 import dev.warren.internal.support.ProblemLog;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.events.EventIds;
 import dev.warren.internal.jdbc.Guests;
 import dev.warren.internal.support.Routes;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;

@@ -2,7 +2,7 @@ package dev.warren.internal.consume;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.consume.Predecessors.Predecessor;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.time.Instant;

@@ -4,7 +4,7 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.consume.Predecessors.Predecessor;
 import dev.warren.internal.events.ReceivedEvent;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -11,7 +11,7 @@ import dev.warren.internal.connections.Pipeline;
 import dev.warren.internal.connections.TransactionLease;
 import dev.warren.internal.publish.Outbox;
 import dev.warren.internal.publish.WireProperties;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -10,7 +10,7 @@ import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.consume.Outages.AbandonedException;
 import dev.warren.internal.support.ProblemLog;
 import dev.warren.internal.support.Waits;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

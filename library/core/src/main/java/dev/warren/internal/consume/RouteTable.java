@@ -4,7 +4,7 @@ import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.events.PlainMessages;
 import dev.warren.internal.support.Versions;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.warren.internal.consume;
 import dev.warren.internal.events.Machine;
 import dev.warren.internal.publish.Outbox;
 import dev.warren.internal.publish.Outgoing;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Transactions;
 
 /** What consuming needs from the rest of a service. */

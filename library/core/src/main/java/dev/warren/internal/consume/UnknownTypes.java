@@ -3,7 +3,7 @@ package dev.warren.internal.consume;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.consume.FailedMessages.Failure;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -8,7 +8,7 @@ import dev.warren.internal.events.ForeignSubjects;
 import dev.warren.internal.jdbc.GaugeCount;
 import dev.warren.internal.jdbc.Guests;
 import dev.warren.internal.publish.WireProperties;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.Audit;

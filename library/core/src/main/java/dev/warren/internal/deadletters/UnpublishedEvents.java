@@ -18,7 +18,7 @@ import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.amqp.MessageSize;
 import dev.warren.internal.consume.Recipient;
 import dev.warren.internal.events.Message;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.deadletters.DeadLetter;
 import java.time.Instant;
 import java.util.HashMap;

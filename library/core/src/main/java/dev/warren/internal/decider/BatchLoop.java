@@ -4,7 +4,6 @@ import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.consume.Background;
 import dev.warren.internal.consume.Deliveries;
 import dev.warren.internal.consume.Recipient;
-import dev.warren.internal.decider.ServiceRuntime.Service;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.Machine;
 import dev.warren.internal.jdbc.MessagingConfiguration;
@@ -12,7 +11,7 @@ import dev.warren.internal.journal.CatchUp;
 import dev.warren.internal.publish.OutboxSweep;
 import dev.warren.internal.publish.Outgoing;
 import dev.warren.messaging.Commands;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,7 +39,7 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
     private final Queue<Job> jobs = new ConcurrentLinkedQueue<>();
 
     /** @throws IllegalArgumentException if {@code messaging.versions} names what cannot be published */
-    public BatchLoop(Service<E, K, S, I, F> service, MessagingConfiguration configuration, Surroundings surroundings) {
+    public BatchLoop(DeciderService<E, K, S, I, F> service, MessagingConfiguration configuration, Surroundings surroundings) {
         Participant participant = service.participant();
         Database database = surroundings.database();
         queue = participant.queue();

@@ -2,7 +2,6 @@ package dev.warren.internal.decider;
 
 import dev.warren.internal.consume.CrashCounters;
 import dev.warren.internal.consume.IncomingEvent;
-import dev.warren.internal.decider.ServiceRuntime.Service;
 import dev.warren.internal.events.Erasures;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.Machine;
@@ -31,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * once it is committed. Only on the decider's thread.
  */
 record BatchTransaction<K extends Comparable<K>, S, I, F>(
-        Service<?, K, S, I, F> service,
+        DeciderService<?, K, S, I, F> service,
         EventMessages<?> messages,
         Database database,
         Machine machine,

@@ -8,7 +8,7 @@ import dev.warren.internal.jdbc.Availability;
 import dev.warren.internal.publish.LastPublish;
 import dev.warren.internal.publish.Outbox;
 import dev.warren.internal.publish.Outgoing;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.States;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Transactions;

@@ -10,7 +10,7 @@ import dev.warren.internal.publish.Interval;
 import dev.warren.internal.support.Backoff;
 import dev.warren.internal.support.ProblemLog;
 import dev.warren.internal.support.Waits;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -3,7 +3,6 @@ package dev.warren.internal.decider;
 import dev.warren.internal.consume.MessageMeters;
 import dev.warren.internal.consume.Recipient;
 import dev.warren.internal.consume.Route;
-import dev.warren.internal.decider.ServiceRuntime.Service;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.Machine;
 import dev.warren.internal.health.ProgressMonitor;
@@ -65,7 +64,7 @@ public final class DeciderLoop<K extends Comparable<K>, S, I, F> {
 
     /** @throws IllegalArgumentException if {@code messaging.versions} names what cannot be published */
     public DeciderLoop(
-            Service<?, K, S, I, F> service,
+            DeciderService<?, K, S, I, F> service,
             MessagingConfiguration configuration,
             BatchLoop.Surroundings surroundings,
             OutboxSweep outbox,

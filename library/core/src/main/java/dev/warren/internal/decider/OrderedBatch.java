@@ -7,7 +7,7 @@ import dev.warren.internal.consume.Predecessors;
 import dev.warren.internal.consume.Recipient;
 import dev.warren.internal.consume.Resequencer;
 import dev.warren.internal.consume.ReturningMessage;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;

@@ -9,7 +9,7 @@ import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.Subjects;
 import dev.warren.internal.publish.WireProperties;
 import dev.warren.internal.support.Versions;
-import dev.warren.messaging.Privacy;
+import dev.warren.internal.support.Privacy;
 import dev.warren.saga.SagaModel;
 import java.io.IOException;
 import java.time.Duration;

@@ -12,11 +12,10 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 
 /** Writes the body of each message that a service publishes. Thread-safe. */
-public final class EventWriter implements BiFunction<String, Object, byte[]>, MessageBody.Writer {
+public final class EventWriter {
     private final CheckedCodec codec;
     private final Set<Class<?>> plain;
     private final FrameworkHeaders frameworkHeaders;
@@ -35,18 +34,11 @@ public final class EventWriter implements BiFunction<String, Object, byte[]>, Me
         this.marksMapper = marksMapper;
     }
 
-    @Override
-    public FrameworkHeaders frameworkHeaders() {
+    FrameworkHeaders frameworkHeaders() {
         return frameworkHeaders;
     }
 
-    @Override
-    public byte[] apply(String name, Object event) {
-        return body(event).json();
-    }
-
-    @Override
-    public MessageBody body(Object event) {
+    MessageBody body(Object event) {
         Class<?> type = event.getClass();
         boolean isPlain = plain.contains(type);
         Mapper given = isPlain && marksMapper ? Mapper.APPLICATION : Mapper.UNMARKED;

@@ -5,9 +5,11 @@ import dev.warren.internal.codec.ChangedValueException;
 import dev.warren.internal.codec.CheckedCodec;
 import dev.warren.internal.codec.EventClass;
 import dev.warren.internal.codec.ForeignMessage;
+import dev.warren.internal.codec.FrameworkHeaders;
+import dev.warren.internal.codec.MessageBody;
 import dev.warren.internal.saga.SagaEventTypes;
-import dev.warren.messaging.Contract;
-import dev.warren.messaging.Privacy;
+import dev.warren.internal.codec.Contract;
+import dev.warren.internal.support.Privacy;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.net.URI;
@@ -19,7 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -86,24 +88,7 @@ public final class Events {
     }
 
     public Contract<Object> contract(Set<String> published, EventWriter writer, Privacy privacy) {
-        return new Contract<>(
-                published,
-                event -> name(event, published),
-                schemas::get,
-                new Reader(),
-                writer,
-                event -> definition(event.getClass()).subjectId(event),
-                event -> Optional.empty(),
-                privacy,
-                aliases);
-    }
-
-    private String name(Object event, Set<String> published) {
-        String name = definition(event.getClass()).name();
-        if (!published.contains(name)) {
-            throw notPublished(event.getClass());
-        }
-        return name;
+        return new OfClasses(Set.copyOf(published), writer, privacy);
     }
 
     private static IllegalArgumentException notPublished(Class<?> type) {
@@ -112,21 +97,77 @@ public final class Events {
                         .formatted(type.getName(), type.getSimpleName())));
     }
 
-    private final class Reader implements BiFunction<String, byte[], Object>, ForeignMessage.Reader {
-        @Override
-        public Object apply(String name, byte[] body) {
-            return Events.this.read(name, body, null);
+    /** The contract of a service whose events are the classes on its builder. */
+    private final class OfClasses implements Contract<Object> {
+        private final Set<String> published;
+        private final EventWriter writer;
+        private final Privacy privacy;
+
+        OfClasses(Set<String> published, EventWriter writer, Privacy privacy) {
+            this.published = published;
+            this.writer = writer;
+            this.privacy = privacy;
         }
 
         @Override
-        public Object read(String name, ForeignMessage message) {
-            return Events.this.read(name, message.body(), message);
+        public Set<String> types() {
+            return published;
         }
-    }
 
-    private Object read(String name, byte[] body, @Nullable ForeignMessage foreign) {
-        Class<?> type = definition(name).type();
-        return upcast(type, deserialize(name, body, foreign, type));
+        @Override
+        public String type(Object event) {
+            String name = definition(event.getClass()).name();
+            if (!published.contains(name)) {
+                throw notPublished(event.getClass());
+            }
+            return name;
+        }
+
+        @Override
+        public URI schema(String type) {
+            return Objects.requireNonNull(schemas.get(type), "The event type has no class");
+        }
+
+        @Override
+        public Object read(String type, byte[] json, @Nullable ForeignMessage message) {
+            Class<?> event = definition(type).type();
+            return upcast(event, deserialize(type, json, message, event));
+        }
+
+        @Override
+        public Object read(String type, byte[] json) {
+            return read(type, json, null);
+        }
+
+        @Override
+        public byte[] write(String type, Object event) {
+            return body(type, event).json();
+        }
+
+        @Override
+        public MessageBody body(String type, Object event) {
+            return writer.body(event);
+        }
+
+        @Override
+        public FrameworkHeaders frameworkHeaders() {
+            return writer.frameworkHeaders();
+        }
+
+        @Override
+        public UUID subject(Object event) {
+            return definition(event.getClass()).subjectId(event);
+        }
+
+        @Override
+        public Privacy privacy() {
+            return privacy;
+        }
+
+        @Override
+        public Map<String, String> aliases() {
+            return aliases;
+        }
     }
 
     SagaEventTypes forSagas() {

@@ -2,7 +2,7 @@ package dev.warren.internal.declarations;
 
 import dev.warren.internal.handlers.HandlerDefinition;
 import dev.warren.internal.support.Routes;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -11,7 +11,7 @@ import com.github.victools.jsonschema.generator.SchemaGeneratorConfigBuilder;
 import com.github.victools.jsonschema.generator.SchemaVersion;
 import dev.warren.internal.amqp.AsyncApi;
 import dev.warren.internal.codec.ZoneIds;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.time.ZonedDateTime;
 import java.util.Collection;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
 package dev.warren.internal.events;
 
+import dev.warren.internal.support.Privacy;
 import dev.warren.internal.connections.TransactionLease;
 import dev.warren.internal.support.Versions;
-import dev.warren.messaging.Privacy;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package dev.warren.internal.events;
 
-import dev.warren.messaging.Privacy;
+import dev.warren.internal.support.Privacy;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;

@@ -1,5 +1,6 @@
 package dev.warren.internal.events;
 
+import dev.warren.internal.codec.Contract;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.Headers;
@@ -11,8 +12,7 @@ import dev.warren.internal.codec.MessageBody;
 import dev.warren.internal.codec.MessageSource;
 import dev.warren.internal.connections.Failures;
 import dev.warren.internal.support.Routes;
-import dev.warren.messaging.Contract;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.messaging.encoding.Encoding;
 import io.cloudevents.CloudEvent;
@@ -24,7 +24,6 @@ import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -88,8 +87,8 @@ public final class EventMessages<E> {
         E event = ofContract(published.event());
         UUID id = EventIds.of(
                 participant.name() + scope,
-                contract.subject().apply(event),
-                contract.type().apply(event),
+                contract.subject(event),
+                contract.type(event),
                 published.sequence(),
                 published.at());
         return write(id, published, causation, trace);
@@ -103,14 +102,14 @@ public final class EventMessages<E> {
     /** The message for an event that is never published again, under an id of its own. */
     public Message write(UUID id, PublishedEvent published, @Nullable UUID causation, SpanContext trace) {
         E event = ofContract(published.event());
-        String type = contract.type().apply(event);
+        String type = contract.type(event);
         var destination = destination(type);
         if (destination != null) {
             return writePlain(id, published, type, destination, trace);
         }
-        UUID subject = contract.subject().apply(event);
+        UUID subject = contract.subject(event);
         String correlation =
-                contract.correlation().apply(event).map(UUID::toString).orElse(null);
+                contract.correlation(event).map(UUID::toString).orElse(null);
         var headers = new HashMap<String, Object>();
         headers.put(PREFIX + "specversion", "1.0");
         headers.put(PREFIX + "id", id.toString());
@@ -125,7 +124,7 @@ public final class EventMessages<E> {
         }
         // The time's own text form leaves the seconds out at the full minute, which RFC 3339 does not allow.
         headers.put(PREFIX + "time", Time.writeTime(published.at().atOffset(ZoneOffset.UTC)));
-        headers.put(PREFIX + "dataschema", contract.schema().apply(type).toString());
+        headers.put(PREFIX + "dataschema", contract.schema(type).toString());
         headers.put(PREFIX + "sequence", Long.toString(published.sequence()));
         if (correlation != null) {
             headers.put(PREFIX + "correlationid", correlation);
@@ -133,7 +132,7 @@ public final class EventMessages<E> {
         if (causation != null) {
             headers.put(PREFIX + "causationid", causation.toString());
         }
-        MessageBody body = body(type, event);
+        MessageBody body = contract.body(type, event);
         headers.putAll(body.headers());
         Traces.write(trace, headers::put);
         var properties = properties(id, type, published)
@@ -149,15 +148,6 @@ public final class EventMessages<E> {
                 encoding == null ? body.json() : encoding.fromJson(type, body.json()));
     }
 
-    private MessageBody body(String type, E event) {
-        return contract.write() instanceof MessageBody.Writer writer
-                ? writer.body(event)
-                : new MessageBody(
-                        contract.write().apply(type, event),
-                        MessageBody.Mapper.UNMARKED,
-                        MessageSource.describing(true, Set.of()));
-    }
-
     private Routes.@Nullable Destination destination(String type) {
         var publication = participant.routes().publications().get(type);
         return publication == null ? null : publication.destination();
@@ -166,12 +156,10 @@ public final class EventMessages<E> {
     private Message writePlain(
             UUID id, PublishedEvent published, String type, Routes.Destination destination, SpanContext trace) {
         String routingKey = destination.routingKey().apply(published.event());
-        MessageBody body = body(type, ofContract(published.event()));
+        MessageBody body = contract.body(type, ofContract(published.event()));
         var headers = new HashMap<String, Object>();
-        if (contract.write() instanceof MessageBody.Writer writer) {
-            headers.putAll(
-                    writer.frameworkHeaders().of(published.event(), destination.exchange(), routingKey, body.json()));
-        }
+        headers.putAll(
+                contract.frameworkHeaders().of(published.event(), destination.exchange(), routingKey, body.json()));
         headers.putAll(destination.headers());
         headers.putAll(body.headers());
         Traces.write(trace, headers::put);
@@ -324,7 +312,7 @@ public final class EventMessages<E> {
     private Object deserialize(BasicProperties properties, String type, byte[] json, @Nullable ForeignMessage foreign) {
         try {
             return MessageSource.of(properties, PlainMessages.isIdentified(properties))
-                    .during(() -> ForeignMessage.read(contract.read(), type, json, foreign));
+                    .during(() -> contract.read(type, json, foreign));
         } catch (UnreadableMessageException e) {
             throw e;
         } catch (RuntimeException e) {
@@ -340,7 +328,7 @@ public final class EventMessages<E> {
     /** Whose personal data ends with an event, if it is one with which it does. */
     public Optional<UUID> erased(String type, Object event) {
         return contract.privacy().endsWith(type)
-                ? Optional.of(contract.subject().apply(ofContract(event)))
+                ? Optional.of(contract.subject(ofContract(event)))
                 : Optional.empty();
     }
 

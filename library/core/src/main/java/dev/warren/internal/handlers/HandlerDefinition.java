@@ -3,7 +3,7 @@ package dev.warren.internal.handlers;
 import dev.warren.internal.amqp.BrokerNames;
 import dev.warren.internal.consume.Limits;
 import dev.warren.internal.consume.Recipient;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.database.Transactions;
 import java.nio.charset.StandardCharsets;

@@ -4,7 +4,7 @@ import dev.warren.internal.consume.Outages;
 import dev.warren.internal.events.Machine;
 import dev.warren.internal.publish.CommitWatcher;
 import dev.warren.internal.publish.Outgoing;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Transactions;
 import javax.sql.DataSource;
 

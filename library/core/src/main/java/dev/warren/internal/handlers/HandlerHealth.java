@@ -1,6 +1,6 @@
 package dev.warren.internal.handlers;
 
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;

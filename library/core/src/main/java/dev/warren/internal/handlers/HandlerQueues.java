@@ -11,7 +11,7 @@ import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.consume.Deliveries;
 import dev.warren.internal.decider.Resources;
 import dev.warren.internal.support.Waits;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -18,7 +18,7 @@ import dev.warren.internal.publish.CommitWatcher;
 import dev.warren.internal.publish.WaitingRetries;
 import dev.warren.internal.support.Waits;
 import dev.warren.messaging.ConsumeInterceptor;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.time.Duration;

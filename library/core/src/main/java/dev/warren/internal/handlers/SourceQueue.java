@@ -9,7 +9,7 @@ import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.consume.Deliveries;
 import dev.warren.internal.events.PlainMessages;
 import dev.warren.internal.support.Routes;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

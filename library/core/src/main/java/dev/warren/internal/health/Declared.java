@@ -1,6 +1,6 @@
 package dev.warren.internal.health;
 
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.util.stream.Stream;
 
 /** One thing that an instance declares. The parts that its kind does not have are empty. */

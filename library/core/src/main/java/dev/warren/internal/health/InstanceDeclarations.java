@@ -5,7 +5,7 @@ import dev.warren.internal.connections.Failures;
 import dev.warren.internal.connections.TransactionLease;
 import dev.warren.internal.support.ProblemLog;
 import dev.warren.internal.support.Waits;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;

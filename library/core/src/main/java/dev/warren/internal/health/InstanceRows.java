@@ -1,7 +1,7 @@
 package dev.warren.internal.health;
 
 import dev.warren.internal.health.Declared.Kind;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;

@@ -1,7 +1,7 @@
 package dev.warren.internal.health;
 
 import dev.warren.internal.amqp.ManagementApi;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Sql;
 import java.io.IOException;
 import java.sql.SQLException;

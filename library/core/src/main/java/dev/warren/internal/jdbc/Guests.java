@@ -1,6 +1,6 @@
 package dev.warren.internal.jdbc;
 
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 

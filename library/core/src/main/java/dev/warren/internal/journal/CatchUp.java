@@ -15,7 +15,7 @@ import dev.warren.internal.events.Replays;
 import dev.warren.internal.support.Backoff;
 import dev.warren.internal.support.ProblemLog;
 import dev.warren.internal.support.Waits;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Sql;
 import java.io.IOException;
 import java.sql.SQLException;

@@ -15,7 +15,7 @@ import dev.warren.internal.events.Traces;
 import dev.warren.internal.jdbc.Schema;
 import dev.warren.internal.connections.TransactionLease;
 import dev.warren.internal.support.FailPoint;
-import dev.warren.messaging.Contract;
+import dev.warren.internal.codec.Contract;
 import dev.warren.messaging.PublishInterceptor;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.messaging.database.Sql;
@@ -124,7 +124,7 @@ public final class Publisher {
         Message message = encode(transaction, id, published, intercepted(event, headers), origin(cause, headers));
         checks.write(transaction, it -> {
             var named = service.ordered().contains(event.getClass())
-                    ? service.ordering().name(schema.on(it), contract.subject().apply(event), message, now)
+                    ? service.ordering().name(schema.on(it), contract.subject(event), message, now)
                     : message;
             storeAndSend(it, named, published, cause);
             return named;
@@ -281,7 +281,7 @@ public final class Publisher {
         var trial = messages.write(
                 ids.generate(), new PublishedEvent(event, 1, clock.instant()), null, SpanContext.getInvalid());
         MessageSize.check(trial.properties(), trial.body());
-        return contract.type().apply(event);
+        return contract.type(event);
     }
 
     /** Whether it was there and not due yet. */

@@ -3,7 +3,7 @@ package dev.warren.internal.publish;
 import dev.warren.internal.health.ProgressMonitor;
 import dev.warren.internal.health.Unfinished;
 import dev.warren.internal.health.Unfinished.Kind;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;

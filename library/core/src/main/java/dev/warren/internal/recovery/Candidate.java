@@ -7,7 +7,7 @@ import dev.warren.internal.consume.SagaOrigin;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.journal.JournalScan;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.deadletters.DeadLetter;
 import io.cloudevents.CloudEvent;
 import java.time.Instant;

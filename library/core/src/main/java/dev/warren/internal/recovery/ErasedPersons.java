@@ -3,7 +3,7 @@ package dev.warren.internal.recovery;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.events.Erasures;
 import dev.warren.internal.publish.WireProperties;
-import dev.warren.messaging.Privacy;
+import dev.warren.internal.support.Privacy;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.HashMap;

@@ -5,7 +5,7 @@ import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.Replays;
 import dev.warren.internal.journal.JournalScan;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Instant;

@@ -4,7 +4,7 @@ import dev.warren.internal.consume.Recipient;
 import dev.warren.internal.events.Erasures;
 import dev.warren.internal.publish.OutboxTable;
 import dev.warren.internal.publish.WireProperties;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;

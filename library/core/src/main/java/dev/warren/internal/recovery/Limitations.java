@@ -2,7 +2,7 @@ package dev.warren.internal.recovery;
 
 import dev.warren.internal.health.Declared;
 import dev.warren.internal.health.Peers;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.warren.internal.recovery;
 
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.recovery.Gap.Cause;
 import java.io.IOException;

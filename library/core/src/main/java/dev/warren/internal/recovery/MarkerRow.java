@@ -1,7 +1,7 @@
 package dev.warren.internal.recovery;
 
 import dev.warren.internal.recovery.OpenGap.Hold;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.recovery.Gap.Cause;
 import java.sql.SQLException;

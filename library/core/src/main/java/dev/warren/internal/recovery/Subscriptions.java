@@ -1,7 +1,7 @@
 package dev.warren.internal.recovery;
 
 import dev.warren.internal.consume.Recipient;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,7 +1,7 @@
 package dev.warren.internal.recovery;
 
 import dev.warren.internal.recovery.GapRules.Coverage;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.recovery.Gap;
 import dev.warren.messaging.recovery.Recovery;
 import java.time.Instant;

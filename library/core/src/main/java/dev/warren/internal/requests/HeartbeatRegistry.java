@@ -14,7 +14,7 @@ import dev.warren.internal.jdbc.MessagingConfiguration.RegistryConfiguration;
 import dev.warren.internal.requests.RegistryEvent.Heartbeat;
 import dev.warren.internal.requests.RegistryEvent.Left;
 import dev.warren.internal.support.Waits;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.registry.Instance;
 import dev.warren.messaging.registry.Profile;
 import dev.warren.messaging.registry.Registry;
@@ -84,7 +84,7 @@ public final class HeartbeatRegistry implements Registry, AutoCloseable {
         this.clock = clock;
         this.view = new KnownInstances(id, configuration.expiry());
         this.messages = new EventMessages<>(
-                new Participant(service, "registry", RegistryContract.types()), RegistryContract.contract());
+                new Participant(service, "registry", new RegistryContract().types()), new RegistryContract());
         this.beats = new HeartbeatSender(links.publishing(), messages, clock, () -> each(links));
         this.queue = new ExclusiveQueue(
                 "The service registry",

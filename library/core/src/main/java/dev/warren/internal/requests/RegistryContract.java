@@ -10,17 +10,17 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import dev.warren.internal.requests.RegistryEvent.Heartbeat;
 import dev.warren.internal.requests.RegistryEvent.Left;
-import dev.warren.messaging.Contract;
+import dev.warren.internal.codec.Contract;
 import dev.warren.messaging.registry.Profile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 
 /** The only two events that the runtime itself says. */
-final class RegistryContract {
+public final class RegistryContract implements Contract<RegistryEvent> {
 
     private static final String HEARTBEAT = "registry.heartbeat.v1";
 
@@ -37,30 +37,31 @@ final class RegistryContract {
                     DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
             .build();
 
-    private RegistryContract() {}
-
-    static Set<String> types() {
+    @Override
+    public Set<String> types() {
         return RECORDS.keySet();
     }
 
-    static Contract<RegistryEvent> contract() {
-        return new Contract<>(
-                RegistryContract::type,
-                type -> URI.create("urn:warren:schema:" + type),
-                RegistryContract::read,
-                RegistryContract::write,
-                RegistryEvent::instanceId,
-                event -> Optional.empty());
+    @Override
+    public URI schema(String type) {
+        return URI.create("urn:warren:schema:" + type);
     }
 
-    private static String type(RegistryEvent event) {
+    @Override
+    public UUID subject(RegistryEvent event) {
+        return event.instanceId();
+    }
+
+    @Override
+    public String type(RegistryEvent event) {
         return switch (event) {
             case Heartbeat heartbeat -> HEARTBEAT;
             case Left left -> "registry.left.v1";
         };
     }
 
-    private static RegistryEvent read(String type, byte[] body) {
+    @Override
+    public RegistryEvent read(String type, byte[] body) {
         try {
             ObjectNode event = JSON.readValue(body, ObjectNode.class);
             if (type.equals(HEARTBEAT)) {
@@ -82,7 +83,8 @@ final class RegistryContract {
         }
     }
 
-    private static byte[] write(RegistryEvent event) {
+    @Override
+    public byte[] write(String type, RegistryEvent event) {
         try {
             ObjectNode tree = JSON.valueToTree(event);
             if (tree.path(DEAD_LETTERS).asLong() < 0) {

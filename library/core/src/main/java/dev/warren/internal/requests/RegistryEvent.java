@@ -15,7 +15,7 @@ public sealed interface RegistryEvent {
 
     /** The wire names of these events; each has a schema in {@code schemas/} on the class path. */
     static Set<String> types() {
-        return RegistryContract.types();
+        return new RegistryContract().types();
     }
 
     UUID instanceId();

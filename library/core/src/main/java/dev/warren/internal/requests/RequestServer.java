@@ -13,7 +13,7 @@ import dev.warren.internal.codec.Encodings;
 import dev.warren.internal.events.Tracing;
 import dev.warren.internal.connections.Failures;
 import dev.warren.internal.requests.RequestMessages.Received;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.requests.Answer;
 import dev.warren.messaging.requests.Format;
 import dev.warren.messaging.requests.Formats;

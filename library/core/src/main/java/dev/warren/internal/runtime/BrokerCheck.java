@@ -7,7 +7,7 @@ import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.internal.amqp.Definitions;
 import dev.warren.internal.connections.Failures;
 import dev.warren.internal.runtime.Probes.Reply;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -19,7 +19,7 @@ import dev.warren.internal.health.ProgressMonitor;
 import dev.warren.internal.health.Unfinished.Kind;
 import dev.warren.internal.jdbc.MessagingConfiguration;
 import dev.warren.internal.journal.CatchUp;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import io.micrometer.core.instrument.Gauge;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -7,7 +7,7 @@ import dev.warren.internal.codec.ForeignMessage;
 import dev.warren.internal.consume.UnknownTypes;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.connections.Failures;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -66,8 +66,7 @@ final class Decoder {
                             "this build does not " + (expected == Expected.CONSUMED ? "consume" : "declare") + " it");
                 }
             } else if (isOwnPlainJson(type, properties)) {
-                var unused = ForeignMessage.read(
-                        deployment.contract().read(), type, body, ForeignMessage.ifMarked(properties, body));
+                var unused = deployment.contract().read(type, body, ForeignMessage.ifMarked(properties, body));
             } else {
                 messages.read(delivery.properties(), body);
             }

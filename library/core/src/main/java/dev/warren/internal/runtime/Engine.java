@@ -21,7 +21,6 @@ import dev.warren.internal.support.ProcessPause;
 import dev.warren.internal.support.Settings;
 import dev.warren.internal.support.Supervisor;
 import dev.warren.internal.support.Waits;
-import dev.warren.messaging.Commands;
 import dev.warren.messaging.requests.Answer;
 import dev.warren.messaging.requests.Formats;
 import dev.warren.messaging.requests.Requests;
@@ -72,18 +71,7 @@ public final class Engine {
 
     /** Creates the parts of a service, and starts none of them. */
     public RunningService create(ServiceDefinition<?, ?, ?, ?, ?> definition, InstanceDeclarations instances) {
-        if (service != null) {
-            throw new IllegalStateException("This Messaging instance already runs a service. Call serve only once");
-        }
         return new RunningService(definition, instances, settings, dependencies, progress);
-    }
-
-    /** Creates and starts a service to which the caller adds no parts. */
-    @SuppressWarnings("unchecked") // the path is created for this decider
-    public <E, K extends Comparable<K>, S, I, F> Commands<I, S> start(ServiceDefinition<E, K, S, I, F> definition) {
-        var parts = create(definition, new InstanceDeclarations(definition.participant(), dependencies.database()));
-        start(parts);
-        return (Commands<I, S>) parts.path.commands();
     }
 
     /**
@@ -192,24 +180,33 @@ public final class Engine {
     }
 
     /**
-     * Step 5, only for a {@code WarrenBuilder}, on the caller's thread. It waits for the outbox sweep of step 4. If it
-     * fails, the caller stops everything.
-     * The shop's services do not wait, and call {@link #startRequests} and {@link #startAnswering} as they need them.
+     * Step 5, on the caller's thread. It waits for the outbox sweep of step 4. If it fails, the caller stops everything.
      */
     public void startApplication(ApplicationParts application, Duration timeout)
             throws SQLException, InterruptedException {
         RunningService parts = service();
         parts.awaitTables(timeout);
         lifecycle.start(Phase.APPLICATION, application.check()::afterMigrations, application.check()::close);
-        if (!application.answers().isEmpty()) {
-            startAnswering(application.requestFormats(), application.answers());
-        }
+        startAnswering(application.requestFormats(), application.answers());
         parts.declareToOtherInstances(application, timeout, this::release);
         RecurringEvents recurring = application.recurringEvents();
         new StartupRetry(timeout, parts.path.stopping)
                 .run(() ->
                         lifecycle.start(Phase.APPLICATION, () -> recurring.start(parts.instances), recurring::close));
         progress.add(Unfinished.Kind.DUE, recurring::overdue);
+    }
+
+    /** Step 5 for a {@linkplain Hosting hosted} service, which has only a decider. Returns at once. */
+    public void startHosted(ApplicationParts application) {
+        startAnswering(application.requestFormats(), application.answers());
+        Thread checking = Waits.thread("startup-check", () -> {
+            service().tables.await();
+            application.check().afterMigrations();
+        });
+        lifecycle.start(Phase.APPLICATION, checking::start, () -> {
+            checking.interrupt();
+            application.check().close();
+        });
     }
 
     /** Starts and returns the client that sends requests. Call it once. */
@@ -227,9 +224,11 @@ public final class Engine {
         return client;
     }
 
-    /** Starts to handle requests. Call it once. */
-    public void startAnswering(Formats formats, List<Answer<?, ?>> answers) {
+    private void startAnswering(Formats formats, List<Answer<?, ?>> answers) {
         MessagePath path = service().path;
+        if (answers.isEmpty() && path.participant.answers().isEmpty()) {
+            return;
+        }
         var answering = new RequestServer(
                 path.participant, path.links(), formats, answers, settings.requests(), dependencies.tracing());
         answering.measure(dependencies.meters());
@@ -259,8 +258,7 @@ public final class Engine {
     }
 
     public boolean isReady() {
-        return !lifecycle.isStopping()
-                && started().filter(RunningService::isReady).isPresent();
+        return !lifecycle.isStopping() && service().isReady();
     }
 
     /**
@@ -279,14 +277,8 @@ public final class Engine {
         }
     }
 
-    /** Returns the service, or empty before it is started. */
-    public Optional<RunningService> started() {
-        return Optional.ofNullable(service);
-    }
-
-    /** Returns the service, which must have been started. */
-    public RunningService service() {
-        return Objects.requireNonNull(service, "The service has not been started. Call serve first");
+    private RunningService service() {
+        return Objects.requireNonNull(service, "The service has not been started");
     }
 
     /** Returns the dependencies, with the database set to the service's schema. */

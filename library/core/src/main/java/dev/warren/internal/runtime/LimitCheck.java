@@ -3,7 +3,7 @@ package dev.warren.internal.runtime;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.internal.amqp.ManagementApi;
 import dev.warren.internal.recovery.MarkerQueue;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.io.IOException;
 import java.util.ArrayList;
 

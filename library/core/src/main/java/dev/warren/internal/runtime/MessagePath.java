@@ -16,7 +16,7 @@ import dev.warren.internal.decider.Dependency;
 import dev.warren.internal.decider.EffectRunner;
 import dev.warren.internal.decider.Resources;
 import dev.warren.internal.decider.RestoreStatus;
-import dev.warren.internal.decider.ServiceRuntime.Service;
+import dev.warren.internal.decider.DeciderService;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.Machine;
 import dev.warren.internal.events.Message;
@@ -34,8 +34,8 @@ import dev.warren.internal.publish.WaitingRetries;
 import dev.warren.internal.support.Supervisor;
 import dev.warren.internal.support.Waits;
 import dev.warren.messaging.Commands;
-import dev.warren.messaging.Contract;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.codec.Contract;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Transactions;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -79,13 +79,11 @@ public final class MessagePath {
     private volatile boolean isOpen;
     private volatile @Nullable Throwable startFailure;
 
-    /**
-     * @param service its decider, which executes the sagas if there are handlers; empty if it needs none
-     */
+    /** @param service its decider, which executes the sagas if there are handlers; empty if it needs none */
     public <E, K extends Comparable<K>, S, I, F> MessagePath(
             Participant participant,
             Contract<E> contract,
-            Optional<Service<E, K, S, I, F>> service,
+            Optional<DeciderService<E, K, S, I, F>> service,
             Resources resources) {
         MessagingConfiguration configuration = resources.configuration();
         Machine machine = resources.machine();

@@ -7,7 +7,7 @@ import dev.warren.internal.health.Declared;
 import dev.warren.internal.health.Declared.Kind;
 import dev.warren.internal.health.InstanceDeclarations;
 import dev.warren.internal.health.Peers;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;

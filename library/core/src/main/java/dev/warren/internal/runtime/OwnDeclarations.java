@@ -6,7 +6,7 @@ import dev.warren.internal.health.Declared;
 import dev.warren.internal.health.Declared.Kind;
 import dev.warren.internal.recovery.RecoveryContext;
 import dev.warren.internal.support.Routes;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -11,7 +11,7 @@ import dev.warren.internal.consume.Outcome;
 import dev.warren.internal.jdbc.FailurePolicy;
 import dev.warren.internal.connections.Failures;
 import dev.warren.internal.publish.OutboxTable;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Sql;
 import java.io.IOException;
 import java.sql.SQLException;

@@ -33,8 +33,8 @@ import dev.warren.internal.recovery.RecoveryContext;
 import dev.warren.internal.recovery.Subscriber;
 import dev.warren.internal.requests.HeartbeatRegistry;
 import dev.warren.internal.requests.RequestClient;
-import dev.warren.messaging.Contract;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.codec.Contract;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.recovery.Recovery;
@@ -88,7 +88,7 @@ public final class RunningService {
     private final JournalBindings journalBindings;
     private final BrokerConnector connector;
     private final BrokerConnections links;
-    private final CountDownLatch tables = new CountDownLatch(1);
+    final CountDownLatch tables = new CountDownLatch(1);
 
     <E, K extends Comparable<K>, S, I, F> RunningService(
             ServiceDefinition<E, K, S, I, F> definition,
@@ -197,7 +197,7 @@ public final class RunningService {
                                 .filter(it -> !participant.routes().isReturnQueue(it.queue()))
                                 .map(it -> new Subscriber(it.recipient(), type, it.queue())))
                         .toList(),
-                types.stream().filter(type -> !definition.isJournalled(type)).collect(Collectors.toSet()),
+                definition.unjournalled(),
                 definition.recoveryWarnings(),
                 settings.topology(),
                 Collections.min(List.of(kept.inbox(), kept.deadLetters(), kept.audit())),
@@ -275,7 +275,7 @@ public final class RunningService {
     }
 
     /** Blocks until the tables are up to date. The timeout does not end the wait while a migration is running. */
-    public void awaitTables(Duration timeout) throws InterruptedException {
+    void awaitTables(Duration timeout) throws InterruptedException {
         path.databaseRefused().thenRun(tables::countDown);
         while (!tables.await(timeout.toMillis(), TimeUnit.MILLISECONDS)
                 || path.databaseRefused().isDone()) {

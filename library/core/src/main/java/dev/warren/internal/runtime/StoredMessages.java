@@ -8,7 +8,7 @@ import dev.warren.internal.consume.Predecessors;
 import dev.warren.internal.consume.Recipient;
 import dev.warren.internal.publish.WireProperties;
 import dev.warren.internal.runtime.WaitingMessage.Kind;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;

@@ -16,7 +16,7 @@ import dev.warren.internal.publish.Interval;
 import dev.warren.internal.publish.OutboxTable;
 import dev.warren.internal.publish.WireProperties;
 import dev.warren.internal.support.Waits;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Sql;
 import java.io.IOException;
 import java.sql.SQLException;

@@ -1,10 +1,12 @@
 package dev.warren.internal.spi;
 
+import dev.warren.internal.runtime.Hosting;
+import dev.warren.internal.runtime.DeclaredEvents;
 import dev.warren.internal.codec.CheckedCodec;
 import dev.warren.internal.codec.FrameworkHeaders;
 import dev.warren.internal.handlers.ListenerDeclaration;
-import dev.warren.messaging.Contract;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.codec.Contract;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Sql;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +25,12 @@ public interface FrameworkHooks {
 
     /** Returns the events that the service's handlers and sagas consume. */
     Set<Class<?>> consumed();
+
+    /** Returns the classes that the builder was given, without checking them. */
+    DeclaredEvents declaredEvents();
+
+    /** Makes the service use a host's contract, settings and clock, and start without waiting for its database. */
+    void host(Hosting hosting);
 
     boolean hasSaga(String name);
 

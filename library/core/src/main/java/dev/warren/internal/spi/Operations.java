@@ -22,8 +22,8 @@ import dev.warren.internal.runtime.Search;
 import dev.warren.internal.runtime.SearchIndex;
 import dev.warren.internal.runtime.StoredMessages;
 import dev.warren.internal.saga.Programs;
-import dev.warren.messaging.Contract;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.codec.Contract;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Sql;
 import dev.warren.saga.SagaModel;
 import java.sql.SQLException;
@@ -108,8 +108,7 @@ public record Operations(
 
     private static Object readPublished(Contract<?> contract, BasicProperties properties, byte[] body) {
         byte[] json = Encodings.asJson(properties, body).orElse(body);
-        return ForeignMessage.read(
-                contract.read(), properties.getType(), json, ForeignMessage.ifMarked(properties, json));
+        return contract.read(properties.getType(), json, ForeignMessage.ifMarked(properties, json));
     }
 
     /** Returns the name under which the decider is paused, or empty for a service with handlers. */

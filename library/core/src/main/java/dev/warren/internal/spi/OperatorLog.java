@@ -4,7 +4,7 @@ import dev.warren.internal.consume.Predecessors;
 import dev.warren.internal.deadletters.DeadLetterRows;
 import dev.warren.internal.runtime.StoredMessages;
 import dev.warren.internal.runtime.WaitingMessage;
-import dev.warren.messaging.Privacy;
+import dev.warren.internal.support.Privacy;
 import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.time.Clock;

@@ -5,7 +5,7 @@ import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.consume.FailedMessages;
 import dev.warren.internal.publish.OutboxTable;
 import dev.warren.internal.publish.WireProperties;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;

@@ -3,7 +3,7 @@ package dev.warren.internal.spi;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import dev.warren.internal.handlers.HandlerDefinition;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

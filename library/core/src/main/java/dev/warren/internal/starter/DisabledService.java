@@ -7,7 +7,7 @@ import dev.warren.internal.codec.MessageBody;
 import dev.warren.internal.codec.MessageSource;
 import dev.warren.internal.spi.FrameworkHooks;
 import dev.warren.internal.support.Routes;
-import dev.warren.messaging.Contract;
+import dev.warren.internal.codec.Contract;
 import java.sql.SQLException;
 import java.util.List;
 import javax.sql.DataSource;
@@ -49,26 +49,26 @@ public final class DisabledService {
      * @throws IllegalArgumentException if the service neither publishes nor consumes the event
      */
     public synchronized Received transmit(Object event) {
-        var unused = contract.subject().apply(event);
+        var unused = contract.subject(event);
         // Only a publisher can write an event. This builder is never started, so declaring one more has no effect.
         builder.publishes(event.getClass());
-        String type = hooks.contract().type().apply(event);
+        String type = hooks.contract().type(event);
         if (routes.hasSource(type)) {
             // It must be written as its publisher would, for an existing exchange.
             builder.publishes(event.getClass(), to -> to.exchange(""));
         }
         var writer = hooks.contract();
-        MessageBody body = ((MessageBody.Writer) writer.write()).body(event);
+        MessageBody body = writer.body(type, event);
         var properties = new BasicProperties.Builder().headers(body.headers()).build();
         var marked = ForeignMessage.ifMarked(properties, body.json());
         return MessageSource.of(properties, /* isPlain= */ false)
-                .during(() -> new Received(type, ForeignMessage.read(writer.read(), type, body.json(), marked)));
+                .during(() -> new Received(type, writer.read(type, body.json(), marked)));
     }
 
     /** Returns whether the service publishes or consumes the event. */
     public boolean declares(Object event) {
         try {
-            var unused = contract.subject().apply(event);
+            var unused = contract.subject(event);
             return true;
         } catch (IllegalArgumentException neitherPublishedNorConsumed) {
             return false;

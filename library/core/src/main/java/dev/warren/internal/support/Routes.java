@@ -1,7 +1,6 @@
 package dev.warren.internal.support;
 
 import com.rabbitmq.client.Channel;
-import dev.warren.messaging.Participant;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;

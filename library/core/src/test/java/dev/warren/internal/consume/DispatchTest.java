@@ -2,7 +2,7 @@ package dev.warren.internal.consume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;

@@ -8,7 +8,7 @@ import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.consume.FailedMessages.Failure;
 import dev.warren.internal.events.UnreadableMessageException;
 import dev.warren.messaging.NonRetryableException;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.Retries;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -15,7 +15,7 @@ import dev.warren.internal.connections.Forwarding;
 import dev.warren.internal.publish.Outbox;
 import dev.warren.internal.publish.Outgoing;
 import dev.warren.messaging.NonRetryableException;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.Retries;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Envelope;
 import dev.warren.internal.amqp.Delivery;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;

@@ -14,17 +14,17 @@ import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.events.ReceivedEvent;
 import dev.warren.internal.events.Replays;
+import dev.warren.internal.events.TestContract;
 import dev.warren.internal.events.Traces;
-import dev.warren.messaging.Contract;
+import dev.warren.internal.codec.Contract;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.States.Change;
 import dev.warren.messaging.broker.MessageTooLargeException;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanContext;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -75,9 +75,8 @@ class FoldTest {
         }
     }
 
-    private static final Contract<String> CONTRACT = new Contract<>(
+    private static final Contract<String> CONTRACT = new TestContract<>(
             text -> "echo.heard.v1",
-            type -> URI.create("urn:test:" + type),
             (type, body) -> new String(body, StandardCharsets.UTF_8),
             text -> text.getBytes(StandardCharsets.UTF_8),
             text -> new UUID(0, text.hashCode()),

@@ -14,7 +14,7 @@ import dev.warren.internal.events.Traces;
 import dev.warren.internal.jdbc.MessagingConfiguration.OutboxConfiguration;
 import dev.warren.internal.publish.OutboxSweep;
 import dev.warren.internal.publish.Outgoing;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.UnavailableException;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.trace.Span;

@@ -15,7 +15,6 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.Date;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
@@ -38,27 +37,6 @@ class EventMessagesTest {
 
     private Message hello(UUID process, UUID cause) {
         return greeter.write(new PublishedEvent(new Greeting(Greeting.ABOUT, "hello", process), 3, AT), cause, TRACE);
-    }
-
-    @Test
-    void an_event_is_said_in_the_version_that_was_chosen_and_is_the_same_event() {
-        var contract = Greeting.CONTRACT_OF_TWO_VERSIONS;
-        var today = new EventMessages<>(Greeting.GREETER, contract);
-        var yesterday = new EventMessages<>(Greeting.GREETER, contract.publishing(List.of("greeter.greeted.v1")));
-        var said = new PublishedEvent(new Greeting(Greeting.ABOUT, "hello", Greeting.PROCESS), 3, AT);
-
-        Message second = today.write(said, CAUSE, TRACE);
-        Message first = yesterday.write(said, CAUSE, TRACE);
-
-        assertThat(second.routingKey()).isEqualTo("greeter.greeted.v2");
-        assertThat(second.body()).isEqualTo("greeter.greeted.v2 hello".getBytes(StandardCharsets.UTF_8));
-        assertThat(first.routingKey()).isEqualTo("greeter.greeted.v1");
-        assertThat(first.properties().getType()).isEqualTo("greeter.greeted.v1");
-        assertThat(first.properties().getHeaders())
-                .containsEntry("cloudEvents:type", "greeter.greeted.v1")
-                .containsEntry("cloudEvents:dataschema", "urn:test:greeter.greeted.v1");
-        assertThat(first.body()).isEqualTo("greeter.greeted.v1 hello".getBytes(StandardCharsets.UTF_8));
-        assertThat(first.id()).isEqualTo(second.id());
     }
 
     @Test

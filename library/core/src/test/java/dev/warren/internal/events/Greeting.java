@@ -1,9 +1,7 @@
 package dev.warren.internal.events;
 
-import dev.warren.messaging.Contract;
-import dev.warren.messaging.Participant;
-import dev.warren.messaging.Privacy;
-import java.net.URI;
+import dev.warren.internal.codec.Contract;
+import dev.warren.internal.support.Participant;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Set;
@@ -19,24 +17,12 @@ record Greeting(UUID about, String text, UUID process) {
     static final Participant GREETER = new Participant("greeter-service", "greeter", Set.of());
     static final Participant GUEST = new Participant("guest-service", "guest", Set.of(TYPE));
 
-    static final Contract<Greeting> CONTRACT = new Contract<>(
+    static final Contract<Greeting> CONTRACT = new TestContract<>(
             greeting -> TYPE,
-            type -> URI.create("urn:test:" + type),
             Greeting::read,
             greeting -> greeting.text().getBytes(StandardCharsets.UTF_8),
             Greeting::about,
             greeting -> Optional.ofNullable(greeting.process()));
-
-    /** The body begins with its version. */
-    static final Contract<Greeting> CONTRACT_OF_TWO_VERSIONS = new Contract<>(
-            Set.of("greeter.greeted.v1", "greeter.greeted.v2"),
-            greeting -> "greeter.greeted.v2",
-            type -> URI.create("urn:test:" + type),
-            Greeting::read,
-            (type, greeting) -> (type + " " + greeting.text()).getBytes(StandardCharsets.UTF_8),
-            Greeting::about,
-            greeting -> Optional.ofNullable(greeting.process()),
-            Privacy.NONE);
 
     private static Greeting read(String type, byte[] body) {
         String text = new String(body, StandardCharsets.UTF_8);

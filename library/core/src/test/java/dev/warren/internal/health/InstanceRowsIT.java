@@ -1,7 +1,7 @@
 package dev.warren.internal.health;
 
 import dev.warren.internal.jdbc.AddedColumns;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Set;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.internal.health.Unfinished;
 import dev.warren.internal.connections.Forwarding;
 import dev.warren.internal.jdbc.RuntimeTables;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.internal.recovery.MarkerRow.Finding;
 import dev.warren.internal.recovery.MarkerRow.Observation;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.recovery.Gap.Cause;
 import java.time.Duration;
 import java.time.Instant;

@@ -8,7 +8,7 @@ import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.jdbc.MessagingConfiguration.RegistryConfiguration;
 import dev.warren.internal.requests.RegistryEvent.Heartbeat;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.registry.Profile;
 import dev.warren.tally.TallyWorld;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -94,7 +94,7 @@ class RegistryCostIT {
             link = world.surroundings.link("crowd");
             link.start();
             var messages = new EventMessages<>(
-                    new Participant("crowd", "registry", RegistryContract.types()), RegistryContract.contract());
+                    new Participant("crowd", "registry", new RegistryContract().types()), new RegistryContract());
             for (int i = 0; i < size; i++) {
                 var heartbeat = new Heartbeat(
                         UUID.randomUUID(),

@@ -13,7 +13,7 @@ import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dev.warren.internal.requests.RegistryEvent.Heartbeat;
-import dev.warren.messaging.Contract;
+import dev.warren.internal.codec.Contract;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.MessageDigest;
@@ -38,15 +38,15 @@ class RegistrySchemasTest {
     private static final Set<String> OPTIONAL = Set.of("routes", "profile", "deadLetters");
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Contract<RegistryEvent> CONTRACT = RegistryContract.contract();
+    private static final Contract<RegistryEvent> CONTRACT = new RegistryContract();
     private static final SchemaRegistry SCHEMAS = SchemaRegistry.withDefaultDialect(
             SpecificationVersion.DRAFT_2020_12,
             registry -> registry.schemas(types().stream()
                     .collect(Collectors.toMap(
-                            type -> CONTRACT.schema().apply(type).toString(), type -> resource("schemas", type)))));
+                            type -> CONTRACT.schema(type).toString(), type -> resource("schemas", type)))));
 
     static Set<String> types() {
-        return RegistryContract.types();
+        return new RegistryContract().types();
     }
 
     @ParameterizedTest
@@ -54,9 +54,9 @@ class RegistrySchemasTest {
     void an_example_keeps_its_schema_and_is_written_again_unchanged(String type) throws Exception {
         String example = resource("examples", type);
         assertThat(errors(type, example)).isEmpty();
-        RegistryEvent event = CONTRACT.read().apply(type, example.getBytes(UTF_8));
-        assertThat(CONTRACT.type().apply(event)).isEqualTo(type);
-        assertThat(new String(CONTRACT.write().apply(type, event), UTF_8))
+        RegistryEvent event = CONTRACT.read(type, example.getBytes(UTF_8));
+        assertThat(CONTRACT.type(event)).isEqualTo(type);
+        assertThat(new String(CONTRACT.write(type, event), UTF_8))
                 .isEqualTo(JSON.readTree(example).toString());
     }
 
@@ -131,7 +131,7 @@ class RegistrySchemasTest {
                         .validate(schema, InputFormat.JSON))
                 .isEmpty();
         assertThat(JSON.readTree(schema).get("$id").asText())
-                .isEqualTo(CONTRACT.schema().apply(type).toString());
+                .isEqualTo(CONTRACT.schema(type).toString());
         byte[] hash = MessageDigest.getInstance("SHA-256").digest(schema.getBytes(UTF_8));
         assertThat(HexFormat.of().formatHex(hash)).isEqualTo(RELEASED.get(type));
     }
@@ -142,7 +142,7 @@ class RegistrySchemasTest {
     }
 
     private static RegistryEvent read(String type, JsonNode event) {
-        return CONTRACT.read().apply(type, event.toString().getBytes(UTF_8));
+        return CONTRACT.read(type, event.toString().getBytes(UTF_8));
     }
 
     private static void assertRefused(String type, ObjectNode event) {
@@ -151,7 +151,7 @@ class RegistrySchemasTest {
     }
 
     private static List<Error> errors(String type, String json) {
-        return SCHEMAS.getSchema(SchemaLocation.of(CONTRACT.schema().apply(type).toString()))
+        return SCHEMAS.getSchema(SchemaLocation.of(CONTRACT.schema(type).toString()))
                 .validate(json, InputFormat.JSON);
     }
 

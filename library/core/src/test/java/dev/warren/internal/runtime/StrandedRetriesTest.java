@@ -6,7 +6,7 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.health.Declared;
 import dev.warren.internal.health.Peers;
 import dev.warren.internal.runtime.StrandedRetries.Redirect;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;

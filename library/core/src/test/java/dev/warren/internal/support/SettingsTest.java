@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.warren.internal.jdbc.MessagingConfiguration;
 import dev.warren.internal.jdbc.MessagingConfiguration.MigrationsConfiguration;
-import dev.warren.messaging.Messaging;
+import dev.warren.internal.runtime.EngineSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +73,7 @@ class SettingsTest {
         Object value = text.startsWith("P") ? Duration.parse(text) : Integer.valueOf(text);
 
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Messaging.SETTINGS.forEach(
+                .isThrownBy(() -> EngineSettings.GROUPS.forEach(
                         group -> Settings.read(group, (name, type) -> name.equals(key) ? value : null)))
                 .withMessage("%s must be %s but was %s".formatted(key, bounds, Settings.written(value)));
     }

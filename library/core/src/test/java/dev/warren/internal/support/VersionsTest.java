@@ -3,7 +3,6 @@ package dev.warren.internal.support;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.warren.messaging.Privacy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

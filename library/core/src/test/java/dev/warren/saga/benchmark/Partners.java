@@ -8,7 +8,7 @@ import dev.warren.Warren;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.spi.FrameworkHooks;
 import dev.warren.local.Await;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.saga.Trips.*;
 import io.opentelemetry.api.trace.SpanContext;

@@ -3,15 +3,15 @@ package dev.warren.simulation.internal;
 import dev.warren.internal.decider.BatchLoop;
 import dev.warren.internal.decider.BatchLoop.Surroundings;
 import dev.warren.internal.decider.Database;
-import dev.warren.internal.decider.ServiceRuntime.Service;
+import dev.warren.internal.decider.DeciderService;
 import dev.warren.internal.events.Machine;
 import dev.warren.internal.requests.KnownInstances;
 import dev.warren.internal.requests.RegistryEvent.Heartbeat;
 import dev.warren.messaging.Commands;
-import dev.warren.messaging.Contract;
+import dev.warren.internal.codec.Contract;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Effects;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.States;
 import dev.warren.messaging.registry.Profile;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -307,7 +307,7 @@ public final class Process<K extends Comparable<K>, S, I, F> implements Machine 
         view = new KnownInstances(id, EXPIRY);
         waiting = 0;
         core = new BatchLoop<>(
-                new Service<>(
+                new DeciderService<>(
                         kind.participant(),
                         kind.contracts().get(starts++ % kind.contracts().size()),
                         kind.decider(),

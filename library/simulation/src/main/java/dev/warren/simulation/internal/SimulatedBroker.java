@@ -6,7 +6,7 @@ import com.rabbitmq.client.Envelope;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.consume.FailedMessages;
 import dev.warren.internal.events.Message;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.warren.simulation.internal;
 
 import dev.warren.internal.decider.Database;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 
 /** How a process meets database and broker: as in production. Whoever wants to know whether a broken part is noticed replaces it. */
 public class Wiring {

@@ -5,7 +5,7 @@ import dev.warren.internal.jdbc.MessagingConfiguration;
 import dev.warren.internal.jdbc.MessagingConfiguration.MigrationsConfiguration;
 import dev.warren.internal.jdbc.MessagingConfiguration.OutboxConfiguration;
 import dev.warren.internal.jdbc.MessagingConfiguration.RegistryConfiguration;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -4,6 +4,8 @@ import com.fasterxml.uuid.Generators;
 import com.fasterxml.uuid.impl.TimeBasedEpochGenerator;
 import dev.warren.internal.jdbc.AgedRows;
 import dev.warren.internal.connections.Failures;
+import dev.warren.edge.support.Causes;
+import dev.warren.edge.support.ExpiringRows;
 import dev.warren.messaging.database.Sql;
 import dev.warren.payments.provider.OutcomeUnknownException;
 import dev.warren.payments.provider.ProviderTerms;
@@ -103,7 +105,7 @@ final class SimulatedLedger {
         } catch (ExecutionException e) {
             throw new OutcomeUnknownException(
                     "the simulated provider could not write to its ledger: "
-                            + Failures.deepest(e).getMessage(),
+                            + Causes.deepest(e).getMessage(),
                     e);
         } catch (TimeoutException e) {
             throw new OutcomeUnknownException("the simulated provider's ledger did not respond within " + timeout, e);
@@ -230,8 +232,8 @@ final class SimulatedLedger {
     static final class FailureRetention {
 
         @Singleton
-        AgedRows failures(ProviderTerms terms) {
-            return AgedRows.deleted(
+        ExpiringRows failures(ProviderTerms terms) {
+            return ExpiringRows.deleted(
                     "simulated_provider_failures",
                     "last_at",
                     terms.keysValidFor().multipliedBy(2));

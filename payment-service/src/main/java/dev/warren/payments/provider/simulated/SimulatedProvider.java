@@ -1,6 +1,6 @@
 package dev.warren.payments.provider.simulated;
 
-import dev.warren.internal.support.FailPoint;
+import dev.warren.edge.support.CrashPoints;
 import dev.warren.payments.provider.CaptureAnswer;
 import dev.warren.payments.provider.Charge;
 import dev.warren.payments.provider.NextAction;
@@ -125,7 +125,7 @@ public final class SimulatedProvider implements PaymentProvider {
     public Refund refund(String key, String captureReference, Money amount) {
         suffer(switches);
         var refund = ledger.refund(key, captureReference, amount);
-        FailPoint.EFFECT_UNANSWERED.reached();
+        CrashPoints.effectUnanswered();
         return refund.orElse(new Refund(key, amount, RefundStatus.FAILED, null));
     }
 
@@ -141,7 +141,7 @@ public final class SimulatedProvider implements PaymentProvider {
     }
 
     private static CaptureAnswer answer(Entry entry, Money amount) {
-        FailPoint.EFFECT_UNANSWERED.reached();
+        CrashPoints.effectUnanswered();
         if (!entry.amount().abs().equals(amount) && !entry.isDeclined()) {
             throw new IllegalArgumentException(
                     "The idempotency key of %s was first used for %s and now for %s; use one key per payment"

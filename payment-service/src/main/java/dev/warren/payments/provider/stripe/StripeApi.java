@@ -10,6 +10,7 @@ import com.stripe.net.StripeRequest;
 import com.stripe.net.StripeResponse;
 import com.stripe.service.V1Services;
 import dev.warren.internal.connections.Failures;
+import dev.warren.edge.support.Causes;
 import dev.warren.payments.provider.OutcomeUnknownException;
 import io.github.bucket4j.Bucket;
 import java.math.BigDecimal;
@@ -134,7 +135,7 @@ public final class StripeApi {
     /** Never the library's message: it may quote the key or a whole intent, with its client secret. */
     static String inWords(StripeException e) {
         return status(e) == 0
-                ? "Stripe did not respond (%s)".formatted(Failures.kind(Failures.deepest(e)))
+                ? "Stripe did not respond (%s)".formatted(Causes.kind(Causes.deepest(e)))
                 : "Stripe returned %s %s for request %s"
                         .formatted(
                                 status(e), Objects.requireNonNullElse(e.getCode(), "without a code"), e.getRequestId());

@@ -10,9 +10,9 @@ import com.stripe.param.PaymentIntentConfirmParams;
 import com.stripe.param.PaymentIntentCreateParams;
 import com.stripe.param.PaymentIntentUpdateParams;
 import com.stripe.service.PaymentIntentService;
+import dev.warren.edge.support.CrashPoints;
 import dev.warren.events.OrderId;
 import dev.warren.events.Provider;
-import dev.warren.internal.support.FailPoint;
 import dev.warren.payments.provider.CaptureAnswer;
 import dev.warren.payments.provider.CaptureAnswer.Opened;
 import dev.warren.payments.provider.CaptureAnswer.Refused;
@@ -73,7 +73,7 @@ public final class StripeProvider implements PaymentProvider {
     private static <T> T certain(Call<T> call) {
         try {
             T answer = call.answer();
-            FailPoint.EFFECT_UNANSWERED.reached();
+            CrashPoints.effectUnanswered();
             return answer;
         } catch (StripeException e) {
             throw StripeApi.unknown(e);

@@ -1,6 +1,6 @@
 package dev.warren.payments.provider.stripe;
 
-import dev.warren.internal.support.Settings;
+import dev.warren.edge.support.Ranges;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.context.exceptions.ConfigurationException;
 import io.micronaut.core.bind.annotation.Bindable;
@@ -45,8 +45,8 @@ public record StripeSettings(
         require(
                 url.matches("https://[^/\\s]+") || !live && url.matches("http://[^/\\s]+"),
                 "url must be https://HOST, or in test mode http://HOST, but was " + url);
-        Settings.between("payments.stripe.requests-per-second", requestsPerSecond, 1, 10_000);
-        Settings.between("payments.stripe.sweep-interval", sweepInterval, Duration.ofSeconds(1), Duration.ofHours(1));
+        Ranges.require("payments.stripe.requests-per-second", requestsPerSecond, 1, 10_000);
+        Ranges.require("payments.stripe.sweep-interval", sweepInterval, Duration.ofSeconds(1), Duration.ofHours(1));
     }
 
     static void require(boolean isSo, String rule) {

@@ -3,47 +3,35 @@ package dev.warren.edge.beans;
 import com.fasterxml.uuid.Generators;
 import com.fasterxml.uuid.NoArgGenerator;
 import com.fasterxml.uuid.UUIDClock;
-import com.rabbitmq.client.Address;
+import dev.warren.Saga;
+import dev.warren.Warren;
 import dev.warren.internal.events.Tracing;
-import dev.warren.internal.jdbc.AgedRows;
 import dev.warren.internal.jdbc.DatabaseClock;
 import dev.warren.internal.support.Settings;
-import dev.warren.messaging.Messaging;
-import io.micrometer.core.instrument.MeterRegistry;
 import io.micronaut.context.annotation.Bean;
+import io.micronaut.context.annotation.Context;
 import io.micronaut.context.annotation.Factory;
 import io.micronaut.context.annotation.Requires;
 import io.micronaut.context.annotation.Value;
 import io.micronaut.context.env.Environment;
 import io.micronaut.core.type.Argument;
-import io.micronaut.rabbitmq.connect.RabbitConnectionFactoryConfig;
 import io.opentelemetry.api.OpenTelemetry;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.List;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/** The runtime, and what it takes from the outside world. */
+/** Provides the service's {@link Warren}, and its settings, clock, ids and tracing. */
 @Factory
 final class MessagingFactory {
 
-    @Singleton
+    /** The service's main class provides the {@link Saga}. */
+    @Context
     @Requires(beans = DataSource.class)
     @Bean(preDestroy = "close")
-    Messaging messaging(
-            Settings.Source settings,
-            RabbitConnectionFactoryConfig broker,
-            DataSource database,
-            List<AgedRows> aged,
-            MeterRegistry meters,
-            Tracing tracing,
-            DatabaseClock clock) {
-        List<Address> nodes =
-                broker.getAddresses().orElseGet(() -> List.of(new Address(broker.getHost(), broker.getPort())));
-        return new Messaging(
-                settings, new Messaging.Infrastructure(broker, nodes, database, aged, meters, tracing, clock));
+    Warren warren(Saga<?, ?> service) {
+        return service.warren();
     }
 
     @Singleton

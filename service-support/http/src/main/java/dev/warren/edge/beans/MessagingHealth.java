@@ -1,6 +1,6 @@
 package dev.warren.edge.beans;
 
-import dev.warren.messaging.Messaging;
+import dev.warren.Warren;
 import io.micronaut.context.annotation.Requires;
 import io.micronaut.core.async.publisher.Publishers;
 import io.micronaut.health.HealthStatus;
@@ -10,26 +10,23 @@ import io.micronaut.management.health.indicator.annotation.Readiness;
 import jakarta.inject.Singleton;
 import org.reactivestreams.Publisher;
 
-/** Readiness of the runtime: whether {@link Messaging#isReady} says so, and what it says of its parts. */
+/** Reports {@link Warren#isReady} as readiness, with the details of {@link Warren#health}. */
 @Singleton
 @Readiness
-@Requires(beans = Messaging.class)
+@Requires(beans = Warren.class)
 final class MessagingHealth implements HealthIndicator {
 
-    private final Messaging messaging;
+    private final Warren warren;
 
-    MessagingHealth(Messaging messaging) {
-        this.messaging = messaging;
+    MessagingHealth(Warren warren) {
+        this.warren = warren;
     }
 
     @Override
     public Publisher<HealthResult> getResult() {
-        Object details = messaging.engine().started().isPresent()
-                ? messaging.health()
-                : "the messaging service has not been started";
         return Publishers.just(
-                HealthResult.builder("messaging", messaging.isReady() ? HealthStatus.UP : HealthStatus.DOWN)
-                        .details(details)
+                HealthResult.builder("messaging", warren.isReady() ? HealthStatus.UP : HealthStatus.DOWN)
+                        .details(warren.health())
                         .build());
     }
 }

@@ -1,6 +1,6 @@
 package dev.warren.edge.beans;
 
-import dev.warren.messaging.Messaging;
+import dev.warren.Warren;
 import io.micronaut.context.annotation.Requires;
 import io.micronaut.core.async.publisher.Publishers;
 import io.micronaut.health.HealthStatus;
@@ -13,19 +13,18 @@ import org.reactivestreams.Publisher;
 /** Liveness of the runtime: down if a background job cannot be started again, so that only a restart helps. */
 @Singleton
 @Liveness
-@Requires(beans = Messaging.class)
+@Requires(beans = Warren.class)
 final class MessagingLiveness implements HealthIndicator {
 
-    private final Messaging messaging;
+    private final Warren warren;
 
-    MessagingLiveness(Messaging messaging) {
-        this.messaging = messaging;
+    MessagingLiveness(Warren warren) {
+        this.warren = warren;
     }
 
     @Override
     public Publisher<HealthResult> getResult() {
-        boolean isAlive =
-                messaging.engine().started().map(it -> it.path.isAlive()).orElse(true);
+        boolean isAlive = warren.isAlive();
         return Publishers.just(HealthResult.builder("batches", isAlive ? HealthStatus.UP : HealthStatus.DOWN)
                 .details(isAlive ? "running" : "a background job cannot run; see the log, and restart the service")
                 .build());

@@ -1,4 +1,4 @@
-/** What a Micronaut application gets of the runtime: {@link dev.warren.messaging.Messaging}, its health, its clock and its ids. */
+/** Starts a service of the shop in Micronaut, and provides its {@link dev.warren.Warren}, health, clock and ids. */
 @NullMarked
 package dev.warren.edge.beans;
 

@@ -4,8 +4,8 @@ import static dev.warren.edge.configuration.Written.variable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.warren.internal.runtime.EngineSettings;
 import dev.warren.internal.support.Settings;
-import dev.warren.messaging.Messaging;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -104,7 +104,7 @@ public final class Misspellings {
 
     private static List<String> settingsOnClassPath() {
         var names = new ArrayList<String>();
-        Messaging.SETTINGS.forEach(group -> Settings.of(group).forEach(it -> names.add(it.name())));
+        EngineSettings.GROUPS.forEach(group -> Settings.of(group).forEach(it -> names.add(it.name())));
         var json = new ObjectMapper();
         try {
             for (URL file : Collections.list(Misspellings.class.getClassLoader().getResources(METADATA))) {

@@ -5,8 +5,8 @@ import ch.qos.logback.classic.Logger;
 import dev.warren.internal.connections.Failures;
 import dev.warren.internal.support.Settings;
 import dev.warren.internal.support.Settings.Bounds;
-import dev.warren.messaging.Messaging;
 import io.micronaut.configuration.jdbc.hikari.DatasourceConfiguration;
+import dev.warren.internal.runtime.EngineSettings;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.context.annotation.Context;
 import io.micronaut.context.annotation.Property;
@@ -66,7 +66,7 @@ final class SettingsCheck {
         this.environment = context.getEnvironment();
         List<BeanDefinition<?>> records = ours(BeanDefinitionReference::isConfigurationProperties);
         List<KnownSetting> settings = Stream.concat(
-                        Messaging.SETTINGS.stream().flatMap(SettingsCheck::settingsOf),
+                        EngineSettings.GROUPS.stream().flatMap(SettingsCheck::settingsOf),
                         records.stream().flatMap(SettingsCheck::settingsOf))
                 .toList();
         List<KnownSetting> unreadable =
@@ -74,7 +74,7 @@ final class SettingsCheck {
         List<BeanDefinition<?>> rules = ours(it -> it.getAnnotationMetadata().hasAnnotation(SettingsRule.class));
         for (Bounds checked : Settings.heardOf(() -> {
             // Beans can inject them, like the service's own settings.
-            Messaging.SETTINGS.forEach(it -> collectFault(() -> context.registerSingleton(Settings.read(it, source))));
+            EngineSettings.GROUPS.forEach(it -> collectFault(() -> context.registerSingleton(Settings.read(it, source))));
             Stream.concat(records.stream(), rules.stream())
                     .filter(it -> it.isEnabled(context))
                     .forEach(it -> collectFault(() -> context.getBean(it)));

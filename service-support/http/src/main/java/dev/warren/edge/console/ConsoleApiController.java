@@ -9,7 +9,6 @@ import dev.warren.console.internal.ConsoleResponse;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
-import dev.warren.messaging.Messaging;
 import io.micronaut.context.annotation.Requires;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
@@ -23,31 +22,19 @@ import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
 import io.micronaut.security.annotation.Secured;
 import io.swagger.v3.oas.annotations.Hidden;
-import jakarta.annotation.PreDestroy;
-import org.jspecify.annotations.Nullable;
 
 /** Passes an operator's calls to the console's API. Like all routes of the live page, it can change in any release. */
 @Hidden
 @Controller(OperatorRequest.PATH)
 @Secured(Roles.OPERATOR)
-@Requires(beans = Messaging.class)
+@Requires(beans = Warren.class)
 @ExecuteOn(TaskExecutors.BLOCKING)
 class ConsoleApiController {
 
-    private final Messaging messaging;
-    private final Console console = Console.of(this::warren);
-    private @Nullable Warren warren;
+    private final Console console;
 
-    ConsoleApiController(Messaging messaging) {
-        this.messaging = messaging;
-    }
-
-    /** Waits for the first call, so that a service whose page is not used builds no search index. */
-    private synchronized Warren warren() {
-        if (warren == null) {
-            warren = Warren.runningOn(messaging);
-        }
-        return warren;
+    ConsoleApiController(Warren warren) {
+        console = Console.of(() -> warren);
     }
 
     @Get(value = "/{+path}", headRoute = false)
@@ -74,12 +61,5 @@ class ConsoleApiController {
         MutableHttpResponse<byte[]> response = HttpResponse.status(HttpStatus.valueOf(answer.status()));
         answer.headers().forEach(response::header);
         return response.body(answer.body());
-    }
-
-    @PreDestroy
-    synchronized void close() throws InterruptedException {
-        if (warren != null) {
-            warren.close();
-        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.warren.edge.deadletters;
 
+import dev.warren.Warren;
 import dev.warren.edge.paging.Page;
 import dev.warren.edge.paging.PageRequest;
 import dev.warren.edge.problem.Ids;
@@ -7,8 +8,6 @@ import dev.warren.edge.problem.Mistakes;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
-import dev.warren.messaging.Messaging;
-import dev.warren.messaging.UnavailableException;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.deadletters.Filter;
@@ -37,7 +36,6 @@ import jakarta.inject.Singleton;
 import jakarta.validation.Valid;
 import java.net.URI;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,16 +45,16 @@ import org.jspecify.annotations.Nullable;
 /** Lists, edits, redrives and discards the messages that this service could not handle. */
 @Controller("/dead-letters")
 @Secured(Roles.OPERATOR)
-@Requires(beans = Messaging.class)
+@Requires(beans = Warren.class)
 @ExecuteOn(TaskExecutors.BLOCKING)
 class DeadLettersController {
 
     private static final int LONGEST_REASON = 1000;
 
-    private final Messaging messaging;
+    private final Warren warren;
 
-    DeadLettersController(Messaging messaging) {
-        this.messaging = messaging;
+    DeadLettersController(Warren warren) {
+        this.warren = warren;
     }
 
     /** Lists dead letters without their bodies. The {@code reason} filter matches any part of the failure reason. */
@@ -196,10 +194,7 @@ class DeadLettersController {
     }
 
     private DeadLetters letters() {
-        return messaging
-                .deadLetters()
-                .orElseThrow(
-                        () -> new UnavailableException("the service has not started yet", Duration.ofSeconds(2), null));
+        return warren.deadLetters();
     }
 
     /** Translates a refused action into a problem. */

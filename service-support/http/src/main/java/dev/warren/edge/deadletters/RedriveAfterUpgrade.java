@@ -1,7 +1,8 @@
 package dev.warren.edge.deadletters;
 
 import dev.warren.internal.codec.Encodings;
-import dev.warren.messaging.Messaging;
+import dev.warren.Warren;
+import dev.warren.edge.beans.ServiceHost;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.deadletters.Filter;
@@ -22,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * left to the operator.
  */
 @Singleton
-@Requires(beans = Messaging.class)
+@Requires(beans = ServiceHost.class)
 final class RedriveAfterUpgrade {
 
     private static final Logger log = LoggerFactory.getLogger(RedriveAfterUpgrade.class);
@@ -30,23 +31,24 @@ final class RedriveAfterUpgrade {
     private static final String ACTOR = "upgrade";
     private static final int PAGE = 100;
 
-    private final Messaging messaging;
+    private final DeadLetters letters;
+    private final ServiceHost host;
     private volatile long parkedAtLastSearch;
 
-    RedriveAfterUpgrade(Messaging messaging) {
-        this.messaging = messaging;
+    RedriveAfterUpgrade(Warren warren, ServiceHost host) {
+        letters = warren.deadLetters();
+        this.host = host;
     }
 
     @Scheduled(initialDelay = "5s", fixedDelay = "5s")
     void search() {
-        DeadLetters letters = messaging.deadLetters().orElse(null);
-        if (letters == null || letters.parked() == parkedAtLastSearch) {
+        if (letters.parked() == parkedAtLastSearch) {
             return;
         }
         long parked = letters.parked();
         try {
-            int redriven = redriveReadable(letters, messaging.participant().name() + " does not consume ")
-                    + redriveReadable(letters, "INVALID_EVENT: ");
+            int redriven = redriveReadable(host.participant().name() + " does not consume ")
+                    + redriveReadable("INVALID_EVENT: ");
             if (redriven > 0) {
                 log.info("Redrove {} dead letters that an earlier release could not read", redriven);
             }
@@ -57,13 +59,13 @@ final class RedriveAfterUpgrade {
         }
     }
 
-    private int redriveReadable(DeadLetters letters, String reason) throws SQLException {
+    private int redriveReadable(String reason) throws SQLException {
         int redriven = 0;
         Optional<UUID> below = Optional.empty();
         while (true) {
             List<DeadLetter> page = letters.list(Filter.parkedWithReason(reason), below, PAGE);
             for (DeadLetter letter : page) {
-                if (letter.reason().startsWith(reason) && redriveIfReadable(letters, letter.id())) {
+                if (letter.reason().startsWith(reason) && redriveIfReadable(letter.id())) {
                     redriven++;
                 }
             }
@@ -74,7 +76,7 @@ final class RedriveAfterUpgrade {
         }
     }
 
-    private boolean redriveIfReadable(DeadLetters letters, UUID id) throws SQLException {
+    private boolean redriveIfReadable(UUID id) throws SQLException {
         try {
             if (!isReadable(letters.find(id))
                     || letters.auditLog(id).stream().anyMatch(it -> !it.actor().equals(ACTOR))) {
@@ -91,11 +93,11 @@ final class RedriveAfterUpgrade {
 
     private boolean isReadable(DeadLetter letter) {
         String type = letter.type();
-        if (type == null || !messaging.participant().consumes().contains(type)) {
+        if (type == null || !host.participant().consumes().contains(type)) {
             return false;
         }
         try {
-            messaging.contract().read().apply(type, Encodings.asJson(letter.properties(), letter.body()).orElse(letter.body()));
+            host.contract().read(type, Encodings.asJson(letter.properties(), letter.body()).orElse(letter.body()));
             return true;
         } catch (RuntimeException stillInvalid) {
             return false;

@@ -1,6 +1,6 @@
 package dev.warren.edge.discovery;
 
-import dev.warren.messaging.Messaging;
+import dev.warren.Warren;
 import dev.warren.messaging.registry.Instance;
 import dev.warren.messaging.registry.Registry;
 import io.micronaut.context.BeanProvider;
@@ -14,19 +14,19 @@ import java.util.stream.Stream;
 @Singleton
 final class HeardInstances implements LiveInstances {
 
-    private final BeanProvider<Messaging> messaging;
+    private final BeanProvider<Warren> warren;
     private final List<InstanceSource> sources;
 
-    HeardInstances(BeanProvider<Messaging> messaging, List<InstanceSource> sources) {
+    HeardInstances(BeanProvider<Warren> warren, List<InstanceSource> sources) {
         this.sources = sources;
-        this.messaging = messaging;
+        this.warren = warren;
     }
 
     @Override
     public List<Instance> all() {
-        List<Instance> heard = messaging
+        List<Instance> heard = warren
                 .find(null)
-                .flatMap(Messaging::registry)
+                .map(Warren::registry)
                 .map(Registry::instances)
                 .orElse(List.of());
         if (sources.isEmpty()) {

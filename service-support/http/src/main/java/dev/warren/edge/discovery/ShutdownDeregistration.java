@@ -1,7 +1,6 @@
 package dev.warren.edge.discovery;
 
-import dev.warren.messaging.Messaging;
-import dev.warren.messaging.registry.Registry;
+import dev.warren.Warren;
 import io.micronaut.context.BeanContext;
 import io.micronaut.context.annotation.Replaces;
 import io.micronaut.context.annotation.Requires;
@@ -13,7 +12,6 @@ import io.micronaut.runtime.graceful.GracefulShutdownListener;
 import io.micronaut.runtime.graceful.GracefulShutdownManager;
 import jakarta.inject.Singleton;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -70,11 +68,8 @@ final class ShutdownDeregistration implements ApplicationEventListener<ShutdownE
 
     /** Only who has announced itself: a context that ends must not begin to connect. */
     private void leave() throws InterruptedException {
-        for (var messaging : beans.getActiveBeanRegistrations(Messaging.class)) {
-            Optional<Registry> registry = messaging.getBean().registry();
-            if (registry.isPresent()) {
-                registry.get().leave();
-            }
+        for (var warren : beans.getActiveBeanRegistrations(Warren.class)) {
+            warren.getBean().registry().leave();
         }
     }
 

@@ -1,11 +1,11 @@
 package dev.warren.edge.feed;
 
+import dev.warren.edge.beans.ServiceHost;
 import dev.warren.internal.journal.JournalEntry;
 import dev.warren.internal.journal.JournalListener;
 import dev.warren.internal.journal.JournalPosition;
 import dev.warren.internal.journal.JournalReader;
 import dev.warren.internal.journal.StartPosition.After;
-import dev.warren.messaging.Messaging;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -37,12 +37,12 @@ final class CatchUp implements JournalListener, AutoCloseable {
     private volatile boolean isReset;
 
     /** @param wake called when there is an event to send */
-    CatchUp(Messaging messaging, FeedEvents events, Selection selection, JournalPosition from, Runnable wake) {
+    CatchUp(ServiceHost host, FeedEvents events, Selection selection, JournalPosition from, Runnable wake) {
         this.events = events;
         this.selection = selection;
         this.from = from;
         this.wake = wake;
-        this.journal = messaging.journal(new After(from), READ_AHEAD, this).start();
+        this.journal = host.journal(new After(from), READ_AHEAD, this).start();
     }
 
     @Override

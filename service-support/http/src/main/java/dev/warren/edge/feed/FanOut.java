@@ -1,5 +1,6 @@
 package dev.warren.edge.feed;
 
+import dev.warren.edge.beans.ServiceHost;
 import dev.warren.edge.feed.Feed.CutOff;
 import dev.warren.internal.amqp.Definitions;
 import dev.warren.internal.events.Tracing;
@@ -8,7 +9,6 @@ import dev.warren.internal.journal.JournalListener;
 import dev.warren.internal.journal.JournalPosition;
 import dev.warren.internal.journal.JournalReader;
 import dev.warren.internal.journal.StartPosition.Tail;
-import dev.warren.messaging.Messaging;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -40,7 +40,7 @@ final class FanOut {
     /** Each has a connection to the broker; the others wait for their turn. */
     private static final int CATCH_UPS = 4;
 
-    private final Messaging messaging;
+    private final ServiceHost host;
     private final FeedEvents events;
     private final FeedSettings settings;
     private final MeterRegistry meters;
@@ -57,13 +57,13 @@ final class FanOut {
     private volatile @Nullable JournalReader reading;
 
     FanOut(
-            Messaging messaging,
+            ServiceHost host,
             FeedEvents events,
             FeedSettings settings,
             MeterRegistry meters,
             Tracing tracing,
             Feed feed) {
-        this.messaging = messaging;
+        this.host = host;
         this.events = events;
         this.settings = settings;
         this.meters = meters;
@@ -106,7 +106,7 @@ final class FanOut {
 
     private void run() {
         try (var journal =
-                messaging.journal(new Tail(TAIL), READ_AHEAD, new IntoWindow()).start()) {
+                host.journal(new Tail(TAIL), READ_AHEAD, new IntoWindow()).start()) {
             reading = journal;
             long busyAt = System.nanoTime();
             while (!isFinished(journal, busyAt)) {
@@ -177,7 +177,7 @@ final class FanOut {
     private Optional<CatchUp> catchUp(Selection selection, JournalPosition from) {
         boolean isFree = present.stream().filter(FeedReader::isCatchingUp).count() < CATCH_UPS;
         isCatchUpWanted |= !isFree;
-        return isFree ? Optional.of(new CatchUp(messaging, events, selection, from, this::wake)) : Optional.empty();
+        return isFree ? Optional.of(new CatchUp(host, events, selection, from, this::wake)) : Optional.empty();
     }
 
     /** On the journal's thread. */

@@ -1,10 +1,10 @@
 package dev.warren.edge.feed;
 
+import dev.warren.edge.beans.ServiceHost;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Caller;
 import dev.warren.internal.events.Tracing;
 import dev.warren.internal.journal.JournalPosition;
-import dev.warren.messaging.Messaging;
 import dev.warren.messaging.UnavailableException;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -37,7 +37,7 @@ import reactor.core.publisher.Flux;
  * here blocks.
  */
 @Singleton
-@Requires(beans = {Messaging.class, Owners.class, SelectionCheck.class})
+@Requires(beans = {ServiceHost.class, Owners.class, SelectionCheck.class})
 public final class Feed implements GracefulShutdownCapable {
 
     private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
@@ -45,7 +45,7 @@ public final class Feed implements GracefulShutdownCapable {
     /** While the broker is unavailable, a client gets its response after this time, and waits for events. */
     private static final Duration PLACED = Duration.ofSeconds(5);
 
-    private final Messaging messaging;
+    private final ServiceHost host;
     private final FeedEvents events;
     private final SelectionCheck check;
     private final FeedSettings settings;
@@ -63,14 +63,14 @@ public final class Feed implements GracefulShutdownCapable {
     private @Nullable FanOut fanOut;
 
     Feed(
-            Messaging messaging,
+            ServiceHost host,
             Owners owners,
             SelectionCheck check,
             FeedSettings settings,
             MeterRegistry meters,
             Tracing tracing,
             Clock clock) {
-        this.messaging = messaging;
+        this.host = host;
         this.events = new FeedEvents(owners);
         this.check = check;
         this.settings = settings;
@@ -142,7 +142,7 @@ public final class Feed implements GracefulShutdownCapable {
      */
     public Excerpt around(Collection<Instant> times, Selection selection) throws InterruptedException {
         return excerpts.run(
-                selection.owner().isPresent(), () -> new JournalExcerpt(messaging, events, selection).read(times));
+                selection.owner().isPresent(), () -> new JournalExcerpt(host, events, selection).read(times));
     }
 
     /**
@@ -155,7 +155,7 @@ public final class Feed implements GracefulShutdownCapable {
     public EventPage page(@Nullable String after, Selection selection, int limit) throws InterruptedException {
         JournalPosition mark = after == null ? null : Blocks.mark("after", after);
         check.requireMatchable(selection);
-        var reader = new PageReader(messaging, events, selection, limit);
+        var reader = new PageReader(host, events, selection, limit);
         return excerpts.run(selection.owner().isPresent(), () -> reader.read(mark));
     }
 
@@ -177,7 +177,7 @@ public final class Feed implements GracefulShutdownCapable {
                             .formatted(caller.name(), settings.readersEach()));
         }
         if (fanOut == null) {
-            fanOut = new FanOut(messaging, events, settings, meters, tracing, this);
+            fanOut = new FanOut(host, events, settings, meters, tracing, this);
             fanOut.start();
         }
         var reader = new FeedReader(caller, selection, wanted, recent, positions, clock, settings, fanOut::wake);

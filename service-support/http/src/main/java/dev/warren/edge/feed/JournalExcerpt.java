@@ -1,10 +1,10 @@
 package dev.warren.edge.feed;
 
+import dev.warren.edge.beans.ServiceHost;
 import dev.warren.edge.feed.Feed.Excerpt;
 import dev.warren.internal.journal.JournalEntry;
 import dev.warren.internal.journal.JournalListener;
 import dev.warren.internal.journal.StartPosition;
-import dev.warren.messaging.Messaging;
 import dev.warren.messaging.UnavailableException;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,14 +36,14 @@ final class JournalExcerpt {
 
     private record Period(Instant from, Instant to) {}
 
-    private final Messaging messaging;
+    private final ServiceHost host;
     private final FeedEvents events;
     private final Selection selection;
     private final Map<String, FeedEvent> found = new LinkedHashMap<>();
     private int entries;
 
-    JournalExcerpt(Messaging messaging, FeedEvents events, Selection selection) {
-        this.messaging = messaging;
+    JournalExcerpt(ServiceHost host, FeedEvents events, Selection selection) {
+        this.host = host;
         this.events = events;
         this.selection = selection;
     }
@@ -76,7 +76,7 @@ final class JournalExcerpt {
     /** Returns whether the whole period was read. */
     private boolean read(Period period, long deadline) throws InterruptedException {
         var reading = new Reading(period.to());
-        try (var journal = messaging
+        try (var journal = host
                 .journal(new StartPosition.Since(period.from()), PREFETCH, reading)
                 .start()) {
             try {

@@ -2,14 +2,13 @@ package dev.warren.edge.feed;
 
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ShutdownSignalException;
+import dev.warren.edge.beans.ServiceHost;
 import dev.warren.edge.problem.Ids;
 import dev.warren.edge.problem.ProblemException;
-import dev.warren.internal.amqp.Connections;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.journal.JournalEntry;
 import dev.warren.internal.journal.JournalPosition;
 import dev.warren.internal.journal.JournalScan;
-import dev.warren.messaging.Messaging;
 import dev.warren.messaging.UnavailableException;
 import io.micronaut.http.HttpStatus;
 import java.io.IOException;
@@ -25,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Reads a page of events from the journal. Unlike the feed, it does not first read the earlier entries to detect
  * duplicates, so its cost does not depend on the journal's length.
  */
-record PageReader(Messaging messaging, FeedEvents events, Selection selection, int limit) {
+record PageReader(ServiceHost host, FeedEvents events, Selection selection, int limit) {
 
     /** Ends a page whose filter matches few events. */
     private static final int MOST_ENTRIES = 2_000;
@@ -41,11 +40,9 @@ record PageReader(Messaging messaging, FeedEvents events, Selection selection, i
 
     /** @param after null for the oldest retained event */
     EventPage read(@Nullable JournalPosition after) throws InterruptedException {
-        var infrastructure = messaging.infrastructure();
-        String name = messaging.participant().name() + " scans the journal";
         try {
             // A stream whose entries find no room in memory blocks its whole connection.
-            Connection broker = Connections.open(infrastructure.broker(), null, infrastructure.nodes(), name);
+            Connection broker = host.connect("scans the journal");
             try {
                 return read(broker, after);
             } finally {

@@ -1,7 +1,7 @@
 package dev.warren.edge.logging;
 
 import ch.qos.logback.classic.LoggerContext;
-import dev.warren.messaging.Messaging;
+import dev.warren.Warren;
 import io.micronaut.context.BeanProvider;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.context.annotation.Context;
@@ -18,18 +18,18 @@ import org.slf4j.LoggerFactory;
 @Context
 final class LogIdentity implements ApplicationEventListener<ServerStartupEvent> {
 
-    private final BeanProvider<Messaging> messaging;
+    private final BeanProvider<Warren> warren;
 
-    LogIdentity(BeanProvider<Messaging> messaging, @Value("${micronaut.application.name:service}") String service) {
-        this.messaging = messaging;
+    LogIdentity(BeanProvider<Warren> warren, @Value("${micronaut.application.name:service}") String service) {
+        this.warren = warren;
         tell("service", service);
     }
 
     @Override
     public void onApplicationEvent(ServerStartupEvent event) {
-        messaging
+        warren
                 .find(null)
-                .flatMap(Messaging::registry)
+                .map(Warren::registry)
                 .ifPresent(registry -> tell("instance", registry.id().toString()));
     }
 

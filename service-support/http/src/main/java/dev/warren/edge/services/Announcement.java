@@ -1,7 +1,7 @@
 package dev.warren.edge.services;
 
+import dev.warren.Warren;
 import dev.warren.edge.security.SecuritySettings;
-import dev.warren.messaging.Messaging;
 import io.micronaut.context.BeanProvider;
 import io.micronaut.context.annotation.Value;
 import io.micronaut.context.env.Environment;
@@ -21,14 +21,14 @@ import java.util.Optional;
 @Singleton
 final class Announcement implements ApplicationEventListener<ServerStartupEvent> {
 
-    private final BeanProvider<Messaging> messaging;
+    private final BeanProvider<Warren> warren;
     private final Router router;
     private final String version;
     private final boolean checksTokens;
     private final Map<String, String> documents = new HashMap<>();
 
     Announcement(
-            BeanProvider<Messaging> messaging,
+            BeanProvider<Warren> warren,
             Router router,
             @Value("${info.version:unknown}") String version,
             Optional<SecuritySettings> security,
@@ -36,7 +36,7 @@ final class Announcement implements ApplicationEventListener<ServerStartupEvent>
         List.of("openapi", "asyncapi")
                 .forEach(kind -> settings.getProperty("info." + kind, String.class)
                         .ifPresent(link -> documents.put(kind, link)));
-        this.messaging = messaging;
+        this.warren = warren;
         this.router = router;
         this.version = version;
         this.checksTokens = security.isPresent();
@@ -45,7 +45,7 @@ final class Announcement implements ApplicationEventListener<ServerStartupEvent>
     @Override
     public void onApplicationEvent(ServerStartupEvent event) {
         EmbeddedServer server = event.getSource();
-        messaging.find(null).flatMap(Messaging::registry).ifPresent(registry -> {
+        warren.find(null).map(Warren::registry).ifPresent(registry -> {
             registry.checksTokens(checksTokens);
             registry.announce(address(server.getHost()), server.getPort(), version, routes(), documents);
         });

@@ -1,8 +1,8 @@
 package dev.warren.edge.traces;
 
+import dev.warren.Warren;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Roles;
-import dev.warren.messaging.Messaging;
 import dev.warren.messaging.registry.Registry;
 import io.micronaut.context.BeanProvider;
 import io.micronaut.http.HttpHeaders;
@@ -27,12 +27,12 @@ final class TracesController {
 
     private final KeptSpans kept;
     private final Neighbours neighbours;
-    private final BeanProvider<Messaging> messaging;
+    private final BeanProvider<Warren> warren;
 
-    TracesController(KeptSpans kept, Neighbours neighbours, BeanProvider<Messaging> messaging) {
+    TracesController(KeptSpans kept, Neighbours neighbours, BeanProvider<Warren> warren) {
         this.kept = kept;
         this.neighbours = neighbours;
-        this.messaging = messaging;
+        this.warren = warren;
     }
 
     /**
@@ -49,9 +49,9 @@ final class TracesController {
             throw ProblemException.invalid(
                     "traceId", traceId, "must be 32 lower-case hexadecimal digits, not all zero");
         }
-        UUID self = messaging
+        UUID self = warren
                 .find(null)
-                .flatMap(Messaging::registry)
+                .map(Warren::registry)
                 .map(Registry::id)
                 .orElse(null);
         var own = new Trace(traceId, kept.find(traceId, self), List.of());

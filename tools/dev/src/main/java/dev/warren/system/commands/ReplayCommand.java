@@ -4,7 +4,7 @@ import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.events.ShopEvents;
 import dev.warren.internal.amqp.Tls;
 import dev.warren.local.errors.LocalException;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.Running;
 import dev.warren.system.replay.FileSource;

@@ -4,7 +4,7 @@ import dev.warren.extras.settings.Change;
 import dev.warren.extras.settings.Changeable;
 import dev.warren.extras.settings.Changes;
 import dev.warren.local.errors.LocalException;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.ToolsContainer;
 import dev.warren.system.topology.SystemTopology;

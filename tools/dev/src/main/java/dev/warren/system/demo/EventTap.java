@@ -9,7 +9,7 @@ import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.DefaultConsumer;
 import com.rabbitmq.client.Envelope;
 import dev.warren.internal.amqp.DeclareResult;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.system.replay.AnswerEnvelope;
 import dev.warren.system.replay.Told;
 import dev.warren.system.topology.ApprovalAnswers;

@@ -2,8 +2,8 @@ package dev.warren.system.documents;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.warren.internal.runtime.EngineSettings;
 import dev.warren.internal.support.Settings;
-import dev.warren.messaging.Messaging;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URL;
@@ -54,13 +54,13 @@ final class Configuration {
         return Stream.concat(
                 ours("properties", "sourceType").stream()
                         .map(it -> it.get("name").asText()),
-                Messaging.SETTINGS.stream()
+                EngineSettings.GROUPS.stream()
                         .flatMap(group -> Settings.of(group).stream())
                         .map(Settings.Known::name));
     }
 
     private static String differingDefaults() {
-        return Messaging.SETTINGS.stream()
+        return EngineSettings.GROUPS.stream()
                 .flatMap(group -> Settings.of(group).stream())
                 .filter(it -> !it.usual().equals(LibraryConfiguration.defaultOf(it)))
                 .map(it ->
@@ -69,7 +69,7 @@ final class Configuration {
     }
 
     private static boolean isOfRuntime(String type) {
-        return Messaging.SETTINGS.stream().anyMatch(it -> it.getName().equals(type));
+        return EngineSettings.GROUPS.stream().anyMatch(it -> it.getName().equals(type));
     }
 
     /** What the compiler wrote of each record that Micronaut fills. */

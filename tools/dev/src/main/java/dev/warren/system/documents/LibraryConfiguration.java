@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.internal.runtime.EngineSettings;
 import dev.warren.internal.support.Setting;
 import dev.warren.internal.support.Settings;
-import dev.warren.messaging.Messaging;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
@@ -26,7 +25,7 @@ final class LibraryConfiguration {
     static String text(Path project) throws IOException {
         var page = new StringBuilder(BasePage.read("library-configuration-base.md")
                 .replace("<!-- starter properties -->\n", starterProperties(project)));
-        for (var type : Messaging.SETTINGS) {
+        for (var type : EngineSettings.GROUPS) {
             var group = type.getAnnotation(Setting.Group.class);
             page.append("\n### %s\n\n".formatted(group.name())).append(Configuration.HEADER);
             for (var it : Settings.of(type)) {
@@ -41,7 +40,7 @@ final class LibraryConfiguration {
         var hints = JSON.createObjectNode();
         var groups = hints.putArray("groups");
         var properties = hints.putArray("properties");
-        for (var type : Messaging.SETTINGS) {
+        for (var type : EngineSettings.GROUPS) {
             var group = type.getAnnotation(Setting.Group.class);
             groups.addObject()
                     .put("name", group.name())

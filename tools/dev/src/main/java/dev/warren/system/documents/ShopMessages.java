@@ -12,7 +12,7 @@ import dev.warren.internal.amqp.AsyncApi.Documentation;
 import dev.warren.internal.amqp.AsyncApi.Exchange;
 import dev.warren.internal.amqp.Definitions;
 import dev.warren.internal.requests.RegistryEvent;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.system.topology.ApprovalAnswers;
 import dev.warren.system.topology.SystemTopology;
 import java.util.TreeSet;

@@ -5,7 +5,7 @@ import dev.warren.local.EventSource;
 import dev.warren.local.errors.LocalException;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RabbitAdmin.QueueView;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.system.check.collect.LiveSystem;
 import dev.warren.system.check.collect.SinkMails;
 import dev.warren.system.load.Edge;

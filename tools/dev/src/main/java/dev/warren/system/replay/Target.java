@@ -5,7 +5,7 @@ import dev.warren.internal.amqp.Connections;
 import dev.warren.internal.recovery.Marker;
 import dev.warren.internal.recovery.MarkerQueue;
 import dev.warren.local.errors.LocalException;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

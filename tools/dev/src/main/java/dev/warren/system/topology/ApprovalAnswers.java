@@ -1,7 +1,7 @@
 package dev.warren.system.topology;
 
 import dev.warren.events.ApprovalEvent;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.util.Set;
 
 /** The answers to an approval request. Unlike the shop's other events, any added service may publish them. */

@@ -6,10 +6,11 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.warren.edge.beans.ServiceDescription;
 import dev.warren.internal.support.Routes;
 import dev.warren.local.errors.LocalException;
 import dev.warren.local.internal.files.TextFile;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Field;
@@ -35,8 +36,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A service as its folder describes it: what Maven builds there by the {@link Participant} that its main class holds as a constant, anything else
- * by a file {@code service.yml}.
+ * A service as its folder describes it: by the {@link ServiceDescription} in its main class if Maven builds it like the
+ * shop's services, and otherwise by a file {@code service.yml}.
  *
  * @param says event types that the catalogue does not know
  * @param run the command that starts it in its folder; null for a jar that Maven builds
@@ -150,7 +151,7 @@ public record DescribedService(
                 .map(it -> words.withConstant(folder, it))
                 .orElseThrow(() -> new LocalException(
                         "NO_SERVICE",
-                        ("the <mainClass> of %s/pom.xml has no static field of type Participant. Add"
+                        ("the <mainClass> of %s/pom.xml has no static field of type ServiceDescription. Add"
                                         + " one, or describe the service in %s, for example:%n%s")
                                 .formatted(folder, FILE, Words.EXAMPLE)));
     }
@@ -202,9 +203,19 @@ public record DescribedService(
     private static Optional<Participant> constant(String mainClass, ClassLoader loader, String place) {
         try {
             for (Field field : Class.forName(mainClass, false, loader).getDeclaredFields()) {
-                if (field.getType().equals(Participant.class) && Modifier.isStatic(field.getModifiers())) {
+                if (!Modifier.isStatic(field.getModifiers())) {
+                    continue;
+                }
+                if (field.getType().equals(ServiceDescription.class)) {
                     field.setAccessible(true);
-                    return Optional.of((Participant) field.get(null));
+                    return Optional.of(((ServiceDescription) field.get(null)).participant());
+                }
+                if (field.getType().getName().matches("dev\\.warren\\..*\\.Participant")) {
+                    throw new LocalException(
+                            "BAD_DESCRIPTION",
+                            ("%s in %s describes its service by a Participant. Replace the field %s with a"
+                                            + " ServiceDescription, as in docs/shop/new-service.md")
+                                    .formatted(mainClass, place, field.getName()));
                 }
             }
             return Optional.empty();
@@ -213,7 +224,8 @@ public record DescribedService(
         } catch (IllegalAccessException | LinkageError e) {
             throw new LocalException(
                     "BAD_DESCRIPTION",
-                    "the Participant of %s in %s cannot be read: %s".formatted(mainClass, place, e),
+                    "the ServiceDescription of %s in %s cannot be read: %s"
+                            .formatted(mainClass, place, Objects.requireNonNullElse(e.getCause(), e)),
                     e);
         }
     }
@@ -277,7 +289,7 @@ public record DescribedService(
                 if (ApprovalAnswers.TYPES.contains(type) && !constant.publishes(type)) {
                     throw bad(
                             folder.resolve(FILE),
-                            ("publishes %s, which its Participant constant would send to %s instead of %s. Declare the"
+                            ("publishes %s, which its ServiceDescription would send to %s instead of %s. Declare the"
                                             + " event with the builder or a starter, and add the keys name, noun,"
                                             + " consumes and run, as the template stock does.")
                                     .formatted(type, constant.exchange(), ApprovalAnswers.EXCHANGE));

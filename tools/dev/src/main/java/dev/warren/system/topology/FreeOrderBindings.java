@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.local.errors.LocalException;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RabbitAdmin.BindingView;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

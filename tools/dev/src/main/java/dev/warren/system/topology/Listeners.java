@@ -7,7 +7,7 @@ import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RabbitAdmin.BindingView;
 import dev.warren.local.RabbitAdmin.QueueView;
 import dev.warren.local.internal.system.Secrets;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;

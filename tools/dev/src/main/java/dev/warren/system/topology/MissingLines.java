@@ -1,7 +1,7 @@
 package dev.warren.system.topology;
 
 import dev.warren.internal.amqp.ServiceNeeds;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.warren.system.topology;
 import dev.warren.events.EventType;
 import dev.warren.events.ShopEvents;
 import dev.warren.internal.amqp.Definitions;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;

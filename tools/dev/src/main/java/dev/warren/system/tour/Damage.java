@@ -72,7 +72,7 @@ public record Damage(ConnectionFactory broker) {
                 String id = UUID.randomUUID().toString();
                 channel.basicPublish(
                         "",
-                        UserService.PARTICIPANT.queue(),
+                        UserService.DESCRIPTION.participant().queue(),
                         true,
                         properties("/tour", TYPE, id, order.get("id").asText()),
                         body(order));

@@ -12,7 +12,7 @@ import dev.warren.local.Await;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Sql;
 import dev.warren.system.replay.Target;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

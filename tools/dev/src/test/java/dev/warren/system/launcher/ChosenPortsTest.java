@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.local.internal.system.Ports;
 import dev.warren.local.RunningProcess;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.system.topology.DescribedService;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.uuid.Generators;
 import com.rabbitmq.client.ConnectionFactory;
-import dev.warren.events.EventContract;
+import dev.warren.edge.beans.ShopContract;
 import dev.warren.events.OrderEvent;
 import dev.warren.events.OrderId;
 import dev.warren.events.ShopEvents;
@@ -14,7 +14,7 @@ import dev.warren.internal.amqp.Definitions;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.local.Await;
 import dev.warren.local.internal.service.TestInfrastructure;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.system.demo.EventTap;
 import dev.warren.system.topology.SystemTopology;
@@ -47,7 +47,7 @@ class EncodedJournalIT {
             try (var tap = new EventTap(broker, it -> watched.add(it.data()))) {
                 int sequence = 0;
                 for (String encoding : List.of("json", "cbor", "protobuf")) {
-                    var message = new EventMessages<>(orders, EventContract.IMPERSONAL, encoding)
+                    var message = new EventMessages<>(orders, ShopContract.IMPERSONAL, encoding)
                             .write(
                                     new PublishedEvent(event, ++sequence, Instant.now()),
                                     null,

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.warren.local.errors.LocalException;
-import dev.warren.messaging.Participant;
+import dev.warren.Warren;
+import dev.warren.edge.beans.ServiceDescription;
+import dev.warren.events.OrderEvent.OrderConfirmed;
+import dev.warren.internal.support.Participant;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,8 +23,12 @@ class DescribedServiceTest {
 
     /** What Maven would have built. */
     static final class Program {
-        static final Participant PARTICIPANT =
-                new Participant("points-service", "points", Set.of("order.confirmed.v1")).catchingUp();
+        static final ServiceDescription DESCRIPTION = new ServiceDescription(() ->
+                Warren.service("points-service").consumes(OrderConfirmed.class).catchesUp());
+    }
+
+    static final class ProgramWithParticipant {
+        static final Participant PARTICIPANT = new Participant("points-service", "points", Set.of());
     }
 
     @TempDir
@@ -71,7 +78,8 @@ class DescribedServiceTest {
         Files.createDirectories(folder.resolve("target/classes"));
 
         var described = DescribedService.in(folder);
-        assertThat(described.participant()).isEqualTo(Program.PARTICIPANT);
+        assertThat(described.participant()).isEqualTo(
+                new Participant("points-service", "points", Set.of("order.confirmed.v1")).catchingUp());
         assertThat(described.database()).isEqualTo("points");
         assertThat(described.isOfEngine()).isTrue();
 
@@ -143,6 +151,16 @@ class DescribedServiceTest {
         write("pom.xml", pom.replace(Program.class.getName(), DescribedServiceTest.class.getName()));
         Files.createDirectories(folder.resolve("target/classes"));
         assertThatThrownBy(() -> DescribedService.in(folder))
-                .hasMessageContaining("has no static field of type Participant");
+                .hasMessageContaining("has no static field of type ServiceDescription");
+    }
+
+    @Test
+    void a_main_class_with_a_participant_is_refused_with_the_upgrade_step() throws IOException {
+        write("pom.xml", pom.replace(Program.class.getName(), ProgramWithParticipant.class.getName()));
+        Files.createDirectories(folder.resolve("target/classes"));
+
+        assertThatThrownBy(() -> DescribedService.in(folder))
+                .hasMessageStartingWith("BAD_DESCRIPTION")
+                .hasMessageContaining("Replace the field PARTICIPANT with a ServiceDescription");
     }
 }

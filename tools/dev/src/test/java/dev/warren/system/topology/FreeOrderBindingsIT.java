@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestVhost;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import dev.warren.local.internal.system.Ports;
 import dev.warren.local.internal.system.PrivateFile;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RunningProcess;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.system.check.collect.LiveSystem;
 import dev.warren.system.launcher.MailPart;
 import dev.warren.system.load.Edge;

@@ -1,6 +1,6 @@
 package dev.warren.system.chaos;
 
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.system.topology.SystemTopology;
 import java.util.EnumSet;
 import java.util.List;

@@ -5,7 +5,7 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.GetResponse;
 import dev.warren.local.Await;
 import dev.warren.local.errors.LocalException;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.system.check.Traffic;
 import dev.warren.system.replay.JournalSource;
 import dev.warren.system.replay.Replay;

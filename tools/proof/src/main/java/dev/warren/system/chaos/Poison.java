@@ -1,7 +1,7 @@
 package dev.warren.system.chaos;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.system.tour.Damage;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

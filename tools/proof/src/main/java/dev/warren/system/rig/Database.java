@@ -6,7 +6,7 @@ import dev.warren.local.errors.LocalException;
 import dev.warren.local.LocalPostgres;
 import dev.warren.local.internal.system.Ports;
 import dev.warren.local.internal.system.Secrets;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.system.launcher.DatabasePart;
 import dev.warren.system.topology.DescribedService;
 import java.nio.file.Path;

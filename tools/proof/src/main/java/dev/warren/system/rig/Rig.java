@@ -8,7 +8,7 @@ import dev.warren.local.MailSink;
 import dev.warren.local.internal.system.PrivateFile;
 import dev.warren.local.Together;
 import dev.warren.local.stripe.StripeStandIn;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.system.check.collect.LiveSystem;
 import dev.warren.system.check.collect.SinkMails;
 import dev.warren.system.launcher.ConsoleToken;

@@ -6,7 +6,7 @@ import dev.warren.events.ApprovalEvent.ApprovalRefused;
 import dev.warren.events.OrderId;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.Message;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.orders.saga.Approvals;
 import dev.warren.system.check.Invariant;

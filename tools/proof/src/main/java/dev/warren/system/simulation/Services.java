@@ -5,7 +5,7 @@ import dev.warren.events.UserId;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.Effects;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.States;
 import dev.warren.notifications.NotificationService;
 import dev.warren.orders.OrderService;
@@ -38,9 +38,9 @@ final class Services {
 
     /** Faults pick from the consumed types, so types that a world never publishes would waste them. */
     private static final Participant ORDERS_WITHOUT_APPROVERS = new Participant(
-            OrderService.PARTICIPANT.name(),
-            OrderService.PARTICIPANT.noun(),
-            OrderService.PARTICIPANT.consumes().stream()
+            OrderService.DESCRIPTION.participant().name(),
+            OrderService.DESCRIPTION.participant().noun(),
+            OrderService.DESCRIPTION.participant().consumes().stream()
                     .filter(type -> !ApprovalAnswers.TYPES.contains(type))
                     .collect(Collectors.toSet()));
 
@@ -56,24 +56,24 @@ final class Services {
         Tables tables = world.tables;
         var setting = world.setting;
         users = start(
-                UserService.PARTICIPANT,
+                UserService.DESCRIPTION.participant(),
                 coverage.ofCredit(parts.credit()),
                 tables.accounts,
                 Optional.<Effects<UserInput, Void>>empty());
         orders = start(
-                world.approvers.isPresent() ? OrderService.PARTICIPANT : ORDERS_WITHOUT_APPROVERS,
+                world.approvers.isPresent() ? OrderService.DESCRIPTION.participant() : ORDERS_WITHOUT_APPROVERS,
                 coverage.ofSaga(world.approvers
                         .map(it -> parts.ordersWithApprovers(setting.deadlines(), it.setting))
                         .orElseGet(() -> parts.orders(setting.deadlines()))),
                 tables.orders,
                 Optional.<Effects<OrderInput, Void>>empty());
         payments = start(
-                PaymentService.PARTICIPANT,
+                PaymentService.DESCRIPTION.participant(),
                 coverage.ofPayments(parts.payments()),
                 tables.payments,
                 Optional.of(parts.calls(new ProviderCalls(world.provider.client(), world.clock))));
         start(
-                NotificationService.PARTICIPANT,
+                NotificationService.DESCRIPTION.participant(),
                 coverage.ofNotifications(world.mail.noting(parts.notifications(setting.addressDeadline()))),
                 tables.recipients,
                 Optional.of(parts.mail(world.mail)));

@@ -1,10 +1,10 @@
 package dev.warren.system.simulation;
 
+import dev.warren.edge.beans.ShopContract;
 import dev.warren.events.OrderId;
 import dev.warren.events.ShopEvents;
-import dev.warren.messaging.Contract;
-import dev.warren.messaging.Privacy;
-import dev.warren.orders.OrderService;
+import dev.warren.internal.codec.Contract;
+import dev.warren.internal.support.Privacy;
 import dev.warren.orders.saga.Order;
 import dev.warren.simulation.internal.Chance;
 import dev.warren.simulation.internal.World;
@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The world of the four services, with their customers, the provider and the mail server. */
@@ -25,7 +26,7 @@ final class Shop extends World {
     final Optional<Approvers> approvers;
     final WorldEvents events = new WorldEvents();
     final List<Contract<?>> contracts =
-            List.of(events.contract(), events.contract().publishing(List.of("order.placed.v1")));
+            List.of(events.contract(Map.of()), events.contract(Map.of("order.placed.v2", "order.placed.v1")));
     final Duration cancellationWindow;
     final Tables tables;
     final Acquirer provider;
@@ -115,17 +116,18 @@ final class Shop extends World {
         private final List<Object> unwritten = new ArrayList<>();
         private int said;
 
-        Contract<Object> contract() {
-            Contract<Object> real = OrderService.CONTRACT;
-            return new Contract<>(
-                    real.types(),
-                    real.type(),
-                    real.schema(),
-                    this::read,
-                    this::write,
-                    real.subject(),
-                    real.correlation(),
-                    Privacy.NONE);
+        Contract<Object> contract(Map<String, String> publishedInstead) {
+            return new ShopContract(Privacy.NONE, publishedInstead) {
+                @Override
+                public Object read(String type, byte[] json) {
+                    return WorldEvents.this.read(type, json);
+                }
+
+                @Override
+                public byte[] write(String type, Object event) {
+                    return WorldEvents.this.write(type, event);
+                }
+            };
         }
 
         private byte[] write(String type, Object event) {

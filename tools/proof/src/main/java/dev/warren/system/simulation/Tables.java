@@ -36,10 +36,10 @@ final class Tables {
     final RecipientTable recipients;
 
     Tables(World world) {
-        accounts = new AccountTable(world.database(UserService.PARTICIPANT));
-        orders = new OrderTable(world.database(OrderService.PARTICIPANT));
-        payments = new PaymentTable(world.database(PaymentService.PARTICIPANT));
-        recipients = new RecipientTable(world.database(NotificationService.PARTICIPANT));
+        accounts = new AccountTable(world.database(UserService.DESCRIPTION.participant()));
+        orders = new OrderTable(world.database(OrderService.DESCRIPTION.participant()));
+        payments = new PaymentTable(world.database(PaymentService.DESCRIPTION.participant()));
+        recipients = new RecipientTable(world.database(NotificationService.DESCRIPTION.participant()));
     }
 
     /** Accounts and reservations in memory. */

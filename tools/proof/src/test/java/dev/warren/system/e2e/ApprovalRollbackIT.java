@@ -4,7 +4,7 @@ import static dev.warren.system.e2e.StockedShop.settled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.warren.events.EventContract;
+import dev.warren.edge.beans.ShopContract;
 import dev.warren.events.OrderId;
 import dev.warren.events.UserEvent;
 import dev.warren.events.UserId;
@@ -129,7 +129,7 @@ class ApprovalRollbackIT {
                 var channel = broker.createChannel()) {
             var event = new UserEvent.CreditReserved(
                     new OrderId(UUID.fromString(order)), new UserId(UUID.fromString(user)), Money.parse("EUR 5"));
-            var message = new EventMessages<>(UserService.PARTICIPANT, EventContract.IMPERSONAL)
+            var message = new EventMessages<>(UserService.DESCRIPTION.participant(), ShopContract.IMPERSONAL)
                     .write(
                             new PublishedEvent(event, 99, Instant.now().truncatedTo(ChronoUnit.MILLIS)),
                             null,

@@ -3,6 +3,7 @@ package dev.warren.system.e2e;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.events.Catalogue;
+import dev.warren.events.ShopEvents;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,8 +37,8 @@ final class Flow {
         for (String line : Files.readAllLines(FIXTURES.resolve(name + ".jsonl"))) {
             JsonNode event = JSON.readTree(line);
             String type = event.get("type").asText();
-            String newest = Catalogue.newest(Catalogue.find(type).orElseThrow()).name();
-            byte[] data = Catalogue.write(newest, Catalogue.read(type, JSON.writeValueAsBytes(event.get("data"))));
+            String newest = ShopEvents.newest(Catalogue.find(type).orElseThrow()).name();
+            byte[] data = ShopEvents.write(newest, Catalogue.read(type, JSON.writeValueAsBytes(event.get("data"))));
             shapes.add(shape(newest, JSON.readTree(data)));
         }
         return shapes;

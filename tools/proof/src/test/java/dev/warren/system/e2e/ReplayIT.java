@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.payments.PaymentService;
 import dev.warren.system.load.Load;
 import dev.warren.system.replay.JournalSource;
@@ -87,22 +87,22 @@ class ReplayIT {
         String order;
         try (Connection connection = system.broker().administrator().newConnection("somebody");
                 Channel channel = connection.createChannel()) {
-            channel.queueUnbind(PaymentService.PARTICIPANT.queue(), "order.events", REQUESTED);
+            channel.queueUnbind(PaymentService.DESCRIPTION.participant().queue(), "order.events", REQUESTED);
             order = load.place();
             await().untilAsserted(() -> assertThat(status(order)).isEqualTo("CREDIT_RESERVED"));
             await().untilAsserted(() -> assertThat(
-                            replay(PaymentService.PARTICIPANT, true).survey().heard())
+                            replay(PaymentService.DESCRIPTION.participant(), true).survey().heard())
                     .containsKey(REQUESTED));
-            channel.queueBind(PaymentService.PARTICIPANT.queue(), "order.events", REQUESTED);
+            channel.queueBind(PaymentService.DESCRIPTION.participant().queue(), "order.events", REQUESTED);
         }
         var payments = system.service("payment-service");
         double leftAlone = payments.metric(LEFT_ALONE);
-        replay(PaymentService.PARTICIPANT, false).tell(told -> {});
+        replay(PaymentService.DESCRIPTION.participant(), false).tell(told -> {});
         await().untilAsserted(() -> assertThat(payments.metric(LEFT_ALONE)).isGreaterThan(leftAlone));
         assertThat(status(order)).isEqualTo("CREDIT_RESERVED");
         assertThat(payments.edge().get("/payments?orderId=" + order).expect(200).get("items"))
                 .isEmpty();
-        var missed = replay(PaymentService.PARTICIPANT, true);
+        var missed = replay(PaymentService.DESCRIPTION.participant(), true);
         assertThat(missed.harm(missed.survey(), SystemTopology.personal(), false))
                 .isEmpty();
         missed.tell(told -> {});

@@ -3,7 +3,7 @@ package dev.warren.system.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.warren.events.EventContract;
+import dev.warren.edge.beans.ShopContract;
 import dev.warren.events.OrderId;
 import dev.warren.events.UserEvent;
 import dev.warren.events.UserId;
@@ -128,7 +128,7 @@ class SupportAtScaleIT {
                 rig,
                 "order-service",
                 "create table away as with gone as (delete from orders where status = 'PLACED' returning *) table gone");
-        var messages = new EventMessages<>(UserService.PARTICIPANT, EventContract.IMPERSONAL);
+        var messages = new EventMessages<>(UserService.DESCRIPTION.participant(), ShopContract.IMPERSONAL);
         try (var broker = rig.broker().administrator().newConnection();
                 var channel = broker.createChannel()) {
             for (Waiting it :

@@ -8,7 +8,7 @@ import dev.warren.local.BuiltJar;
 import dev.warren.local.internal.system.Command;
 import dev.warren.local.internal.system.Jvm;
 import dev.warren.local.TestDatabase;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.system.kubernetes.Operators.PostgresCluster;
 import dev.warren.system.kubernetes.Operators.RabbitmqCluster;
 import dev.warren.system.rig.NeedsNoSystem;

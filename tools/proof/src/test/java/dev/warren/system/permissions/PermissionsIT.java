@@ -16,7 +16,7 @@ import dev.warren.local.RabbitAdminException;
 import dev.warren.local.internal.system.Secrets;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestVhost;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.system.rig.NeedsNoSystem;
 import dev.warren.system.topology.SystemTopology;
 import java.util.ArrayList;

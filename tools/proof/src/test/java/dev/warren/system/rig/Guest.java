@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.warren.internal.amqp.Definitions;
 import dev.warren.internal.recovery.MarkerQueue;
 import dev.warren.local.internal.system.Secrets;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.system.topology.DescribedService;
 import dev.warren.system.topology.SystemTopology;
 import java.io.IOException;

@@ -15,7 +15,7 @@ import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.Decision.Decided;
 import dev.warren.messaging.Effects;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.messaging.database.Sql;
 import dev.warren.notifications.domain.NotificationInput;

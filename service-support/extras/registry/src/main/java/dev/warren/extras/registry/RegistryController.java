@@ -1,6 +1,7 @@
 package dev.warren.extras.registry;
 
 import com.fasterxml.uuid.Generators;
+import dev.warren.Warren;
 import dev.warren.edge.problem.Ids;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.proxies.Proxies;
@@ -10,7 +11,6 @@ import dev.warren.edge.services.EveryEdge;
 import dev.warren.internal.requests.HeartbeatRegistry;
 import dev.warren.internal.requests.RegistryEvent;
 import dev.warren.internal.requests.RegistryEvent.Heartbeat;
-import dev.warren.messaging.Messaging;
 import dev.warren.messaging.UnavailableException;
 import dev.warren.messaging.registry.Instance;
 import dev.warren.messaging.registry.Registry;
@@ -41,14 +41,14 @@ class RegistryController {
     static final String NAME = "[a-z0-9]([a-z0-9-]{0,38}[a-z0-9])?";
     private static final int MOST_INSTANCES = 100;
 
-    private final Messaging messaging;
+    private final Warren warren;
     private final Proxies proxies;
     private final Router router;
     private final Clock clock;
 
-    RegistryController(Messaging messaging, Proxies proxies, Router router, Clock clock) {
+    RegistryController(Warren warren, Proxies proxies, Router router, Clock clock) {
         this.router = router;
-        this.messaging = messaging;
+        this.warren = warren;
         this.proxies = proxies;
         this.clock = clock;
     }
@@ -168,6 +168,6 @@ class RegistryController {
     }
 
     private Registry registry() {
-        return messaging.registry().orElseThrow();
+        return warren.registry();
     }
 }

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.events.ApprovalEvent;
 import dev.warren.internal.amqp.Definitions;
 import dev.warren.local.RabbitAdmin;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.system.check.Evidence.Broker;
 import dev.warren.system.check.Evidence.Broker.Binding;
 import dev.warren.system.check.Evidence.Broker.Queue;

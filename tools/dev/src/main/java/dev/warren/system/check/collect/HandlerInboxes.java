@@ -3,7 +3,7 @@ package dev.warren.system.check.collect;
 import dev.warren.events.ApprovalEvent;
 import dev.warren.internal.amqp.ServiceNeeds;
 import dev.warren.internal.consume.Recipient;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.system.check.Traffic.Event;
 import java.time.Instant;
 import java.util.HashMap;

@@ -3,7 +3,7 @@ package dev.warren.system.check.collect;
 import dev.warren.internal.amqp.Definitions;
 import dev.warren.local.errors.LocalException;
 import dev.warren.local.RabbitAdmin;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.system.check.Books;
 import dev.warren.system.check.Books.Account;
 import dev.warren.system.check.Books.Entry;

@@ -4,7 +4,7 @@ import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.local.errors.LocalException;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.stripe.StripeBooks;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.system.check.Evidence.Mailroom.Mail;
 import dev.warren.system.load.Edge;
 import dev.warren.system.topology.SystemTopology;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RunningProcess;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.system.check.Evidence.Resource;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -10,7 +10,7 @@ import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.Event;
 import dev.warren.Warren;
 import dev.warren.events.ApprovalEvent;
-import dev.warren.events.Catalogue;
+import dev.warren.events.ShopEvents;
 import dev.warren.internal.amqp.Definitions;
 import dev.warren.internal.consume.Recipient;
 import dev.warren.internal.spi.FrameworkHooks;
@@ -18,7 +18,7 @@ import dev.warren.local.Await;
 import dev.warren.local.internal.service.TestInfrastructure;
 import dev.warren.local.TestVhost;
 import dev.warren.local.WithBrokerAndDatabase;
-import dev.warren.messaging.Participant;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Sql;
 import dev.warren.system.check.Books;
 import dev.warren.system.check.Evidence;
@@ -151,7 +151,7 @@ class ApprovalEvidenceIT {
 
     @Test
     void the_bindings_of_approvals_are_expected_only_on_a_broker_that_has_their_exchange() throws Exception {
-        importDefinitions(Definitions.of(vhost.name(), List.of(), Catalogue.names(), Set.of()));
+        importDefinitions(Definitions.of(vhost.name(), List.of(), ShopEvents.names(), Set.of()));
         new EventTap(broker, it -> {}).close();
         assertThat(BrokerAtRest.of(system()).catalogue())
                 .noneMatch(it -> it.routingKey().contains("approval"));

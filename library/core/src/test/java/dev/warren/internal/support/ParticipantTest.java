@@ -1,9 +1,9 @@
-package dev.warren.messaging;
+package dev.warren.internal.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.messaging.Participant.Binding;
+import dev.warren.internal.support.Participant.Binding;
 import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

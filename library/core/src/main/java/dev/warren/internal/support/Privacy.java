@@ -1,6 +1,5 @@
-package dev.warren.messaging;
+package dev.warren.internal.support;
 
-import dev.warren.internal.support.Versions;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -14,16 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param erasedBy the type of the erasure event, in any version; if empty, nothing is erased
  * @param impersonal the types that contain no personal data; all other types, including unknown ones, are assumed to
  *     contain it
- * @param scope set by Warren; applications use the constructor without it
- * @since 0.1.0
  */
 public record Privacy(Optional<String> erasedBy, Set<String> impersonal, Scope scope) {
 
-    /**
-     * Decides whether something that has a person's id is about that person. Thread-safe.
-     *
-     * @hidden
-     */
+    /** Decides whether something that has a person's id is about that person. Thread-safe. */
     public interface Scope {
 
         /** For ids that nothing else has. */

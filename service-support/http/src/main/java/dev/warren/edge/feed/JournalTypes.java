@@ -1,15 +1,14 @@
-package dev.warren.orders.feed;
+package dev.warren.edge.feed;
 
+import dev.warren.edge.beans.BrokerAccess;
 import dev.warren.internal.amqp.Definitions;
 import dev.warren.internal.amqp.ManagementApi;
-import dev.warren.messaging.Messaging;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,26 +17,22 @@ import org.slf4j.LoggerFactory;
  * Thread-safe.
  */
 @Singleton
-@NullMarked
-final class JournalTypes {
+public final class JournalTypes {
 
     private static final Logger log = LoggerFactory.getLogger(JournalTypes.class);
 
     private final ManagementApi management;
     private volatile List<String> lastRead = List.of();
 
-    JournalTypes(Messaging messaging) {
-        management = new ManagementApi(
-                messaging.configuration().managementUri(),
-                messaging.infrastructure().broker(),
-                Duration.ofSeconds(2));
+    JournalTypes(BrokerAccess broker) {
+        management = broker.management(Duration.ofSeconds(2));
     }
 
     /**
      * Returns all types if the broker proves that none of them is wanted, and otherwise nothing. A binding with a
      * wildcard is given as {@code points.*}. It asks the broker, and so blocks, only if no known type is wanted.
      */
-    Optional<List<String>> ifNoneIs(Predicate<String> wanted) {
+    public Optional<List<String>> ifNoneIs(Predicate<String> wanted) {
         if (lastRead.stream().anyMatch(wanted) || !management.isConfigured()) {
             return Optional.empty();
         }

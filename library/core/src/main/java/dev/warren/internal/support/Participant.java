@@ -1,6 +1,5 @@
-package dev.warren.messaging;
+package dev.warren.internal.support;
 
-import dev.warren.internal.support.Routes;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -21,8 +20,7 @@ import java.util.stream.Stream;
  *     published events, whichever limit is reached first
  * @param catchesUp whether it handles past events from the journal; see {@link #catchingUp}
  * @param queues the event types that are bound to each of its queues: {@link #queue()} and the handlers' queues
- * @param routes the exchanges and queues of event types that were declared on a builder; set by Warren
- * @since 0.1.0
+ * @param routes the exchanges and queues of event types that were declared on a builder
  */
 public record Participant(
         String name,

@@ -1,0 +1,18 @@
+package dev.warren.internal.runtime;
+
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a service has declared on its builder, as classes. A {@link Hosting} gives them their names.
+ *
+ * @param erasing the event that erases its subject's personal data
+ * @param requests the names of the requests that have a handler
+ */
+public record DeclaredEvents(
+        String service,
+        Set<Class<?>> published,
+        Set<Class<?>> consumed,
+        @Nullable Class<?> erasing,
+        Set<String> requests,
+        boolean catchesUp) {}
