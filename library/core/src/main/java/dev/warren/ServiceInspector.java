@@ -71,7 +71,7 @@ record ServiceInspector(Description service, EngineOptions options) {
         try (var connection = connect()) {
             return inspection.run(connection);
         } catch (TimeoutException | ShutdownSignalException e) {
-            throw new IOException("The broker is unavailable: " + BrokerFailures.inWords(e), e);
+            throw new IOException("The broker is unavailable: " + BrokerFailures.describe(e), e);
         }
     }
 
@@ -84,7 +84,7 @@ record ServiceInspector(Description service, EngineOptions options) {
         try (var connection = connect()) {
             return inspection.run(connection, options.tables());
         } catch (TimeoutException | ShutdownSignalException e) {
-            throw new IOException("The broker is unavailable: " + BrokerFailures.inWords(e), e);
+            throw new IOException("The broker is unavailable: " + BrokerFailures.describe(e), e);
         }
     }
 

@@ -54,7 +54,7 @@ final class FakeUserService implements AutoCloseable {
                 new RequestSettings(1, 4),
                 Tracing.none());
         answering.start();
-        await().until(() -> answering.trouble() == null && links.publishing().trouble() == null);
+        await().until(() -> answering.problem() == null && links.publishing().problem() == null);
     }
 
     static UserLookup.Found found(UserId user, String name, String email) {

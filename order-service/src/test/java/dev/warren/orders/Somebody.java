@@ -51,7 +51,7 @@ public final class Somebody implements AutoCloseable {
                 new RequestSettings(1, 4),
                 Tracing.none());
         answering.start();
-        await().until(() -> answering.trouble() == null && links.publishing().trouble() == null);
+        await().until(() -> answering.problem() == null && links.publishing().problem() == null);
         return new Somebody(links, answering);
     }
 

@@ -62,7 +62,7 @@ class PaymentServiceIT {
         await().until(() -> "UNRESOLVED CAPTURE_UNKNOWN"
                 .equals(text("select status || ' ' || reason from payments where order_id = '%s'", order)));
         assertThat(ledger(order)).isNull();
-        assertThat(surroundings.heardOf(order)).isEmpty();
+        assertThat(surroundings.collectChecks(order)).isEmpty();
     }
 
     @Test
@@ -87,7 +87,7 @@ class PaymentServiceIT {
     }
 
     private void awaitEvents(OrderId order, String... events) {
-        await().untilAsserted(() -> assertThat(surroundings.heardOf(order).map(it -> it.type() + " " + it.sequence()))
+        await().untilAsserted(() -> assertThat(surroundings.collectChecks(order).map(it -> it.type() + " " + it.sequence()))
                 .containsExactlyInAnyOrder(events));
     }
 

@@ -1,8 +1,8 @@
 package dev.warren.users;
 
-import dev.warren.edge.idempotency.CallersKey;
+import dev.warren.edge.idempotency.IdempotencyKey;
 import dev.warren.edge.idempotency.IdempotencyKeys;
-import dev.warren.edge.idempotency.UnderWay;
+import dev.warren.edge.idempotency.InFlightRequests;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.messaging.Commands;
 import dev.warren.users.domain.Account;
@@ -23,7 +23,7 @@ public final class Registering {
     public record Registered(Account account, boolean isReplay) {}
 
     private final Commands<UserInput, Account> commands;
-    private final UnderWay<CallersKey, Account> underWay = new UnderWay<>();
+    private final InFlightRequests<IdempotencyKey, Account> underWay = new InFlightRequests<>();
 
     Registering(Commands<UserInput, Account> commands) {
         this.commands = commands;

@@ -39,7 +39,7 @@ public final class OpenOrdersReplies implements AutoCloseable {
                 new RequestSettings(1, 4),
                 Tracing.none());
         answering.start();
-        await().until(() -> answering.trouble() == null && links.publishing().trouble() == null);
+        await().until(() -> answering.problem() == null && links.publishing().problem() == null);
     }
 
     public static OpenOrdersReplies ofOrderService(TestVhost vhost, UUID... open) {

@@ -22,11 +22,11 @@ class BrokerAwayIT {
             door.shut();
             try (var service =
                     new TallyService(world.surroundings.withBroker(door), TallyService.Setup.usual()).start()) {
-                await().until(() -> service.path.databaseTrouble() == null);
+                await().until(() -> service.path.databaseProblem() == null);
                 world.command(service, tally, 3);
                 world.command(service, tally, 4);
                 assertThat(service.path.isPublishing()).isFalse();
-                assertThat(service.consumers.listenerTrouble()).contains("Connection refused");
+                assertThat(service.consumers.consumerProblem()).contains("Connection refused");
                 assertThat(world.books.outbox()).isEqualTo(2);
                 door.open();
                 world.ask(tally, 5);
@@ -43,8 +43,8 @@ class BrokerAwayIT {
         try (var service =
                 new TallyService(world.surroundings.withLogin(user, "wrong"), TallyService.Setup.usual()).start()) {
             await().untilAsserted(() ->
-                    assertThat(service.consumers.listenerTrouble()).contains("the broker rejected the user name"));
-            await().until(() -> service.path.databaseTrouble() == null);
+                    assertThat(service.consumers.consumerProblem()).contains("the broker rejected the user name"));
+            await().until(() -> service.path.databaseProblem() == null);
             world.command(service, tally, 3);
             world.admin.putUser(user, "wrong", "management");
             world.ask(tally, 5);

@@ -34,7 +34,7 @@ class DatabaseAwayIT {
             door.shut();
             world.askTimes(20, tally);
             assertRefused(service);
-            await().until(() -> service.path.databaseTrouble() != null);
+            await().until(() -> service.path.databaseProblem() != null);
             assertRefused(service);
             door.open();
             await().until(service::works);
@@ -65,7 +65,7 @@ class DatabaseAwayIT {
         try (var service = aService()) {
             world.ask(tally, 3);
             await().untilAsserted(
-                            () -> assertThat(service.path.databaseTrouble()).contains("migrations cannot be applied"));
+                            () -> assertThat(service.path.databaseProblem()).contains("migrations cannot be applied"));
             assertRefused(service);
             door.open();
             world.awaitAccountsInOrder();

@@ -58,7 +58,7 @@ class DatabaseFaultsIT {
         world.ask(healthy, 2);
 
         await().until(() -> world.books.total(healthy) == 2 && service.metered(RETRIED) > retried);
-        assertThat(service.path.databaseTrouble()).isNull();
+        assertThat(service.path.databaseProblem()).isNull();
         whenStoringTheFaultyTally("null");
         world.awaitAccountsInOrder();
     }
@@ -72,7 +72,7 @@ class DatabaseFaultsIT {
             world.ask(healthy, 2);
 
             await().until(() -> world.books.total(healthy) == 2 && service.metered(RETRIED) > retried);
-            assertThat(service.path.databaseTrouble()).isNull();
+            assertThat(service.path.databaseProblem()).isNull();
         } finally {
             Tallies.UNREADABLE.remove(faulty);
         }
@@ -108,7 +108,7 @@ class DatabaseFaultsIT {
         try {
             world.ask(healthy, 1);
 
-            await().untilAsserted(() -> assertThat(service.path.databaseTrouble())
+            await().untilAsserted(() -> assertThat(service.path.databaseProblem())
                     .startsWith("a table or schema is missing: relation \"tallies\" does not exist"));
             assertThatThrownBy(() -> service.command(new TallyInput.Add(faulty, 1)))
                     .cause()

@@ -97,7 +97,7 @@ class FailOverIT {
             pooler.switchTo(standby.server().port());
             world.askTimes(20, tally);
             await().untilAsserted(
-                            () -> assertThat(service.path.databaseTrouble()).startsWith("the database is read-only"));
+                            () -> assertThat(service.path.databaseProblem()).startsWith("the database is read-only"));
             standby.promote();
 
             await().until(() -> world.totals(tally).contains(21L) && service.works());

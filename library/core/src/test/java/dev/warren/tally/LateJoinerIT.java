@@ -33,14 +33,14 @@ class LateJoinerIT {
     private TallyWorld world;
     private TallyService early;
     private Infrastructure elsewhere;
-    private Books lateBooks;
+    private Ledger lateBooks;
 
     @BeforeEach
     void others_have_listened_from_the_start() {
         world = new TallyWorld();
         early = world.service().start().awaitWorking();
         elsewhere = world.surroundings.with(Infrastructure.jdbcUrl(TestDatabase.fresh()));
-        lateBooks = new Books(elsewhere);
+        lateBooks = new Ledger(elsewhere);
     }
 
     @AfterEach
@@ -181,7 +181,7 @@ class LateJoinerIT {
                 .untilAsserted(() -> assertThat(totals(lateBooks)).isEqualTo(totals(world.books)));
     }
 
-    private Map<UUID, Long> totals(Books books) {
+    private Map<UUID, Long> totals(Ledger books) {
         var totals = new TreeMap<UUID, Long>();
         for (UUID tally : tallies) {
             totals.put(tally, books.total(tally));

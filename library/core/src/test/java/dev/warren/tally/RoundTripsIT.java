@@ -94,7 +94,7 @@ class RoundTripsIT {
                 new DeciderService<>(
                         TallyService.TALLY, TallyEvent.CONTRACT, new TallyDecider(), new Tallies(), Optional.empty()),
                 Settings.read(MessagingConfiguration.class, (name, type) -> null),
-                new BatchLoop.Surroundings(
+                new BatchLoop.Infrastructure(
                         Database.of(transactions),
                         unconfirmed,
                         new Machine.Real(Clock.fixed(Instant.now(), ZoneOffset.UTC), Tracing.none()),

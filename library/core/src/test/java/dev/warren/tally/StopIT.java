@@ -126,7 +126,7 @@ class StopIT {
             world.awaitCounted();
             door.shut();
             world.askTimes(20, tally);
-            await().until(() -> service.path.databaseTrouble() != null);
+            await().until(() -> service.path.databaseProblem() != null);
             service.close();
         }
         try (var next = world.service().start()) {

@@ -135,7 +135,7 @@ final class TallyService implements AutoCloseable {
     }
 
     boolean works() {
-        return consumers.listenerTrouble() == null && path.databaseTrouble() == null && path.isPublishing();
+        return consumers.consumerProblem() == null && path.databaseProblem() == null && path.isPublishing();
     }
 
     @SuppressWarnings("unchecked") // the path was created for the tallies

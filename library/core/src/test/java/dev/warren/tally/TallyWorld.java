@@ -46,7 +46,7 @@ public final class TallyWorld implements AutoCloseable {
     private final Set<String> notInJournal;
     public final Infrastructure surroundings;
     public final RabbitAdmin admin;
-    final Books books;
+    final Ledger books;
     final Wire wire;
     final Witness witness = new Witness(this);
 
@@ -88,7 +88,7 @@ public final class TallyWorld implements AutoCloseable {
                 admin.password(),
                 admin.uri().toString(),
                 Infrastructure.jdbcUrl(database));
-        books = new Books(surroundings);
+        books = new Ledger(surroundings);
         wire = new Wire(surroundings);
         importDefinitions();
     }

@@ -58,7 +58,7 @@ class TopologyIT {
         String queue = TallyService.TALLY.queue();
         await().untilAsserted(() -> assertThat(service.queued(queue)).isZero());
         world.admin.delete("queues/%s/%s".formatted(vhost(), queue));
-        await().untilAsserted(() -> assertThat(service.consumers.listenerTrouble())
+        await().untilAsserted(() -> assertThat(service.consumers.consumerProblem())
                 .contains(queue)
                 .contains("import the service's definitions"));
         assertThat(service.consumers.lacksTopology()).isTrue();

@@ -47,7 +47,7 @@ record RabbitBeans(BeanContext beans, Routes routes) {
                 log.warn(
                         "The application's ChannelInitializer has not run: {}. If its queues or exchanges do not exist"
                                 + " yet, restart the application when the broker is available",
-                        Failures.inWords(Failures.deepest(e)));
+                        Failures.describe(Failures.deepest(e)));
             }
         }
     }

@@ -137,7 +137,7 @@ record ConverterCodec(CheckedCodec own, ApplicationConverter application, boolea
         } catch (RuntimeException e) {
             // Jackson quotes the body, which may be personal, from the second line on.
             throw failure("failed: "
-                    + Failures.inWords(Failures.deepest(e)).lines().findFirst().orElse(""));
+                    + Failures.describe(Failures.deepest(e)).lines().findFirst().orElse(""));
         }
     }
 

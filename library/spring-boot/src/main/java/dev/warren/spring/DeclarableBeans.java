@@ -100,7 +100,7 @@ final class DeclarableBeans implements SmartLifecycle, AutoCloseable {
                     problems.occurred(
                             "declaring",
                             "The application's Queue, Exchange and Binding beans cannot be declared, which is retried: "
-                                    + Failures.inWords(Failures.deepest(e)));
+                                    + Failures.describe(Failures.deepest(e)));
                 }
             }
             attempted.complete(true);

@@ -119,7 +119,7 @@ final class ListenerTransactions {
         } catch (TransactionException e) {
             throw new IllegalArgumentException(
                     "its transaction manager cannot apply %s to the event's transaction (%s). Remove that attribute, or set transactional = false"
-                            .formatted(listener, Failures.inWords(e)),
+                            .formatted(listener, Failures.describe(e)),
                     e);
         }
         int wanted = outer.getIsolationLevel();

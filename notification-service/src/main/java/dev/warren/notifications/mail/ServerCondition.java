@@ -28,7 +28,7 @@ final class ServerCondition {
     }
 
     /** What has to be mended, if that is known. */
-    Optional<String> trouble() {
+    Optional<String> problem() {
         return trouble;
     }
 
@@ -57,7 +57,7 @@ final class ServerCondition {
 
     /** Reports a failure that may concern only one email. The circuit breaker ignores it, so health needs a text. */
     synchronized void failedAgain(SmtpAnswer answer, MessagingException failure) {
-        var found = Optional.of(trouble(answer, failure)
+        var found = Optional.of(problem(answer, failure)
                 .orElseGet(() -> "SMTP_TRANSFER_FAILED: %s repeatedly failed to take an email (%s); check its log"
                         .formatted(server, answer.equals(SmtpAnswer.NONE) ? kind(failure) : answer)));
         if (!found.equals(trouble)) {
@@ -68,7 +68,7 @@ final class ServerCondition {
 
     /** No mail went out, whatever was in it. */
     synchronized void failed(SmtpAnswer answer, MessagingException failure) {
-        var found = trouble(answer, failure);
+        var found = problem(answer, failure);
         if (!down || !found.equals(trouble)) {
             found.ifPresentOrElse(
                     why -> log.error("{}. Emails stay queued until this is fixed.", why),
@@ -80,7 +80,7 @@ final class ServerCondition {
         trouble = found;
     }
 
-    private Optional<String> trouble(SmtpAnswer answer, MessagingException failure) {
+    private Optional<String> problem(SmtpAnswer answer, MessagingException failure) {
         if (failure instanceof MailServerException known) {
             return Optional.ofNullable(known.getMessage());
         }

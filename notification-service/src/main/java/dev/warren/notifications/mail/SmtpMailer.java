@@ -95,7 +95,7 @@ public final class SmtpMailer implements NotificationChannel {
 
     @Override
     public Optional<String> unavailableReason() {
-        return condition.trouble();
+        return condition.problem();
     }
 
     @Override

@@ -4,12 +4,12 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.warren.edge.caching.Conditional;
 import dev.warren.edge.caching.UnlessKnown;
 import dev.warren.edge.idempotency.IdempotencyKeys;
-import dev.warren.edge.idempotency.KeyedOnce;
+import dev.warren.edge.idempotency.Idempotent;
 import dev.warren.edge.paging.Page;
 import dev.warren.edge.paging.PageRequest;
 import dev.warren.edge.problem.Codes;
 import dev.warren.edge.problem.Ids;
-import dev.warren.edge.problem.Mistakes;
+import dev.warren.edge.problem.ProblemMapper;
 import dev.warren.edge.problem.Problem;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Caller;
@@ -105,7 +105,7 @@ class OrderController {
      * Otherwise the order is cancelled with the reason {@code UNKNOWN_USER}.
      */
     @Post
-    @KeyedOnce
+    @Idempotent
     @Parameter(name = "Prefer", in = ParameterIn.HEADER)
     @Secured({Roles.CUSTOMER, Roles.OPERATOR})
     @ApiResponse(
@@ -251,7 +251,7 @@ class OrderController {
 
     /** Reports a value that an event record rejects as a 400 response. */
     @Singleton
-    static final class OrderMistakes implements Mistakes {
+    static final class OrderMistakes implements ProblemMapper {
 
         @Override
         public Optional<ProblemException> explain(Throwable thrown) {

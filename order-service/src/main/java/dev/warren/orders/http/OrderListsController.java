@@ -5,7 +5,7 @@ import dev.warren.edge.paging.Page;
 import dev.warren.edge.paging.PageRequest;
 import dev.warren.edge.problem.Ids;
 import dev.warren.edge.problem.ProblemException;
-import dev.warren.edge.problem.Shown;
+import dev.warren.edge.problem.SafeValues;
 import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
 import dev.warren.events.ApprovalEvent;
@@ -120,7 +120,7 @@ class OrderListsController {
         }
         if (reference != null && !reference.matches(ApprovalEvent.REFERENCE)) {
             throw ProblemException.invalid(
-                    "reference", reference, OrderRequest.REFERENCE_RULE + Shown.butWas("reference", reference));
+                    "reference", reference, OrderRequest.REFERENCE_RULE + SafeValues.butWas("reference", reference));
         }
         boolean isToShip = status == OrderStatus.CONFIRMED && Boolean.FALSE.equals(fulfilled);
         if (q == null) {

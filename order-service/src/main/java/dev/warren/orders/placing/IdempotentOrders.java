@@ -1,7 +1,7 @@
 package dev.warren.orders.placing;
 
 import dev.warren.edge.idempotency.IdempotencyKeys;
-import dev.warren.edge.idempotency.UnderWay;
+import dev.warren.edge.idempotency.InFlightRequests;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
@@ -21,7 +21,7 @@ public final class IdempotentOrders {
     private record Key(UserId user, String key) {}
 
     private final Commands<OrderInput, Order> commands;
-    private final UnderWay<Key, Order> underWay = new UnderWay<>();
+    private final InFlightRequests<Key, Order> underWay = new InFlightRequests<>();
 
     public IdempotentOrders(Commands<OrderInput, Order> commands) {
         this.commands = commands;

@@ -63,7 +63,7 @@ final class Resending {
         } catch (SQLException | ExecutionException e) {
             // Without a known restore, this is an outage, which the health check reports.
             if (restore != null && !hasFailed) {
-                log.info("The resending after the restore is delayed, and will be retried: {}", Causes.inWords(e));
+                log.info("The resending after the restore is delayed, and will be retried: {}", Causes.describe(e));
                 hasFailed = true;
             }
         } catch (InterruptedException shutdown) {

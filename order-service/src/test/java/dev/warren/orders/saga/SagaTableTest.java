@@ -249,11 +249,11 @@ class SagaTableTest {
         return switch (decision) {
             case Ignored<Order, Void> it -> "ignore";
             case Contradiction<Order, Void> it -> "dead-letter";
-            case Decided<Order, Void> it -> inWords(it.state()) + said(it.published());
+            case Decided<Order, Void> it -> describe(it.state()) + said(it.published());
         };
     }
 
-    private static String inWords(Order order) {
+    private static String describe(Order order) {
         return order instanceof Cancelled it
                 ? "CANCELLED %s awaits %s".formatted(it.reason(), it.outstanding())
                 : order.status().name();

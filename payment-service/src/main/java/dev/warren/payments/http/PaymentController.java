@@ -3,7 +3,7 @@ package dev.warren.payments.http;
 import dev.warren.edge.caching.Conditional;
 import dev.warren.edge.caching.UnlessKnown;
 import dev.warren.edge.idempotency.IdempotencyKeys;
-import dev.warren.edge.idempotency.KeyedOnce;
+import dev.warren.edge.idempotency.Idempotent;
 import dev.warren.edge.paging.Page;
 import dev.warren.edge.paging.PageRequest;
 import dev.warren.edge.problem.Codes;
@@ -239,7 +239,7 @@ class PaymentController {
      */
     @Post("/{id}/refunds")
     @Secured(Roles.OPERATOR)
-    @KeyedOnce
+    @Idempotent
     @ApiResponse(
             responseCode = "202",
             description = "The refund will be requested.",

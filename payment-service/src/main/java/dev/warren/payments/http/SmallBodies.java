@@ -19,7 +19,7 @@ final class SmallBodies {
 
     @RequestFilter
     void limit(HttpRequest<?> request) {
-        if (request.getContentLength() > LIMIT && !request.getPath().equals(StripeNews.PATH)) {
+        if (request.getContentLength() > LIMIT && !request.getPath().equals(StripeWebhookController.PATH)) {
             throw new ProblemException(
                     HttpStatus.REQUEST_ENTITY_TOO_LARGE,
                     Codes.BODY_TOO_LARGE,

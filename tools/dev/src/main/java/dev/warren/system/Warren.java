@@ -128,7 +128,7 @@ public final class Warren {
                                 "NOT_REACHED: a Warren component is unreachable. Run ./warren status to see"
                                         + " which one, and ./warren up to start it."));
             } else {
-                command.getErr().println("FAILED: " + Failures.inWords(failure) + kept(failure));
+                command.getErr().println("FAILED: " + Failures.describe(failure) + kept(failure));
             }
             return 1;
         });

@@ -1,6 +1,6 @@
 package dev.warren.users.domain;
 
-import dev.warren.edge.idempotency.CallersKey;
+import dev.warren.edge.idempotency.IdempotencyKey;
 import dev.warren.events.UserId;
 import dev.warren.users.domain.UserInput.RegisterUser;
 import java.nio.charset.StandardCharsets;
@@ -26,12 +26,12 @@ public record Registration(
         @Nullable Boolean unlimited,
         Instant at) {
 
-    static Registration of(RegisterUser command, CallersKey key, Instant now) {
+    static Registration of(RegisterUser command, IdempotencyKey key, Instant now) {
         return new Registration(command.userId(), hash(key), requestHash(command), command.creditLimit() == null, now);
     }
 
     /** Of the key and whose it is; a key has no control character. */
-    public static String hash(CallersKey key) {
+    public static String hash(IdempotencyKey key) {
         return sha256(key.caller() + '\0' + key.key());
     }
 

@@ -1,7 +1,7 @@
 package dev.warren.users.domain;
 
 import dev.warren.edge.caching.IfMatch;
-import dev.warren.edge.idempotency.CallersKey;
+import dev.warren.edge.idempotency.IdempotencyKey;
 import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
 import org.joda.money.Money;
@@ -22,7 +22,7 @@ public sealed interface UserInput {
             UserId userId,
             Profile profile,
             @Nullable Money creditLimit,
-            @Nullable CallersKey idempotencyKey) implements UserInput {
+            @Nullable IdempotencyKey idempotencyKey) implements UserInput {
 
         public RegisterUser(UserId userId, Profile profile, @Nullable Money creditLimit) {
             this(userId, profile, creditLimit, null);

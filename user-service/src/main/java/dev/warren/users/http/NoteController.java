@@ -2,7 +2,7 @@ package dev.warren.users.http;
 
 import com.fasterxml.uuid.NoArgGenerator;
 import dev.warren.edge.idempotency.IdempotencyKeys;
-import dev.warren.edge.idempotency.KeyedOnce;
+import dev.warren.edge.idempotency.Idempotent;
 import dev.warren.edge.paging.Page;
 import dev.warren.edge.paging.PageRequest;
 import dev.warren.edge.problem.Codes;
@@ -63,7 +63,7 @@ class NoteController {
      * caller with the same idempotency key add at most one note.
      */
     @Post
-    @KeyedOnce
+    @Idempotent
     @ApiResponse(
             responseCode = "201",
             description = "The note is saved.",

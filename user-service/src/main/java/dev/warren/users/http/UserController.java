@@ -6,7 +6,7 @@ import dev.warren.edge.caching.IfMatch;
 import dev.warren.edge.caching.UnlessChanged;
 import dev.warren.edge.caching.UnlessKnown;
 import dev.warren.edge.idempotency.IdempotencyKeys;
-import dev.warren.edge.idempotency.KeyedOnce;
+import dev.warren.edge.idempotency.Idempotent;
 import dev.warren.edge.paging.Page;
 import dev.warren.edge.paging.PageRequest;
 import dev.warren.edge.problem.Ids;
@@ -81,7 +81,7 @@ class UserController {
      */
     @Post
     @Secured(Roles.OPERATOR)
-    @KeyedOnce
+    @Idempotent
     @ApiResponse(
             responseCode = "201",
             description = "The user is registered.",

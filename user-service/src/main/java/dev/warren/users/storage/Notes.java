@@ -1,6 +1,6 @@
 package dev.warren.users.storage;
 
-import dev.warren.edge.idempotency.CallersKey;
+import dev.warren.edge.idempotency.IdempotencyKey;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import dev.warren.users.domain.Registration;
@@ -54,7 +54,7 @@ public final class Notes {
      *
      * @return this note, or the one that was stored under the key; empty if the user is unknown or erased
      */
-    public Optional<Note> add(UUID user, Note note, @Nullable CallersKey key) throws SQLException {
+    public Optional<Note> add(UUID user, Note note, @Nullable IdempotencyKey key) throws SQLException {
         String keyHash = key == null ? null : Registration.hash(key);
         int added = Sql.transact(
                 database,

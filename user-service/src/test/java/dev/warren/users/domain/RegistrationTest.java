@@ -11,7 +11,7 @@ import static dev.warren.users.Fixtures.aUser;
 import static dev.warren.users.Fixtures.accountOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.edge.idempotency.CallersKey;
+import dev.warren.edge.idempotency.IdempotencyKey;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.Decision.Decided;
 import dev.warren.users.domain.UserInput.RegisterUser;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** Registering under an idempotency key. */
 class RegistrationTest {
 
-    private static final CallersKey KEY = new CallersKey("an-operator", "a-key");
+    private static final IdempotencyKey KEY = new IdempotencyKey("an-operator", "a-key");
     private static final RegisterUser COMMAND = new RegisterUser(USER, ADA, LIMIT, KEY);
     private static final Registration FIRST = Registration.of(COMMAND, KEY, START);
 
@@ -73,7 +73,7 @@ class RegistrationTest {
 
     @Test
     void the_same_key_of_another_caller_is_another_key() {
-        var theirs = new CallersKey("another-operator", "a-key");
+        var theirs = new IdempotencyKey("another-operator", "a-key");
 
         assertThat(Registration.hash(theirs)).isNotEqualTo(FIRST.keyHash());
     }

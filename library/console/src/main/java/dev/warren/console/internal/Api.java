@@ -82,7 +82,7 @@ final class Api {
         try {
             return service.get();
         } catch (IllegalStateException e) {
-            throw new Problem(503, "NOT_STARTED", Failures.inWords(e));
+            throw new Problem(503, "NOT_STARTED", Failures.describe(e));
         }
     }
 
@@ -99,15 +99,15 @@ final class Api {
             return Json.response(200, route.answer().to(call));
         } catch (RefusedException e) {
             throw switch (e.reason()) {
-                case NO_SUCH_DEAD_LETTER, NO_SUCH_REDRIVE -> Problem.notFound(Failures.inWords(e));
-                case INVALID_EDIT -> new Problem(400, e.reason().name(), Failures.inWords(e));
+                case NO_SUCH_DEAD_LETTER, NO_SUCH_REDRIVE -> Problem.notFound(Failures.describe(e));
+                case INVALID_EDIT -> new Problem(400, e.reason().name(), Failures.describe(e));
                 case NOT_PARKED,
                         CHANGED_MEANWHILE,
                         OLDER_THAN_INBOX,
                         INCOMPLETE,
                         ALIKE,
                         DUPLICATE_ID,
-                        REDRIVE_RUNNING -> new Problem(409, e.reason().name(), Failures.inWords(e));
+                        REDRIVE_RUNNING -> new Problem(409, e.reason().name(), Failures.describe(e));
             };
         } catch (SQLException e) {
             log.warn("The console's call {} failed: {}", name, Failures.reason(e));

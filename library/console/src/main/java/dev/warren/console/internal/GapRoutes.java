@@ -72,7 +72,7 @@ final class GapRoutes {
                             ? recovery(call).forecast(period)
                             : recovery(call).forecast(period, types));
         } catch (IllegalArgumentException | IllegalStateException e) {
-            throw Problem.invalid(Failures.inWords(e));
+            throw Problem.invalid(Failures.describe(e));
         } catch (IOException e) {
             throw unreadable(e);
         }
@@ -84,7 +84,7 @@ final class GapRoutes {
     }
 
     private static Problem unreadable(IOException e) {
-        return new Problem(503, "JOURNAL_UNAVAILABLE", "The journal cannot be read: " + BrokerFailures.inWords(e));
+        return new Problem(503, "JOURNAL_UNAVAILABLE", "The journal cannot be read: " + BrokerFailures.describe(e));
     }
 
     private static Object done(boolean isChanged) {

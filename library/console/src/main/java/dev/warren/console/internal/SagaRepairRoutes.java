@@ -73,9 +73,9 @@ final class SagaRepairRoutes {
             perform(call, repair, SagaRoutes.key(call), step);
             return Call.DONE;
         } catch (NoSuchElementException e) {
-            throw Problem.notFound(Failures.inWords(e));
+            throw Problem.notFound(Failures.describe(e));
         } catch (IllegalArgumentException | IllegalStateException e) {
-            throw new Problem(409, "NOT_APPLICABLE", Failures.inWords(e));
+            throw new Problem(409, "NOT_APPLICABLE", Failures.describe(e));
         }
     }
 
@@ -115,7 +115,7 @@ final class SagaRepairRoutes {
                 }
                 repaired++;
             } catch (NoSuchElementException | IllegalArgumentException | IllegalStateException e) {
-                refused.merge(CauseGroup.label(Failures.inWords(e)), 1, Integer::sum);
+                refused.merge(CauseGroup.label(Failures.describe(e)), 1, Integer::sum);
             }
         }
         return new Repaired(keys.size(), repaired, refused);

@@ -180,7 +180,7 @@ final class SagaRoutes {
         try {
             return SagaModel.keyText(saga(call), call.parameters().text("key"));
         } catch (NonRetryableException e) {
-            throw Problem.invalid(Failures.inWords(e));
+            throw Problem.invalid(Failures.describe(e));
         }
     }
 }

@@ -14,9 +14,9 @@ public final class BrokerFailures {
     private BrokerFailures() {}
 
     /** The broker's own words if there are any, and what to do if a right is missing; never null. */
-    public static String inWords(Throwable e) {
+    public static String describe(Throwable e) {
         // The reply names the user, the right, the exchange or queue, and the virtual host.
-        return isMissingRight(e) ? RIGHTS.formatted(reply(e)) : Failures.inWords(Failures.deepest(e));
+        return isMissingRight(e) ? RIGHTS.formatted(reply(e)) : Failures.describe(Failures.deepest(e));
     }
 
     /** Returns the text with which the broker has closed the channel, or else a description of the failure. */
@@ -24,7 +24,7 @@ public final class BrokerFailures {
         return Failures.deepest(e) instanceof ShutdownSignalException closed
                         && closed.getReason() instanceof AMQP.Channel.Close close
                 ? close.getReplyText()
-                : Failures.inWords(e);
+                : Failures.describe(e);
     }
 
     /** Whether the user lacks a right, which no further attempt mends. */

@@ -129,7 +129,7 @@ public final class Declaration {
             return created;
         } catch (IOException e) {
             throw new IOException(
-                    "cannot declare the service's exchanges, queues and bindings: " + BrokerFailures.inWords(e), e);
+                    "cannot declare the service's exchanges, queues and bindings: " + BrokerFailures.describe(e), e);
         }
     }
 
@@ -151,7 +151,7 @@ public final class Declaration {
             mayBind = false;
             log.info(
                     "The broker user is not permitted to create bindings, so an administrator must maintain them: {}",
-                    BrokerFailures.inWords(e));
+                    BrokerFailures.describe(e));
             return false;
         } finally {
             ReconnectingConnection.abort(channel);

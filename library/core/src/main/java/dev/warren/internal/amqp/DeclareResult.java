@@ -49,7 +49,7 @@ public record DeclareResult(Outcome outcome, @Nullable String why) {
                 throw new IOException("the connection is closed", e);
             }
             return new DeclareResult(
-                    BrokerFailures.isMissingRight(e) ? Outcome.HIDDEN : Outcome.MISSING, BrokerFailures.inWords(e));
+                    BrokerFailures.isMissingRight(e) ? Outcome.HIDDEN : Outcome.MISSING, BrokerFailures.describe(e));
         }
     }
 }

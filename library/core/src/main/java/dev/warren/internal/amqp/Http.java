@@ -83,9 +83,9 @@ final class Http {
             } catch (IOException e) {
                 String peer = "the management API at " + origin(url);
                 reasons.add(UntrustedPeerException.of(peer, e)
-                        .map(Failures::inWords)
+                        .map(Failures::describe)
                         .orElseGet(() -> "%s is unavailable (%s). Check %s"
-                                .formatted(peer, Failures.inWords(e), ManagementAddress.SETTING)));
+                                .formatted(peer, Failures.describe(e), ManagementAddress.SETTING)));
             }
         } while (++tried < factories.size());
         throw new IOException(String.join("; ", reasons));

@@ -97,7 +97,7 @@ public final class ManagementApi {
                 lastAnswered = index;
                 return body;
             } catch (ExecutionException e) {
-                reasons.add(Failures.inWords(e));
+                reasons.add(Failures.describe(e));
             } catch (TimeoutException e) {
                 reasons.add("the request to the management API at %s did not end within %s ms. Check %s"
                         .formatted(node.base(), timeout.toMillis(), ManagementAddress.SETTING));

@@ -52,9 +52,9 @@ public final class QueueReader implements AutoCloseable {
             return Map.of();
         }
 
-        default void hears(Channel channel, String queue) {}
+        default void consuming(Channel channel, String queue) {}
 
-        default void isDeaf(String why) {}
+        default void stopped(String why) {}
     }
 
     /** Suspends a listener while its deliveries cannot be handled. Called on the listener's thread; may block. */
@@ -79,7 +79,7 @@ public final class QueueReader implements AutoCloseable {
     private final Thread thread;
     private final CompletableFuture<String> stopped = new CompletableFuture<>();
     private Gate gate = Gate.OPEN;
-    private volatile @Nullable String trouble = "not consuming yet";
+    private volatile @Nullable String problem = "not consuming yet";
 
     /**
      * @param name of the queue, or how that of its own begins
@@ -107,8 +107,8 @@ public final class QueueReader implements AutoCloseable {
     }
 
     /** Why nothing is consumed now, or null if the queue is consumed or only the {@link Gate} prevents that. */
-    public @Nullable String trouble() {
-        return trouble;
+    public @Nullable String problem() {
+        return problem;
     }
 
     private void run() throws InterruptedException {
@@ -122,13 +122,13 @@ public final class QueueReader implements AutoCloseable {
                 consumeOn(connection);
             } catch (IOException | RuntimeException | Error e) {
                 // Whatever it was, this is the only thread that gets the queue consumed again.
-                why = BrokerFailures.inWords(e);
+                why = BrokerFailures.describe(e);
                 if (connection.isOpen() && !stopped.isDone()) {
                     problems.occurred(why, "Cannot consume from queue %s and will retry: %s".formatted(name, why));
                 }
-                trouble = why;
+                problem = why;
             }
-            upkeep.isDeaf(why);
+            upkeep.stopped(why);
             // A lost connection is told by its link, which waits as well.
             if (connection.isOpen()) {
                 Waits.happens(stopped, PAUSE);
@@ -144,9 +144,9 @@ public final class QueueReader implements AutoCloseable {
             upkeep.restore(channel);
             String queue = upkeep.queue(name, channel);
             Subscription subscription = subscribeIfOpen(channel, queue);
-            trouble = null;
+            problem = null;
             problems.allEnded("Queue %s can be consumed again".formatted(name));
-            upkeep.hears(channel, queue);
+            upkeep.consuming(channel, queue);
             link.listenersChanged();
             long restoredAt = System.nanoTime();
             var over = endOf(subscription);
@@ -234,7 +234,7 @@ public final class QueueReader implements AutoCloseable {
     public void close() throws InterruptedException {
         stop();
         // Not started yet, or waiting for a connection: there is nothing to wait for.
-        if (thread.isAlive() && link.trouble() == null) {
+        if (thread.isAlive() && link.problem() == null) {
             thread.join(STOP);
         }
     }

@@ -143,7 +143,7 @@ public final class ReconnectingConnection implements AutoCloseable {
     }
 
     /** Why there is no connection now, or null if there is one. */
-    public synchronized @Nullable String trouble() {
+    public synchronized @Nullable String problem() {
         return isOpen() ? null : trouble;
     }
 
@@ -295,7 +295,7 @@ public final class ReconnectingConnection implements AutoCloseable {
                 "the broker rejected the user name, the password or the virtual host";
             case UntrustedPeerException untrusted -> String.valueOf(untrusted.getMessage());
             case UnknownHostException unknown -> "cannot resolve host " + unknown.getMessage();
-            default -> Failures.inWords(e);
+            default -> Failures.describe(e);
         };
     }
 

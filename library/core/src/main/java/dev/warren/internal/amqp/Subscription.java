@@ -55,7 +55,7 @@ public final class Subscription {
 
             @Override
             public void handleShutdownSignal(String consumer, ShutdownSignalException cause) {
-                gone.complete(BrokerFailures.inWords(cause));
+                gone.complete(BrokerFailures.describe(cause));
             }
         };
         if (arguments.containsKey("x-stream-offset")) {

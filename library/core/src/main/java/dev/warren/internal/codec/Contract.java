@@ -72,7 +72,7 @@ public interface Contract<E> {
      * @throws IllegalArgumentException if a name is not in {@link #types}, or two names are versions of the same type
      */
     default Contract<E> publishing(Collection<String> versions) {
-        var unused = Versions.saidInstead(types(), versions);
+        var unused = Versions.replacements(types(), versions);
         return this;
     }
 }

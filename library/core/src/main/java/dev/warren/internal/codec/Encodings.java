@@ -36,13 +36,13 @@ public final class Encodings {
             throw new IllegalArgumentException(
                     ("messaging.encoding must be %s but was %s. For another encoding, add its module as a "
                                     + "dependency, such as warren-protobuf")
-                            .formatted(inWords().replace("application/", ""), name));
+                            .formatted(describe().replace("application/", ""), name));
         }
         return found;
     }
 
     /** Such as {@code application/json or application/cbor}. */
-    public static String inWords() {
+    public static String describe() {
         return Loaded.ALL.stream().map(Encoding::mediaType).collect(Collectors.joining(" or ", JSON + " or ", ""));
     }
 

@@ -114,11 +114,11 @@ public final class Failures {
     }
 
     /** Any failure for people, without the name of a class; never empty. */
-    public static String inWords(Throwable e) {
+    public static String describe(Throwable e) {
         String message = e.getMessage();
         if (e.getCause() != null
                 && (message == null || message.equals(e.getCause().toString()))) {
-            return inWords(e.getCause());
+            return describe(e.getCause());
         }
         String kind = kind(e);
         if (message == null || message.isBlank()) {

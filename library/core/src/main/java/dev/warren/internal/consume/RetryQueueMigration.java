@@ -74,14 +74,14 @@ public final class RetryQueueMigration implements AutoCloseable {
             problems.ended(queue, "The retry queue %s can be read again".formatted(queue));
         } catch (IOException | AbandonedException | RuntimeException e) {
             // A queue whose node is down is not found either, but with another text.
-            if (BrokerFailures.isMissingRight(e) || BrokerFailures.inWords(e).contains("no queue")) {
+            if (BrokerFailures.isMissingRight(e) || BrokerFailures.describe(e).contains("no queue")) {
                 return false;
             }
             if (connection.isOpen() && !closed.isDone()) {
                 problems.occurred(
                         queue,
                         "The messages in %s cannot be moved to the outbox, which is retried: %s"
-                                .formatted(queue, BrokerFailures.inWords(e)));
+                                .formatted(queue, BrokerFailures.describe(e)));
             }
         }
         return true;

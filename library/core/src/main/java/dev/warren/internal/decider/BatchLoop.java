@@ -27,7 +27,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  */
 public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements CatchUp.Handler {
 
-    public record Surroundings(Database database, Outgoing outgoing, Machine machine, MeterRegistry meters) {}
+    public record Infrastructure(Database database, Outgoing outgoing, Machine machine, MeterRegistry meters) {}
 
     private record Job(Runnable work, Instant due) {}
 
@@ -39,7 +39,7 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
     private final Queue<Job> jobs = new ConcurrentLinkedQueue<>();
 
     /** @throws IllegalArgumentException if {@code messaging.versions} names what cannot be published */
-    public BatchLoop(DeciderService<E, K, S, I, F> service, MessagingConfiguration configuration, Surroundings surroundings) {
+    public BatchLoop(DeciderService<E, K, S, I, F> service, MessagingConfiguration configuration, Infrastructure surroundings) {
         Participant participant = service.participant();
         Database database = surroundings.database();
         queue = participant.queue();

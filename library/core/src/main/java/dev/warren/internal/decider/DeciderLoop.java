@@ -66,7 +66,7 @@ public final class DeciderLoop<K extends Comparable<K>, S, I, F> {
     public DeciderLoop(
             DeciderService<?, K, S, I, F> service,
             MessagingConfiguration configuration,
-            BatchLoop.Surroundings surroundings,
+            BatchLoop.Infrastructure surroundings,
             OutboxSweep outbox,
             MessageMeters meters) {
         machine = surroundings.machine();

@@ -56,7 +56,7 @@ public final class Dependency {
     }
 
     /** For health. The breaker needs many calls to open, which a quiet system takes long to make; people are told of the first. */
-    public String inWords() {
+    public String describe() {
         if (!isUp()) {
             return "down: calls are suspended and messages stay queued until an automatic probe succeeds";
         }

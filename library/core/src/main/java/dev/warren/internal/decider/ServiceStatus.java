@@ -24,7 +24,7 @@ public record ServiceStatus(
         int capacity) {
 
     /** Each part of it by its name; {@code up} and {@code yes} are good, anything else says what is wrong. */
-    public Map<String, Object> inWords() {
+    public Map<String, Object> describe() {
         var words = new LinkedHashMap<String, Object>();
         words.put("database", database == null ? "up" : database);
         words.put("broker", broker());

@@ -274,7 +274,7 @@ public final class EventMessages<E> {
         if (!ContentTypes.isJsonPayload(event.getDataContentType())) {
             String expected = ContentTypes.isJson(event.getDataContentType())
                     ? "JSON in UTF-8 without an envelope"
-                    : Encodings.inWords();
+                    : Encodings.describe();
             throw new UnreadableMessageException(
                     "content_type must be %s but was %s".formatted(expected, event.getDataContentType()));
         }
@@ -316,7 +316,7 @@ public final class EventMessages<E> {
         } catch (UnreadableMessageException e) {
             throw e;
         } catch (RuntimeException e) {
-            throw new UnreadableMessageException(Failures.inWords(e), e);
+            throw new UnreadableMessageException(Failures.describe(e), e);
         }
     }
 

@@ -123,7 +123,7 @@ final class HandlerQueues {
             }
 
             @Override
-            public void hears(Channel channel, String consumed) {
+            public void consuming(Channel channel, String consumed) {
                 // A paused listener leaves its channel open for the messages that were being handled.
                 Channel before = channels.put(queue, channel);
                 if (before != null) {
@@ -202,7 +202,7 @@ final class HandlerQueues {
             return "not consuming yet";
         }
         return Stream.concat(listeners.values().stream().flatMap(List::stream), sharedSources.stream())
-                .map(QueueReader::trouble)
+                .map(QueueReader::problem)
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null);

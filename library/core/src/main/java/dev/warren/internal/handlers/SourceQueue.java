@@ -106,7 +106,7 @@ final class SourceQueue implements QueueReader.Upkeep {
 
     /** A pause leaves its channel open. Closing it during a call would repeat that call for a message without an id. */
     @Override
-    public void hears(Channel channel, String queue) {
+    public void consuming(Channel channel, String queue) {
         wasConsumed = true;
         for (Channel earlier : channels) {
             if (!earlier.isOpen() || deliveries.gate().unacknowledged(earlier) == 0) {

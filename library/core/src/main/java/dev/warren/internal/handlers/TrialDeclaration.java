@@ -46,7 +46,7 @@ final class TrialDeclaration {
                 declaration.declare(channel);
             } catch (IOException | ShutdownSignalException e) {
                 // The real declaration reports any other failure.
-                log.debug("The trial declaration of queue {} failed: {}", queue, BrokerFailures.inWords(e));
+                log.debug("The trial declaration of queue {} failed: {}", queue, BrokerFailures.describe(e));
                 refusal = QueueRefusals.reason(e).orElse(refusal);
             }
         }

@@ -131,7 +131,7 @@ public final class DatabaseClock extends Clock implements AutoCloseable {
      * Returns what is wrong with the clocks, or null. A step back of the database's clock is reported until the clock
      * has reached its former time.
      */
-    public @Nullable String trouble() {
+    public @Nullable String problem() {
         SetBack step = setBack;
         if (step != null && instant().isBefore(step.from())) {
             return describe(step) + (isRight() ? "" : ". This machine is " + describeMachine());

@@ -63,12 +63,12 @@ public final class CatchUp {
     }
 
     /** @param prefetch deliveries that may be unacknowledged at a time */
-    public record Surroundings(
+    public record Infrastructure(
             BrokerConnections links, Upkeep upkeep, DataSource database, int prefetch, Clock clock) {}
 
     private final ProblemLog problems = new ProblemLog(log);
     private final Participant participant;
-    private final Surroundings surroundings;
+    private final Infrastructure surroundings;
     private final Handler handler;
 
     /** The run, and the message of no meaning that tells it where the present was when it began; no event, so nobody else takes it for one. */
@@ -79,17 +79,17 @@ public final class CatchUp {
     private final CompletableFuture<Delivery> reached = new CompletableFuture<>();
     private final AtomicLong offset = new AtomicLong(-1);
     private volatile @Nullable Channel met;
-    private volatile @Nullable String trouble = "not caught up with the journal yet";
+    private volatile @Nullable String problem = "not caught up with the journal yet";
 
-    public CatchUp(Participant participant, Surroundings surroundings, Handler handler) {
+    public CatchUp(Participant participant, Infrastructure surroundings, Handler handler) {
         this.participant = participant;
         this.surroundings = surroundings;
         this.handler = handler;
     }
 
     /** Why the service does not know yet all that was said before it came, or null if it does. */
-    public @Nullable String trouble() {
-        return trouble;
+    public @Nullable String problem() {
+        return problem;
     }
 
     /**
@@ -101,14 +101,14 @@ public final class CatchUp {
         while (!stopping.isDone()) {
             try {
                 if ((!handler.isBehind() && isRecorded()) || read()) {
-                    trouble = null;
+                    problem = null;
                     problems.ended("replay", "Replay at startup has finished");
                     return true;
                 }
             } catch (IOException | TimeoutException | SQLException | RuntimeException e) {
                 String reason = "cannot catch up with the journal: " + e.getMessage();
                 problems.occurred("replay", "Replay at startup failed and will be retried: " + reason);
-                trouble = reason;
+                problem = reason;
                 Waits.happens(stopping, backoff.next());
             }
         }
@@ -157,7 +157,7 @@ public final class CatchUp {
                     place();
                 }
                 before = offset.get();
-                trouble = "catching up with the journal, at offset " + before;
+                problem = "catching up with the journal, at offset " + before;
             }
         }
         if (!reached.isDone()) {

@@ -63,7 +63,7 @@ public final class JournalAge implements AutoCloseable {
                         .orElse(null);
             } catch (IOException | ShutdownSignalException e) {
                 oldest = null;
-                log.debug("The journal's oldest event cannot be read: {}", BrokerFailures.inWords(e));
+                log.debug("The journal's oldest event cannot be read: {}", BrokerFailures.describe(e));
             }
         }
     }

@@ -53,7 +53,7 @@ public final class JournalReader implements AutoCloseable {
     });
     private final CompletableFuture<String> stopped = new CompletableFuture<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
-    private volatile @Nullable String trouble = "not reading yet";
+    private volatile @Nullable String problem = "not reading yet";
     private StartPosition start;
     private long passed = -1;
     private boolean knowsIds;
@@ -79,9 +79,9 @@ public final class JournalReader implements AutoCloseable {
     }
 
     /** Why nothing is read now, or null if the journal is. */
-    public @Nullable String trouble() {
-        String connecting = link.trouble();
-        return connecting == null ? trouble : connecting;
+    public @Nullable String problem() {
+        String connecting = link.problem();
+        return connecting == null ? problem : connecting;
     }
 
     /** Completes when the receiver is called no more; exceptionally with what it threw. */
@@ -100,9 +100,9 @@ public final class JournalReader implements AutoCloseable {
                 try {
                     readOn(connection);
                 } catch (IOException | ShutdownSignalException e) {
-                    String reason = BrokerFailures.inWords(e);
+                    String reason = BrokerFailures.describe(e);
                     problems.occurred("read", "Cannot read the journal stream and will retry: " + reason);
-                    trouble = reason;
+                    problem = reason;
                     Waits.happens(stopped, PAUSE);
                 }
             }
@@ -125,7 +125,7 @@ public final class JournalReader implements AutoCloseable {
         long end = JournalScan.end(connection);
         StartPosition.Request request = start.request(end, knowsIds ? 0 : REMEMBERED);
         try (var journal = new Cursor(connection, request.argument(), prefetch)) {
-            trouble = null;
+            problem = null;
             problems.ended("read", "The journal stream is read again");
             if (request.awaited() != null && !isFound(request.awaited(), end, journal)) {
                 receiver.gap();

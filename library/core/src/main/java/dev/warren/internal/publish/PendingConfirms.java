@@ -25,7 +25,7 @@ import java.util.concurrent.TimeoutException;
 public final class PendingConfirms implements ConfirmListener {
 
     /** Called once per message: sent means confirmed and not returned. */
-    public interface Landing {
+    public interface ConfirmObserver {
         void landed(Message message, boolean sent);
 
         /** Called instead of {@link #landed} if no queue is bound for the message. */
@@ -46,13 +46,13 @@ public final class PendingConfirms implements ConfirmListener {
 
     private final int window;
     private final Semaphore permits;
-    private final Landing landing;
+    private final ConfirmObserver observer;
     private volatile long blockedAt = System.nanoTime();
 
-    public PendingConfirms(int window, Landing landing) {
+    public PendingConfirms(int window, ConfirmObserver observer) {
         this.window = window;
         this.permits = new Semaphore(window);
-        this.landing = landing;
+        this.observer = observer;
     }
 
     /** Whether the next message must wait for a confirm. */
@@ -102,9 +102,9 @@ public final class PendingConfirms implements ConfirmListener {
         if (pending != null) {
             boolean wasReturned = wasReturned(pending.message());
             if (wasReturned) {
-                landing.returned(pending.message());
+                observer.returned(pending.message());
             } else {
-                landing.landed(pending.message(), confirmed);
+                observer.landed(pending.message(), confirmed);
             }
             permits.release();
             Tracing.end(pending.span(), wasReturned ? "returned" : confirmed ? null : "refused");

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * <p>After a refusal, a destination pauses for as long as it has made no progress, which doubles the pause each time.
  * Then one message probes it, and each confirm allows one more message in flight. Thread-safe.
  */
-final class RefusedDestinations implements PendingConfirms.Landing {
+final class RefusedDestinations implements PendingConfirms.ConfirmObserver {
     /** With the sweep's own delays, publishing resumes within a minute. */
     static final Duration LONGEST_PAUSE = Duration.ofSeconds(45);
 

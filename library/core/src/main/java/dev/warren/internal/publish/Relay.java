@@ -373,9 +373,9 @@ public final class Relay extends Outgoing implements AutoCloseable {
             if (refusal != 0 && unconfirmed.size() == 1) {
                 // Its size, a header, its expiration or its user id: no later attempt would succeed.
                 if (refusal == AMQP.PRECONDITION_FAILED || refusal == AMQP.CONTENT_TOO_LARGE) {
-                    park(unconfirmed.getFirst(), BrokerFailures.inWords(reason));
+                    park(unconfirmed.getFirst(), BrokerFailures.describe(reason));
                 } else {
-                    refusals.closedChannel(unconfirmed.getFirst(), refusal, BrokerFailures.inWords(reason));
+                    refusals.closedChannel(unconfirmed.getFirst(), refusal, BrokerFailures.describe(reason));
                 }
             } else {
                 takeBack(unconfirmed);
@@ -398,7 +398,7 @@ public final class Relay extends Outgoing implements AutoCloseable {
     public void close() throws InterruptedException {
         closing.complete("the service stops");
         wake();
-        if (link.trouble() != null) {
+        if (link.problem() != null) {
             link.close();
         }
         if (publisher.isAlive()) {

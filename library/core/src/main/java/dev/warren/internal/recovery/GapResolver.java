@@ -84,7 +84,7 @@ final class GapResolver {
             }
             failure = null;
         } catch (IOException | ShutdownSignalException e) {
-            failure = BrokerFailures.inWords(e);
+            failure = BrokerFailures.describe(e);
             // A queue may have been missing, and then lacks later events too.
             part = null;
             throw e;

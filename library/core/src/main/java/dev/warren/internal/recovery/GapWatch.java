@@ -111,7 +111,7 @@ public final class GapWatch implements RestoreStatus {
                 workedAt = System.nanoTime();
             } catch (IOException | SQLException | RuntimeException e) {
                 if (context.links().publishing().isBlocked()
-                        || context.links().publishing().trouble() != null) {
+                        || context.links().publishing().problem() != null) {
                     workedAt = System.nanoTime();
                 }
                 failed(
@@ -306,7 +306,7 @@ public final class GapWatch implements RestoreStatus {
     }
 
     private void failed(Exception e, boolean hasLasted) {
-        String reason = e instanceof SQLException ? Failures.reason(e) : BrokerFailures.inWords(e);
+        String reason = e instanceof SQLException ? Failures.reason(e) : BrokerFailures.describe(e);
         boolean isRefused = BrokerFailures.isMissingRight(e);
         if (stopping.isDone() || !(isRefused || hasLasted)) {
             log.debug("The check for missing events failed and will be retried: {}", reason);

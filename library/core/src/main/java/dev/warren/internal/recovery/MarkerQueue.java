@@ -103,7 +103,7 @@ public final class MarkerQueue implements AutoCloseable {
             throw new IOException("queue %s has no marker, or another consumer holds it".formatted(name));
         } catch (IOException e) {
             // A queue whose node is down is not found either, but with another text.
-            if (BrokerFailures.inWords(e).contains("no queue")) {
+            if (BrokerFailures.describe(e).contains("no queue")) {
                 return null;
             }
             throw e;

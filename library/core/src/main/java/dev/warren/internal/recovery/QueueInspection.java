@@ -78,7 +78,7 @@ public record QueueInspection(
                 reasons.addAll(searchJournal(broker, types, first, oldest));
             }
         } catch (IOException e) {
-            reasons.add("It cannot be compared with the journal: " + BrokerFailures.inWords(e));
+            reasons.add("It cannot be compared with the journal: " + BrokerFailures.describe(e));
         } finally {
             ReconnectingConnection.abort(channel);
         }

@@ -224,12 +224,12 @@ public final class HeartbeatRegistry implements Registry, AutoCloseable {
 
         /** The other instances answer this instance's heartbeat with their own. */
         @Override
-        public void hears(Channel channel, String queue) {
+        public void consuming(Channel channel, String queue) {
             beats.hurry(Duration.ZERO);
         }
 
         @Override
-        public void isDeaf(String why) {
+        public void stopped(String why) {
             view.deaf(clock.instant());
         }
     }

@@ -81,12 +81,12 @@ public final class RequestClient implements Requests, AutoCloseable {
         }
 
         @Override
-        public void hears(Channel channel, String queue) {
+        public void consuming(Channel channel, String queue) {
             line = new Line(channel, queue, new ReentrantLock());
         }
 
         @Override
-        public void isDeaf(String why) {
+        public void stopped(String why) {
             Line lost = line;
             line = null;
             outstanding.failAll(lost, "the reply can no longer be received: " + why);
@@ -115,7 +115,7 @@ public final class RequestClient implements Requests, AutoCloseable {
         Line open = line;
         if (open == null || link.isBlocked() || stopped) {
             return CompletableFuture.failedFuture(new RequestException(
-                    Reason.BROKER_AWAY, "%s was not sent: %s".formatted(request.name(), brokerTrouble())));
+                    Reason.BROKER_AWAY, "%s was not sent: %s".formatted(request.name(), brokerProblem())));
         }
         String id = UUID.randomUUID().toString();
         byte[] body;
@@ -148,8 +148,8 @@ public final class RequestClient implements Requests, AutoCloseable {
         };
     }
 
-    private String brokerTrouble() {
-        String trouble = link.trouble();
+    private String brokerProblem() {
+        String trouble = link.problem();
         return trouble == null
                 ? problem().orElse("the broker is blocking publishers, or the reply queue is not ready yet")
                 : trouble;
@@ -167,7 +167,7 @@ public final class RequestClient implements Requests, AutoCloseable {
             outstanding.fail(
                     properties.getCorrelationId(),
                     Reason.BROKER_AWAY,
-                    "the request could not be published: " + Failures.inWords(e));
+                    "the request could not be published: " + Failures.describe(e));
         } finally {
             open.publishing().unlock();
         }

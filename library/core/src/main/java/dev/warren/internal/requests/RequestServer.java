@@ -126,7 +126,7 @@ public final class RequestServer implements AutoCloseable {
                 answered.incrementAndGet();
             }
         } catch (IOException | ShutdownSignalException e) {
-            drop("the reply could not be sent: " + Failures.inWords(e));
+            drop("the reply could not be sent: " + Failures.describe(e));
         }
     }
 
@@ -165,7 +165,7 @@ public final class RequestServer implements AutoCloseable {
         return Format.of(question.accept())
                 .orElseThrow(() -> new RequestException(
                         Reason.UNSUPPORTED_CONTENT_TYPE,
-                        "the accept header must be %s".formatted(Encodings.inWords())));
+                        "the accept header must be %s".formatted(Encodings.describe())));
     }
 
     private Object answerTo(Received question, byte[] body) throws Exception {
@@ -182,7 +182,7 @@ public final class RequestServer implements AutoCloseable {
         Format format = Format.of(question.contentType())
                 .orElseThrow(() -> new RequestException(
                         Reason.UNSUPPORTED_CONTENT_TYPE,
-                        "the content type of the request must be %s".formatted(Encodings.inWords())));
+                        "the content type of the request must be %s".formatted(Encodings.describe())));
         Q asked;
         try {
             asked = formats.read(
@@ -234,8 +234,8 @@ public final class RequestServer implements AutoCloseable {
     }
 
     /** Why no requests are taken now, or null if they are. */
-    public @Nullable String trouble() {
-        return listener.trouble();
+    public @Nullable String problem() {
+        return listener.problem();
     }
 
     long dropped() {

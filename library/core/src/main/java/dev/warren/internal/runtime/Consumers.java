@@ -63,7 +63,7 @@ public final class Consumers {
                 configuration.prefetch(),
                 resources.bindings(),
                 it -> deliveries.receive(participant.queue(), it));
-        var journal = new CatchUp.Surroundings(
+        var journal = new CatchUp.Infrastructure(
                 resources.links(),
                 resources.bindings(),
                 resources.database(),
@@ -79,7 +79,7 @@ public final class Consumers {
                         .distinct()
                         .toList(),
                 resources.meters());
-        Gauge.builder("warren.consuming", this, it -> it.listenerTrouble() == null ? 1 : 0)
+        Gauge.builder("warren.consuming", this, it -> it.consumerProblem() == null ? 1 : 0)
                 .description("1 while the service is consuming from its queue, otherwise 0")
                 .register(resources.meters());
         pause.ifPresent(it -> it.measure(resources.meters()));
@@ -98,7 +98,7 @@ public final class Consumers {
         var queues = new TreeSet<>(participant.queues().keySet());
         queues.addAll(participant.routes().queues());
         queues.add(participant.deadQueue());
-        Predicate<String> mayWait = queue -> catchUp.map(CatchUp::trouble).isPresent()
+        Predicate<String> mayWait = queue -> catchUp.map(CatchUp::problem).isPresent()
                 || restore.holdReason() != null
                 || (isPaused() && queue.equals(participant.queue()))
                 || handlers.filter(it -> it.mayWait(queue)).isPresent();
@@ -133,17 +133,17 @@ public final class Consumers {
     }
 
     /** Why nothing is heard, or null if the queue is consumed. */
-    public @Nullable String listenerTrouble() {
-        String late = catchUp.map(CatchUp::trouble).orElse(null);
-        String listening = late != null ? late : listener.trouble();
-        String connecting = consuming.trouble();
+    public @Nullable String consumerProblem() {
+        String late = catchUp.map(CatchUp::problem).orElse(null);
+        String listening = late != null ? late : listener.problem();
+        String connecting = consuming.problem();
         String own = connecting != null ? connecting : listening;
         return own != null ? own : handlers.map(Handlers::consumerProblem).orElse(null);
     }
 
     /** Blocks until the service consumes from all its queues. Returns why it does not when the timeout expires, or null. */
     public @Nullable String awaitConsuming(Duration timeout) throws InterruptedException {
-        return consuming.awaitNoProblem(this::listenerTrouble, timeout);
+        return consuming.awaitNoProblem(this::consumerProblem, timeout);
     }
 
     /** Like {@link #awaitConsuming}, but throws {@link IllegalStateException} with the reason. */
@@ -164,13 +164,13 @@ public final class Consumers {
 
     /** Whether the broker is there, but what this service needs on it is not, or not heard yet. */
     public boolean lacksTopology() {
-        return consuming.trouble() == null && listenerTrouble() != null;
+        return consuming.problem() == null && consumerProblem() != null;
     }
 
     public ServiceStatus condition() {
         return new ServiceStatus(
-                path.databaseTrouble(),
-                listenerTrouble(),
+                path.databaseProblem(),
+                consumerProblem(),
                 path.relay.isBlocked(),
                 path.isPublishing(),
                 Optional.ofNullable(path.restore.holdReason())

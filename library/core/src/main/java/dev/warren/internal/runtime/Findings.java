@@ -70,6 +70,6 @@ final class Findings {
 
     static String reason(Throwable e) {
         Throwable cause = Failures.deepest(e);
-        return cause instanceof SQLException ? Failures.reason(cause) : Failures.inWords(cause);
+        return cause instanceof SQLException ? Failures.reason(cause) : Failures.describe(cause);
     }
 }

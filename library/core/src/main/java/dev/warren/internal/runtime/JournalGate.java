@@ -26,22 +26,22 @@ final class JournalGate {
 
     static void await(Connection connection) throws IOException, InterruptedException {
         long since = System.nanoTime();
-        String trouble = trouble(connection);
-        while (trouble != null && System.nanoTime() - since < LONGEST.toNanos()) {
+        String problem = problem(connection);
+        while (problem != null && System.nanoTime() - since < LONGEST.toNanos()) {
             TimeUnit.MILLISECONDS.sleep(LOOK.toMillis());
-            trouble = trouble(connection);
+            problem = problem(connection);
         }
-        if (trouble != null) {
+        if (problem != null) {
             log.warn(
                     "The journal stream is unavailable. Publishing continues, but new events may be missing from the"
                             + " journal: {}. If the broker has no journal, set messaging.topology.journal to false;"
                             + " otherwise restore the stream",
-                    trouble);
+                    problem);
         }
     }
 
     /** Null if it is up, or if the broker does not tell: waiting would tell no more. */
-    private static @Nullable String trouble(Connection connection) throws IOException {
+    private static @Nullable String problem(Connection connection) throws IOException {
         DeclareResult sight = DeclareResult.ofQueue(connection, Definitions.JOURNAL);
         return sight.outcome() == Outcome.MISSING ? sight.why() : null;
     }

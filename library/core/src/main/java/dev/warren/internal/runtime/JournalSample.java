@@ -93,7 +93,7 @@ final class JournalSample {
         var link = new ReconnectingConnection(deployment.service().name() + " checks the journal", deployment::connect);
         try (var reader = new JournalReader(link, start, PREFETCH, receiver).start()) {
             if (!Waits.happens(ended, time)) {
-                String reason = Objects.requireNonNullElse(reader.trouble(), "reading it took too long");
+                String reason = Objects.requireNonNullElse(reader.problem(), "reading it took too long");
                 findings.notChecked(SUBJECT, reason);
                 ended.complete(false);
             }

@@ -120,7 +120,7 @@ public final class MessagePath {
         // Without the application's transaction manager, which may wait until the service has started.
         gate = deliveries.suspendDuringOutages(
                 this::isSuspended, () -> Availability.require(Transactions.of(resources.database())));
-        var surroundings = new BatchLoop.Surroundings(database, relay, machine, resources.meters());
+        var surroundings = new BatchLoop.Infrastructure(database, relay, machine, resources.meters());
         decider = service.map(it -> new DeciderLoop<>(it, configuration, surroundings, sweep, deliveries.meters()));
         deciding = decider.map(it -> Waits.thread("batches", it::isStopped, it::run));
         measure(resources.meters());
@@ -131,7 +131,7 @@ public final class MessagePath {
         Gauge.builder("warren.publishing", this, it -> it.isPublishing() ? 1 : 0)
                 .description("1 while the service can publish to the broker, 0 while messages accumulate in the outbox")
                 .register(meters);
-        Gauge.builder("warren.database.available", this, it -> it.databaseTrouble() == null ? 1 : 0)
+        Gauge.builder("warren.database.available", this, it -> it.databaseProblem() == null ? 1 : 0)
                 .description("1 while the database accepts the service's transactions, 0 while it is unavailable")
                 .register(meters);
         relay.measure(meters);
@@ -172,7 +172,7 @@ public final class MessagePath {
     }
 
     /** Why the service cannot commit, or null if it can. */
-    public @Nullable String databaseTrouble() {
+    public @Nullable String databaseProblem() {
         return knownDatabaseProblem().orElse(gate.problem());
     }
 
@@ -187,7 +187,7 @@ public final class MessagePath {
     private Optional<String> knownDatabaseProblem() {
         return Optional.ofNullable(startFailure)
                 .map(it -> "the start failed: " + Failures.reason(it))
-                .or(() -> Optional.ofNullable(preparation.trouble()))
+                .or(() -> Optional.ofNullable(preparation.problem()))
                 .or(() -> Optional.ofNullable(isOpen ? null : "database migrations have not finished yet"))
                 .or(() -> decider.map(DeciderLoop::databaseProblem))
                 .or(() -> Optional.ofNullable(sweep.outage()))
@@ -199,7 +199,7 @@ public final class MessagePath {
         return preparation.isUnderway();
     }
 
-    /** Completes if the database is not PostgreSQL or holds state that this release cannot continue; see {@link #databaseTrouble}. */
+    /** Completes if the database is not PostgreSQL or holds state that this release cannot continue; see {@link #databaseProblem}. */
     public CompletableFuture<Void> databaseRefused() {
         return preparation.refused;
     }

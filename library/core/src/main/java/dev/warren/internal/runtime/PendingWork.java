@@ -60,7 +60,7 @@ public record PendingWork(
         } catch (IOException | TimeoutException | ShutdownSignalException e) {
             throw new IllegalStateException(
                     "Cannot count the messages in the queues of %s: %s"
-                            .formatted(service.name(), BrokerFailures.inWords(e)),
+                            .formatted(service.name(), BrokerFailures.describe(e)),
                     e);
         } catch (SQLException e) {
             throw new IllegalStateException(

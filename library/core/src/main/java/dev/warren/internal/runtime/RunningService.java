@@ -158,7 +158,7 @@ public final class RunningService {
         handlers.ifPresent(it -> it.shareWith(instances, path.waitingRetries));
         gaps = new GapWatch(
                 recoverable,
-                timeout -> consumers.awaitConsuming(timeout) == null && path.databaseTrouble() == null,
+                timeout -> consumers.awaitConsuming(timeout) == null && path.databaseProblem() == null,
                 meters);
         recovery = new JournalRecovery(recoverable, gaps, path.dryRun());
         unconsumedQueues = new UnconsumedQueues(
@@ -246,7 +246,7 @@ public final class RunningService {
     }
 
     boolean mayClean() {
-        return path.databaseTrouble() == null && dependencies.clock().isShared();
+        return path.databaseProblem() == null && dependencies.clock().isShared();
     }
 
     void announceTables() {
@@ -281,7 +281,7 @@ public final class RunningService {
                 || path.databaseRefused().isDone()) {
             if (!path.isMigrating()) {
                 throw new IllegalStateException(
-                        "%s cannot start: %s".formatted(participant.name(), path.databaseTrouble()));
+                        "%s cannot start: %s".formatted(participant.name(), path.databaseProblem()));
             }
         }
     }
@@ -292,14 +292,14 @@ public final class RunningService {
     }
 
     boolean isReady() {
-        return path.databaseTrouble() == null && !consumers.lacksTopology();
+        return path.databaseProblem() == null && !consumers.lacksTopology();
     }
 
     public Map<String, Object> health() {
-        var details = consumers.condition().inWords();
-        path.dependency().ifPresent(it -> details.put(it.name(), it.inWords()));
+        var details = consumers.condition().describe();
+        path.dependency().ifPresent(it -> details.put(it.name(), it.describe()));
         progress.describe(details);
-        details.put("clock", Objects.requireNonNullElse(dependencies.clock().trouble(), "up"));
+        details.put("clock", Objects.requireNonNullElse(dependencies.clock().problem(), "up"));
         details.put("deadLetters", deadLetters.parked());
         deadLetters.unfinishedErasures().ifPresent(it -> details.put("erasures", it));
         bindings.lastGap().ifPresent(gap -> details.put("queueGap", gap));

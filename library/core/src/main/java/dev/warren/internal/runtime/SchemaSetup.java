@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes the tables as soon as there is a database to make them in. Its trouble may be asked for by anybody. */
+/** Makes the tables as soon as there is a database to make them in. Its problem may be asked for by anybody. */
 final class SchemaSetup {
 
     private static final Logger log = LoggerFactory.getLogger(SchemaSetup.class);
@@ -31,7 +31,7 @@ final class SchemaSetup {
     /** Completes if the database is one that waiting cannot fix. */
     final CompletableFuture<Void> refused = new CompletableFuture<>();
 
-    private volatile @Nullable String trouble = "database migrations have not finished yet";
+    private volatile @Nullable String problem = "database migrations have not finished yet";
 
     private volatile boolean checking;
 
@@ -40,8 +40,8 @@ final class SchemaSetup {
     }
 
     @Nullable
-    String trouble() {
-        String reason = trouble;
+    String problem() {
+        String reason = problem;
         return reason == null
                 ? null
                 : migrations
@@ -77,10 +77,10 @@ final class SchemaSetup {
                 List<String> problems = problems(check);
                 failures.allEnded("The database is set up");
                 if (problems.isEmpty()) {
-                    trouble = null;
+                    problem = null;
                     return;
                 }
-                trouble = String.join("\n", problems);
+                problem = String.join("\n", problems);
                 refused.complete(null);
             } catch (SQLException | RuntimeException | Error e) {
                 // Flyway's own and the pool's: whatever it is, the service waits for it to pass.
@@ -91,7 +91,7 @@ final class SchemaSetup {
                     throw new IllegalStateException(reason, e);
                 }
                 failures.occurred(reason, "Database setup failed and will be retried: " + reason);
-                trouble = reason;
+                problem = reason;
                 if (e instanceof UnsupportedDatabaseException || e instanceof NameClashException) {
                     refused.complete(null);
                 }
@@ -121,7 +121,7 @@ final class SchemaSetup {
 
     /** After a failed validation, only Flyway's second line names the migration and the difference. */
     static String summary(Throwable e) {
-        String message = Failures.inWords(Failures.deepest(e));
+        String message = Failures.describe(Failures.deepest(e));
         return String.join(
                 ": ",
                 message.lines()

@@ -81,7 +81,7 @@ public record SagaQueries(Programs programs, DataSource database, Clock clock) {
     }
 
     public SagaForecast forecast(WaitingSagas group) throws SQLException {
-        var forecaster = new Forecaster(programs, clock.instant());
+        var forecaster = new SagaForecaster(programs, clock.instant());
         String select = MEMBERS.formatted(SagaRows.PLAIN + ", " + SagaRows.SMALL_JSON);
         Sql.transact(
                 database,
@@ -138,7 +138,7 @@ public record SagaQueries(Programs programs, DataSource database, Clock clock) {
                 Collections.unmodifiableMap(steps),
                 history,
                 auditLog,
-                new Forecaster(programs, clock.instant()).add(stored).result());
+                new SagaForecaster(programs, clock.instant()).add(stored).result());
     }
 
     /** A skipped step that was sent is stored as completed, because a later failure must still compensate it. */

@@ -139,7 +139,7 @@ public final class Settings {
     }
 
     /** Runs what checks settings on this thread, and tells every check instead of ending at the first that fails. */
-    public static List<Bounds> heardOf(Runnable checks) {
+    public static List<Bounds> collectChecks(Runnable checks) {
         var heard = new ArrayList<Bounds>();
         HEARD.set(heard);
         try {

@@ -25,7 +25,7 @@ public final class Versions {
      * @param chosen the versions to say, at most one of each type
      * @throws IllegalArgumentException if a chosen one is not known, or two are of one type
      */
-    public static Map<String, String> saidInstead(Set<String> known, Collection<String> chosen) {
+    public static Map<String, String> replacements(Set<String> known, Collection<String> chosen) {
         Map<String, String> instead = new HashMap<>();
         for (String version : chosen) {
             if (!known.contains(version)) {

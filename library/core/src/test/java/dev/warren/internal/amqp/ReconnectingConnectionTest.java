@@ -58,19 +58,19 @@ class ReconnectingConnectionTest {
 
     @Test
     void a_link_tries_until_it_succeeds_and_says_what_is_wrong_meanwhile() throws Exception {
-        assertThat(link.trouble()).isEqualTo("not connected yet");
+        assertThat(link.problem()).isEqualTo("not connected yet");
         link.start();
         next(new UnknownHostException("broker.example"));
-        await().untilAsserted(() -> assertThat(link.trouble()).isEqualTo("cannot resolve host broker.example"));
+        await().untilAsserted(() -> assertThat(link.problem()).isEqualTo("cannot resolve host broker.example"));
         next(new AuthenticationFailureException("ACCESS_REFUSED"));
         await().untilAsserted(
-                        () -> assertThat(link.trouble()).isEqualTo("the broker rejected the user name or password"));
+                        () -> assertThat(link.problem()).isEqualTo("the broker rejected the user name or password"));
         next(new NoClassDefFoundError("something is not deployed"));
-        await().untilAsserted(() -> assertThat(link.trouble()).contains("no class def found"));
+        await().untilAsserted(() -> assertThat(link.problem()).contains("no class def found"));
         var connection = new FakeConnection();
         next(connection);
         assertThat(link.await()).isSameAs(connection.connection);
-        assertThat(link.trouble()).isNull();
+        assertThat(link.problem()).isNull();
     }
 
     @Test
@@ -81,7 +81,7 @@ class ReconnectingConnectionTest {
         link.start();
         link.await();
         first.lose("the cable is cut");
-        assertThat(link.trouble()).contains("the cable is cut");
+        assertThat(link.problem()).contains("the cable is cut");
         assertThat(link.current()).isEmpty();
         next(second);
         assertThat(link.await()).isSameAs(second.connection);

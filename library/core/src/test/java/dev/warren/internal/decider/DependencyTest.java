@@ -64,10 +64,10 @@ class DependencyTest {
     @Test
     void people_are_told_of_trouble_before_the_breaker_opens() {
         dependency.called(false);
-        assertThat(dependency.inWords()).isEqualTo("failing: the last call got no response");
+        assertThat(dependency.describe()).isEqualTo("failing: the last call got no response");
         dependency.called(true);
-        assertThat(dependency.inWords()).isEqualTo("up");
+        assertThat(dependency.describe()).isEqualTo("up");
         trouble = Optional.of("it is switched off");
-        assertThat(dependency.inWords()).isEqualTo("failing: it is switched off");
+        assertThat(dependency.describe()).isEqualTo("failing: it is switched off");
     }
 }

@@ -33,7 +33,7 @@ class DatabaseClockTest {
         hear(TRUE_TIME, Duration.ZERO);
 
         assertTimeIs(TRUE_TIME);
-        assertThat(clock.trouble())
+        assertThat(clock.problem())
                 .isEqualTo("%s s %s the database clock, which Warren uses instead; synchronize this machine with NTP"
                         .formatted(wrong.abs().toSeconds(), wrong.isNegative() ? "behind" : "ahead of"));
     }
@@ -47,11 +47,11 @@ class DatabaseClockTest {
         assertTimeIs(TRUE_TIME);
         hear(TRUE_TIME, Duration.ZERO);
         assertTimeIs(TRUE_TIME);
-        assertThat(clock.trouble()).contains(jump.abs().toSeconds() + " s");
+        assertThat(clock.problem()).contains(jump.abs().toSeconds() + " s");
 
         machine = TRUE_TIME;
         hear(TRUE_TIME, Duration.ZERO);
-        assertThat(clock.trouble()).isNull();
+        assertThat(clock.problem()).isNull();
     }
 
     @Test
@@ -59,7 +59,7 @@ class DatabaseClockTest {
         machine = TRUE_TIME.plusSeconds(3);
         hear(TRUE_TIME, Duration.ZERO);
 
-        assertThat(clock.trouble()).isNull();
+        assertThat(clock.problem()).isNull();
         assertTimeIs(TRUE_TIME);
     }
 
@@ -86,13 +86,13 @@ class DatabaseClockTest {
         hear(TRUE_TIME.plusSeconds(7200), Duration.ZERO);
 
         hear(TRUE_TIME, Duration.ZERO);
-        assertThat(clock.trouble())
+        assertThat(clock.problem())
                 .startsWith("CLOCK_SET_BACK")
                 .contains("from 2026-03-29T02:59:30Z to 2026-03-29T00:59:30Z");
 
         machine = TRUE_TIME.plusSeconds(7201);
         hear(machine, Duration.ZERO);
-        assertThat(clock.trouble()).isNull();
+        assertThat(clock.problem()).isNull();
     }
 
     @Test
@@ -100,7 +100,7 @@ class DatabaseClockTest {
         hear(TRUE_TIME, Duration.ofSeconds(40));
         hear(TRUE_TIME, Duration.ZERO);
 
-        assertThat(clock.trouble()).isNull();
+        assertThat(clock.problem()).isNull();
     }
 
     /** The database says a time, and its answer has taken so long. */

@@ -114,8 +114,8 @@ class FailuresTest {
         assertThat(Failures.reason(new NullPointerException()))
                 .as("people filter dead letters by it")
                 .contains("NullPointerException");
-        assertThat(Failures.inWords(new NullPointerException())).isEqualTo("null pointer");
-        assertThat(Failures.inWords(new RuntimeException(new IllegalStateException("no tea"))))
+        assertThat(Failures.describe(new NullPointerException())).isEqualTo("null pointer");
+        assertThat(Failures.describe(new RuntimeException(new IllegalStateException("no tea"))))
                 .isEqualTo("no tea");
         assertThat(Failures.reason(new SQLException("timed out"))).isEqualTo("timed out");
     }

@@ -111,7 +111,7 @@ public final class RequestsWorld implements AutoCloseable {
                 Tracing.none());
         answering.start();
         // Replies leave on the other connection, and are dropped while it is not open.
-        await().until(() -> answering.trouble() == null && links.publishing().trouble() == null);
+        await().until(() -> answering.problem() == null && links.publishing().problem() == null);
         return with(new Adder(answering, links));
     }
 

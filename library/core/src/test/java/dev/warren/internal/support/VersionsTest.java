@@ -16,15 +16,15 @@ class VersionsTest {
 
     @Test
     void the_chosen_version_is_said_instead_of_every_other() {
-        assertThat(Versions.saidInstead(KNOWN, List.of("order.placed.v1")))
+        assertThat(Versions.replacements(KNOWN, List.of("order.placed.v1")))
                 .isEqualTo(Map.of("order.placed.v1", "order.placed.v1", "order.placed.v2", "order.placed.v1"));
-        assertThat(Versions.saidInstead(KNOWN, List.of())).isEmpty();
+        assertThat(Versions.replacements(KNOWN, List.of())).isEmpty();
     }
 
     @Test
     void an_unknown_version_is_refused_with_those_that_there_are() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Versions.saidInstead(KNOWN, List.of("order.placed.v3")))
+                .isThrownBy(() -> Versions.replacements(KNOWN, List.of("order.placed.v3")))
                 .withMessage("messaging.versions contains the unknown version \"order.placed.v3\"."
                         + " Use one of: order.placed.v1, order.placed.v2");
     }
@@ -32,16 +32,16 @@ class VersionsTest {
     @Test
     void an_unknown_type_is_refused_with_those_that_there_are() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Versions.saidInstead(KNOWN, List.of("order.eaten.v1")))
+                .isThrownBy(() -> Versions.replacements(KNOWN, List.of("order.eaten.v1")))
                 .withMessageEndingWith(
                         "Use one of: order.placed-twice.v1, order.placed.v1, order.placed.v2, user.erased.v1");
-        assertThatIllegalArgumentException().isThrownBy(() -> Versions.saidInstead(KNOWN, List.of("order.placed")));
+        assertThatIllegalArgumentException().isThrownBy(() -> Versions.replacements(KNOWN, List.of("order.placed")));
     }
 
     @Test
     void two_versions_of_one_type_are_refused() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Versions.saidInstead(KNOWN, List.of("order.placed.v1", "order.placed.v2")))
+                .isThrownBy(() -> Versions.replacements(KNOWN, List.of("order.placed.v1", "order.placed.v2")))
                 .withMessage("messaging.versions must contain only one version of each event type but contains"
                         + " order.placed.v1 and order.placed.v2. Remove one of them");
     }

@@ -1,7 +1,7 @@
 package dev.warren.simulation.internal;
 
 import dev.warren.internal.decider.BatchLoop;
-import dev.warren.internal.decider.BatchLoop.Surroundings;
+import dev.warren.internal.decider.BatchLoop.Infrastructure;
 import dev.warren.internal.decider.Database;
 import dev.warren.internal.decider.DeciderService;
 import dev.warren.internal.events.Machine;
@@ -314,7 +314,7 @@ public final class Process<K extends Comparable<K>, S, I, F> implements Machine 
                         kind.states(),
                         kind.effects().map(this::mayCrash)),
                 world.messaging,
-                new Surroundings(kind.tables(), relay, this, NO_METERS));
+                new Infrastructure(kind.tables(), relay, this, NO_METERS));
         alive = true;
         core.open();
         bind();

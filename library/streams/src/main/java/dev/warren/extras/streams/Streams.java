@@ -170,7 +170,7 @@ public final class Streams implements AutoCloseable {
             throw new RequestException(
                     Reason.BROKER_AWAY,
                     "Cannot open a stream because the broker connection is not ready: "
-                            + Objects.requireNonNullElse(link.trouble(), "the reply consumer has not started yet"));
+                            + Objects.requireNonNullElse(link.problem(), "the reply consumer has not started yet"));
         }
         return new End(now.queue(), UUID.randomUUID().toString(), Conversation.WINDOW, format.mediaType());
     }
@@ -209,7 +209,7 @@ public final class Streams implements AutoCloseable {
             }
             now.channel().basicPublish(Definitions.REPLIES, to.queue(), kind == Kind.PART, properties, body);
         } catch (IOException | ShutdownSignalException e) {
-            fail(it -> it.isWith(to.id()), Reason.BROKER_AWAY, Failures.inWords(e));
+            fail(it -> it.isWith(to.id()), Reason.BROKER_AWAY, Failures.describe(e));
         } finally {
             publishing.unlock();
         }
@@ -234,12 +234,12 @@ public final class Streams implements AutoCloseable {
         }
 
         @Override
-        public void hears(Channel channel, String queue) {
+        public void consuming(Channel channel, String queue) {
             line = new Line(channel, queue);
         }
 
         @Override
-        public void isDeaf(String why) {
+        public void stopped(String why) {
             line = null;
             fail(any -> true, Reason.BROKER_AWAY, why);
         }

@@ -46,7 +46,7 @@ public final class WebhookEndpoint implements AutoCloseable {
     private final Clock clock;
 
     private volatile Instant restsUntil = Instant.MIN;
-    private volatile Optional<String> trouble = Optional.empty();
+    private volatile Optional<String> problem = Optional.empty();
 
     /**
      * Creates an endpoint without connecting to it.
@@ -111,7 +111,7 @@ public final class WebhookEndpoint implements AutoCloseable {
 
     /** Returns why the receiver is not accepting webhooks, as of the last attempt, or empty if no problem is known. */
     public Optional<String> unavailableReason() {
-        return trouble;
+        return problem;
     }
 
     private boolean rests() {
@@ -185,10 +185,10 @@ public final class WebhookEndpoint implements AutoCloseable {
         if (rests() && restUntil.isBefore(restsUntil)) {
             return;
         }
-        if (!now.equals(trouble)) {
+        if (!now.equals(problem)) {
             now.ifPresentOrElse(log::warn, () -> log.info("Delivery has resumed: {} is available again", this));
         }
-        trouble = now;
+        problem = now;
         restsUntil = restUntil;
     }
 

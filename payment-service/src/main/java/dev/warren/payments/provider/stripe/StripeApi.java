@@ -105,12 +105,12 @@ public final class StripeApi {
             throw e;
         }
         if (status(e) != 400 || "payment_intent_unexpected_state".equals(e.getCode())) {
-            log.info("{}: {}", about, inWords(e));
+            log.info("{}: {}", about, describe(e));
         } else {
             log.error(
                     "STRIPE_REFUSED: {}: {} (parameter: {})",
                     about,
-                    inWords(e),
+                    describe(e),
                     e.getStripeError().getParam());
         }
     }
@@ -129,11 +129,11 @@ public final class StripeApi {
     public static OutcomeUnknownException unknown(StripeException e) {
         return new OutcomeUnknownException(
                 (isAboutKey(e) ? "STRIPE_KEY_REFUSED: check payments.stripe.key and its permissions; " : "")
-                        + inWords(e));
+                        + describe(e));
     }
 
     /** Never the library's message: it may quote the key or a whole intent, with its client secret. */
-    static String inWords(StripeException e) {
+    static String describe(StripeException e) {
         return status(e) == 0
                 ? "Stripe did not respond (%s)".formatted(Causes.kind(Causes.deepest(e)))
                 : "Stripe returned %s %s for request %s"

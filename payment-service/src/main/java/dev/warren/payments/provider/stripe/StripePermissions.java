@@ -35,12 +35,12 @@ final class StripePermissions {
             } catch (StripeException e) {
                 if (StripeApi.isAboutKey(e)) {
                     StripeSettings.require(
-                            !isInvalidKey(e), "key must be a valid Stripe key, but " + StripeApi.inWords(e));
+                            !isInvalidKey(e), "key must be a valid Stripe key, but " + StripeApi.describe(e));
                     missing.add(probe.permission());
                 } else if (!StripeApi.isRefusal(e)) {
                     log.warn(
                             "Could not verify payments.stripe.key at startup; the service starts anyway: {}",
-                            StripeApi.inWords(e));
+                            StripeApi.describe(e));
                     break;
                 }
             }

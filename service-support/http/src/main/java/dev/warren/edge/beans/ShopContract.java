@@ -78,6 +78,6 @@ public class ShopContract implements Contract<Object> {
 
     @Override
     public ShopContract publishing(Collection<String> versions) {
-        return versions.isEmpty() ? this : new ShopContract(privacy, Versions.saidInstead(TYPES, versions));
+        return versions.isEmpty() ? this : new ShopContract(privacy, Versions.replacements(TYPES, versions));
     }
 }

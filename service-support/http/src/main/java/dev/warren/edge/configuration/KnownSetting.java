@@ -56,7 +56,7 @@ record KnownSetting(String name, Argument<?> argument, String defaultValue) {
 
     /** As for most programs, an empty variable is none: {@code ${DEADLINE:-}} in a Compose file. */
     private static boolean isUnset(String text) {
-        return text.isBlank() || Written.SERVICE_LINK.matcher(text).matches();
+        return text.isBlank() || SettingNames.SERVICE_LINK.matcher(text).matches();
     }
 
     private String text(Environment environment) {

@@ -1,6 +1,6 @@
 package dev.warren.edge.configuration;
 
-import static dev.warren.edge.configuration.Written.variable;
+import static dev.warren.edge.configuration.SettingNames.variable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -71,9 +71,9 @@ public final class Misspellings {
 
     /** Returns the setting that a name misspells, such as {@code payments.provider}. */
     Optional<String> intended(String written, String value) {
-        String name = Written.LIST_INDEX.matcher(variable(written)).replaceFirst("");
+        String name = SettingNames.LIST_INDEX.matcher(variable(written)).replaceFirst("");
         if (settingsByVariable.containsKey(name)
-                || (name.endsWith("_PORT") && Written.SERVICE_LINK.matcher(value).matches())) {
+                || (name.endsWith("_PORT") && SettingNames.SERVICE_LINK.matcher(value).matches())) {
             return Optional.empty();
         }
         return settingsByVariable.entrySet().stream()

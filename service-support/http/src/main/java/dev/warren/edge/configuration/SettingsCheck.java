@@ -72,7 +72,7 @@ final class SettingsCheck {
         List<KnownSetting> unreadable =
                 settings.stream().filter(it -> it.isUnreadable(environment)).toList();
         List<BeanDefinition<?>> rules = ours(it -> it.getAnnotationMetadata().hasAnnotation(SettingsRule.class));
-        for (Bounds checked : Settings.heardOf(() -> {
+        for (Bounds checked : Settings.collectChecks(() -> {
             // Beans can inject them, like the service's own settings.
             EngineSettings.GROUPS.forEach(it -> collectFault(() -> context.registerSingleton(Settings.read(it, source))));
             Stream.concat(records.stream(), rules.stream())
@@ -88,7 +88,7 @@ final class SettingsCheck {
                 .map(Bounds::refusal)
                 .filter(it -> !it.isEmpty())
                 .forEach(this::refuse);
-        var names = new Names(settings);
+        var names = new UnknownSettings(settings);
         environment.getPropertySources().stream().flatMap(names::unknown).forEach(faults::add);
         if (!faults.isEmpty()) {
             throw refused();
@@ -174,7 +174,7 @@ final class SettingsCheck {
     }
 
     private String written(String name) {
-        return Written.by(environment, name).orElse(name);
+        return SettingNames.by(environment, name).orElse(name);
     }
 
     private WrongSettingsException refused() {

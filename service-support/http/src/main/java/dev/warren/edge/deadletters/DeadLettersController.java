@@ -4,7 +4,7 @@ import dev.warren.Warren;
 import dev.warren.edge.paging.Page;
 import dev.warren.edge.paging.PageRequest;
 import dev.warren.edge.problem.Ids;
-import dev.warren.edge.problem.Mistakes;
+import dev.warren.edge.problem.ProblemMapper;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
@@ -199,7 +199,7 @@ class DeadLettersController {
 
     /** Translates a refused action into a problem. */
     @Singleton
-    static final class DeadLetterMistakes implements Mistakes {
+    static final class DeadLetterMistakes implements ProblemMapper {
 
         @Override
         public Optional<ProblemException> explain(Throwable thrown) {

@@ -92,9 +92,9 @@ final class FanOut {
 
     /** Why the journal is not read now, or null if it is. */
     @Nullable
-    String trouble() {
+    String problem() {
         JournalReader journal = reading;
-        return journal == null ? "not reading yet" : journal.trouble();
+        return journal == null ? "not reading yet" : journal.problem();
     }
 
     static Counter cutOffs(MeterRegistry meters, CutOff why) {

@@ -94,7 +94,7 @@ public final class Feed implements GracefulShutdownCapable {
         if (fanOut == null) {
             return "not read: no clients are connected";
         }
-        String trouble = fanOut.trouble();
+        String trouble = fanOut.problem();
         return trouble == null ? "read" : "not read: " + trouble;
     }
 

@@ -82,7 +82,7 @@ final class JournalExcerpt {
             try {
                 return reading.done.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
             } catch (TimeoutException | ExecutionException e) {
-                if (journal.trouble() != null) {
+                if (journal.problem() != null) {
                     throw new UnavailableException("the journal cannot be read at the moment", TIMEOUT, e);
                 }
                 return false;

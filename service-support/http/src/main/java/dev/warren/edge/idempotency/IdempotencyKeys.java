@@ -35,9 +35,9 @@ public final class IdempotencyKeys {
     }
 
     /** Returns the key together with its caller, or null if the request has none. */
-    public static @Nullable CallersKey of(HttpRequest<?> request, Caller caller) {
+    public static @Nullable IdempotencyKey of(HttpRequest<?> request, Caller caller) {
         String key = of(request);
-        return key == null ? null : new CallersKey(caller.name(), key);
+        return key == null ? null : new IdempotencyKey(caller.name(), key);
     }
 
     /**

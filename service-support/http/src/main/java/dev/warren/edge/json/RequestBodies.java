@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectReader;
 import dev.warren.edge.cbor.Negotiation;
 import dev.warren.edge.problem.Codes;
 import dev.warren.edge.problem.ProblemException;
-import dev.warren.edge.problem.Shown;
+import dev.warren.edge.problem.SafeValues;
 import dev.warren.internal.codec.Cbor;
 import io.micronaut.core.annotation.Order;
 import io.micronaut.core.io.buffer.ByteBuffer;
@@ -104,7 +104,7 @@ final class RequestBodies<T> implements MessageBodyReader<T> {
                     new ProblemException(
                             HttpStatus.UNSUPPORTED_MEDIA_TYPE,
                             Codes.UNSUPPORTED_MEDIA_TYPE,
-                            "Content-Encoding must be gzip or deflate, or left out, but was " + Shown.cut(encoding)));
+                            "Content-Encoding must be gzip or deflate, or left out, but was " + SafeValues.cut(encoding)));
         }
     }
 

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.edge.cbor.Negotiation;
 import dev.warren.edge.problem.Codes;
 import dev.warren.edge.problem.ProblemException;
-import dev.warren.edge.problem.Shown;
+import dev.warren.edge.problem.SafeValues;
 import dev.warren.internal.codec.Cbor;
 import io.micronaut.core.order.Ordered;
 import io.micronaut.core.type.Argument;
@@ -90,7 +90,7 @@ final class UnreadFields implements Ordered {
         }
         body.fieldNames().forEachRemaining(field -> {
             if (!known.contains(field)) {
-                throw unknown(Shown.cut(field), remedy);
+                throw unknown(SafeValues.cut(field), remedy);
             }
         });
     }

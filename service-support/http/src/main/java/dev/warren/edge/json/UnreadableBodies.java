@@ -12,9 +12,9 @@ import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.warren.edge.problem.Codes;
 import dev.warren.edge.problem.Expected;
-import dev.warren.edge.problem.Mistakes;
+import dev.warren.edge.problem.ProblemMapper;
 import dev.warren.edge.problem.ProblemException;
-import dev.warren.edge.problem.Shown;
+import dev.warren.edge.problem.SafeValues;
 import io.micronaut.http.HttpStatus;
 import jakarta.inject.Singleton;
 import java.io.IOException;
@@ -42,9 +42,9 @@ final class UnreadableBodies {
     private static final Pattern TOKEN = Pattern.compile(" but was (?:VALUE|START|END)_[A-Z_]+$");
     private static final int LONGEST_RULE = 500;
 
-    private final List<Mistakes> mistakes;
+    private final List<ProblemMapper> mistakes;
 
-    UnreadableBodies(List<Mistakes> mistakes) {
+    UnreadableBodies(List<ProblemMapper> mistakes) {
         this.mistakes = mistakes;
     }
 
@@ -91,8 +91,8 @@ final class UnreadableBodies {
                                 .map(String::valueOf)
                                 .sorted()
                                 .toList();
-        return problem(Codes.UNKNOWN_FIELD, Shown.cut(place.field()) + " is not a field of this request" + known)
-                .at(Shown.cut(place.field()), place.value());
+        return problem(Codes.UNKNOWN_FIELD, SafeValues.cut(place.field()) + " is not a field of this request" + known)
+                .at(SafeValues.cut(place.field()), place.value());
     }
 
     private static ProblemException mismatch(Place place, MismatchedInputException mismatch) {
@@ -118,7 +118,7 @@ final class UnreadableBodies {
         }
         boolean rightKind = expected.kind().equals(place.kind());
         String actual = rightKind && place.value() != null
-                ? Shown.butWas(place.field(), place.value())
+                ? SafeValues.butWas(place.field(), place.value())
                 : " but was " + place.kind();
         return problem(place, rightKind ? Codes.INVALID_VALUE : Codes.WRONG_TYPE, expected.rule() + actual);
     }
@@ -145,7 +145,7 @@ final class UnreadableBodies {
     private static ProblemException malformed(Place place, JsonProcessingException malformed) {
         Matcher duplicate = DUPLICATE.matcher(malformed.getOriginalMessage());
         if (duplicate.matches()) {
-            String field = Shown.cut(place.within(duplicate.group(1)).field());
+            String field = SafeValues.cut(place.within(duplicate.group(1)).field());
             return problem(Codes.DUPLICATE_FIELD, field + " appears twice. Send each field only once")
                     .at(field, null);
         }

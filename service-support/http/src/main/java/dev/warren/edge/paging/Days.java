@@ -1,7 +1,7 @@
 package dev.warren.edge.paging;
 
 import dev.warren.edge.problem.ProblemException;
-import dev.warren.edge.problem.Shown;
+import dev.warren.edge.problem.SafeValues;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -38,7 +38,7 @@ public record Days(@Nullable UUID first, @Nullable UUID end) {
             return name == null ? ZoneOffset.UTC : ZoneId.of(name);
         } catch (DateTimeException e) {
             throw ProblemException.invalid(
-                    "zone", name, "must be a time zone such as Europe/Berlin" + Shown.butWas("zone", name));
+                    "zone", name, "must be a time zone such as Europe/Berlin" + SafeValues.butWas("zone", name));
         }
     }
 
@@ -48,7 +48,7 @@ public record Days(@Nullable UUID first, @Nullable UUID end) {
 
     private static LocalDate parse(String name, String text) {
         var refusal =
-                ProblemException.invalid(name, text, "must be a date such as 2026-12-24" + Shown.butWas(name, text));
+                ProblemException.invalid(name, text, "must be a date such as 2026-12-24" + SafeValues.butWas(name, text));
         if (!text.matches("\\d{4}-\\d\\d-\\d\\d")) {
             throw refusal;
         }

@@ -24,7 +24,7 @@ public final class Ids {
         throw new ProblemException(
                         HttpStatus.BAD_REQUEST,
                         Codes.MALFORMED_ID,
-                        name + " must be a lower-case UUID such as " + EXAMPLE + Shown.butWas(name, value))
+                        name + " must be a lower-case UUID such as " + EXAMPLE + SafeValues.butWas(name, value))
                 .at(name, value);
     }
 

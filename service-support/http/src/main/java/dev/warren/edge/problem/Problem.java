@@ -44,7 +44,7 @@ public record Problem(
     }
 
     public Problem at(String field, @Nullable Object value) {
-        return new Problem(type, title, status, code, detail, field, Shown.value(field, value), errors, instance);
+        return new Problem(type, title, status, code, detail, field, SafeValues.value(field, value), errors, instance);
     }
 
     /** The first error also becomes the {@code field} and {@code value} of the problem. */
@@ -69,7 +69,7 @@ public record Problem(
     public record FieldError(String field, @Nullable Object value, String code, String message) {
 
         public FieldError {
-            value = Shown.value(field, value);
+            value = SafeValues.value(field, value);
         }
     }
 }

@@ -58,7 +58,7 @@ final class ProblemResponses implements ErrorResponseProcessor<Problem> {
         MutableHttpResponse<Problem> answer = (MutableHttpResponse<Problem>) response;
         return request.getMethod() == HttpMethod.HEAD
                 ? answer
-                : answer.body(problem.about(Shown.cut(request.getPath()))).contentType(Problem.CONTENT_TYPE);
+                : answer.body(problem.about(SafeValues.cut(request.getPath()))).contentType(Problem.CONTENT_TYPE);
     }
 
     private static void headers(MutableHttpResponse<?> response, Problem problem, @Nullable Throwable thrown) {

@@ -38,10 +38,10 @@ final class Problems {
     private static final Set<String> OUTAGE_STATES =
             Set.of("57P01", "57P02", "57P03", "53300", "57014", "55P03", "25P03", "57P05", "25006");
 
-    private final List<Mistakes> mistakes;
+    private final List<ProblemMapper> mistakes;
     private final long maxRequestSize;
 
-    Problems(List<Mistakes> mistakes, HttpServerConfiguration server) {
+    Problems(List<ProblemMapper> mistakes, HttpServerConfiguration server) {
         this.maxRequestSize = server.getMaxRequestSize();
         this.mistakes = mistakes;
     }
@@ -62,13 +62,13 @@ final class Problems {
                         HttpStatus.NOT_ACCEPTABLE,
                         Codes.NOT_ACCEPTABLE,
                         "This path produces " + unacceptable.getProduceableContentTypes() + " but Accept was "
-                                + Shown.cut(unacceptable.getAcceptedTypes().toString()));
+                                + SafeValues.cut(unacceptable.getAcceptedTypes().toString()));
             case UnsupportedMediaException unknown ->
                 Problem.of(
                         HttpStatus.UNSUPPORTED_MEDIA_TYPE,
                         Codes.UNSUPPORTED_MEDIA_TYPE,
                         "This path accepts " + unknown.getAcceptableContentTypes() + " but Content-Type was "
-                                + Shown.cut(unknown.getContentType()));
+                                + SafeValues.cut(unknown.getContentType()));
             case HttpStatusException status -> ofStatus(request, status.getStatus());
             case EOFException brokenOff ->
                 Problem.of(
@@ -93,7 +93,7 @@ final class Problems {
 
     /** Explains a response that has no exception. */
     Problem ofStatus(HttpRequest<?> request, HttpStatus status) {
-        String asked = request.getMethodName() + " " + Shown.cut(request.getPath());
+        String asked = request.getMethodName() + " " + SafeValues.cut(request.getPath());
         return switch (status) {
             case BAD_REQUEST -> Problem.of(status, Codes.MALFORMED_REQUEST, "The request is not valid HTTP");
             case NOT_FOUND -> Problem.of(status, Codes.NOT_FOUND, asked + " was not found. Check the path");
@@ -177,7 +177,7 @@ final class Problems {
         String name = failure.getArgument().getName();
         Class<?> type = failure.getArgument().getType();
         Object value = failure.getConversionError().getOriginalValue().orElse(null);
-        String detail = name + " " + Expected.of(type).rule() + Shown.butWas(name, value);
+        String detail = name + " " + Expected.of(type).rule() + SafeValues.butWas(name, value);
         return Problem.of(HttpStatus.BAD_REQUEST, type == UUID.class ? Codes.MALFORMED_ID : Codes.INVALID_VALUE, detail)
                 .at(name, value);
     }

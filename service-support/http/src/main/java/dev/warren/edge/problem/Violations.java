@@ -27,7 +27,7 @@ final class Violations {
         String more = errors.size() == 1 ? "" : " (and %s more, see errors)".formatted(errors.size() - 1);
         // A value that is not shown was there all the same.
         boolean shown = first.value() != null || first.code().equals(Codes.MISSING_FIELD);
-        String value = shown ? Shown.butWas(first.field(), first.value()) : "";
+        String value = shown ? SafeValues.butWas(first.field(), first.value()) : "";
         String detail = first.field() + " " + first.message() + value + more;
         return Problem.of(HttpStatus.BAD_REQUEST, first.code(), detail).with(errors);
     }

@@ -4,7 +4,7 @@ import dev.warren.edge.paging.PageRequest;
 import dev.warren.edge.problem.Codes;
 import dev.warren.edge.problem.Expected;
 import dev.warren.edge.problem.ProblemException;
-import dev.warren.edge.problem.Shown;
+import dev.warren.edge.problem.SafeValues;
 import dev.warren.edge.security.PartsOfPage;
 import io.micronaut.core.order.Ordered;
 import io.micronaut.core.reflect.ReflectionUtils;
@@ -74,7 +74,7 @@ final class StrictQueries implements Ordered {
             throw refused(
                     Codes.UNKNOWN_FIELD,
                     name,
-                    Shown.cut(name) + " is not a query parameter of this operation. "
+                    SafeValues.cut(name) + " is not a query parameter of this operation. "
                             + (known.isEmpty()
                                     ? "The operation has no query parameters"
                                     : "The valid parameters are " + String.join(", ", known.keySet())));
@@ -87,7 +87,7 @@ final class StrictQueries implements Ordered {
         }
         String value = values.getFirst();
         if (!isCanonical(type, value)) {
-            throw ProblemException.invalid(name, value, Expected.of(type).rule() + Shown.butWas(name, value));
+            throw ProblemException.invalid(name, value, Expected.of(type).rule() + SafeValues.butWas(name, value));
         }
     }
 
@@ -106,7 +106,7 @@ final class StrictQueries implements Ordered {
     }
 
     private static ProblemException refused(String code, String name, String detail) {
-        return new ProblemException(HttpStatus.BAD_REQUEST, code, detail).at(Shown.cut(name), null);
+        return new ProblemException(HttpStatus.BAD_REQUEST, code, detail).at(SafeValues.cut(name), null);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.warren.edge.security;
 
 import dev.warren.edge.problem.ProblemException;
-import dev.warren.edge.problem.Shown;
+import dev.warren.edge.problem.SafeValues;
 import dev.warren.edge.proxies.Proxies;
 import io.micronaut.context.annotation.Property;
 import io.micronaut.core.order.Ordered;
@@ -64,7 +64,7 @@ final class ForeignHosts implements Ordered {
                 "FOREIGN_HOST",
                 ("While security is disabled, this service does not answer for the host %s. Use localhost, enable"
                                 + " security, or add the address of your proxy to edge.proxies.trusted")
-                        .formatted(Shown.cut(host)));
+                        .formatted(SafeValues.cut(host)));
     }
 
     private boolean isSafe(String host) {

@@ -1,7 +1,7 @@
 package dev.warren.edge.security;
 
 import dev.warren.edge.problem.ProblemException;
-import dev.warren.edge.problem.Shown;
+import dev.warren.edge.problem.SafeValues;
 import dev.warren.edge.proxies.Proxies;
 import io.micronaut.context.annotation.Replaces;
 import io.micronaut.core.io.socket.SocketUtils;
@@ -93,7 +93,7 @@ final class ForeignPages extends CorsFilter {
                 ("A page of the origin %s cannot %s. Add the origin to edge.cors.allowed-origins. If this service"
                                 + " serves the page through a proxy, configure the proxy to forward the original Host"
                                 + " header")
-                        .formatted(Shown.cut(origin), action));
+                        .formatted(SafeValues.cut(origin), action));
     }
 
     /** A page under development is served from this machine. */

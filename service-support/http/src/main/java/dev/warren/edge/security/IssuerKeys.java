@@ -164,7 +164,7 @@ final class IssuerKeys implements JWKSource<SecurityContext> {
                 log.info("The token issuer's keys can be fetched from {} again", url);
             }
         } catch (IOException | ParseException | RuntimeException e) {
-            state = new State(before.keys(), before.fetchedAt(), Failures.inWords(Failures.deepest(e)));
+            state = new State(before.keys(), before.fetchedAt(), Failures.describe(Failures.deepest(e)));
             if (before.failure() == null) {
                 log.warn(
                         "ISSUER_AWAY: Cannot fetch the token issuer's keys from {} ({}). {}."

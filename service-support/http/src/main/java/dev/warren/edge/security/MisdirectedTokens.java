@@ -7,7 +7,7 @@ import com.nimbusds.jose.proc.JWSKeySelector;
 import com.nimbusds.jose.proc.SecurityContext;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.proc.DefaultJWTProcessor;
-import dev.warren.edge.problem.Shown;
+import dev.warren.edge.problem.SafeValues;
 import io.github.bucket4j.Bucket;
 import java.text.ParseException;
 import java.time.Duration;
@@ -76,6 +76,6 @@ final class MisdirectedTokens {
         // JSON escapes the control characters of ASCII, but not those of Unicode.
         return value == null
                 ? "(none)"
-                : new TextNode(Shown.cut(value)).toString().replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]", "?");
+                : new TextNode(SafeValues.cut(value)).toString().replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]", "?");
     }
 }

@@ -87,7 +87,7 @@ public record SecuritySettings(
         } catch (IOException e) {
             throw new ConfigurationException(
                     "SECURITY_KEY: The setting edge.security.secret-file must be a file that this service can read but was %s (%s)"
-                            .formatted(file, Failures.inWords(e)),
+                            .formatted(file, Failures.describe(e)),
                     e);
         }
     }

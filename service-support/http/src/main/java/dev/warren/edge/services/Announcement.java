@@ -53,7 +53,7 @@ final class Announcement implements ApplicationEventListener<ServerStartupEvent>
 
     private List<String> routes() {
         return router.uriRoutes()
-                .filter(route -> !EveryEdge.has(route.getDeclaringType()))
+                .filter(route -> !BuiltInControllers.has(route.getDeclaringType()))
                 .map(route -> route.getUriMatchTemplate().toPathString())
                 .distinct()
                 .sorted()

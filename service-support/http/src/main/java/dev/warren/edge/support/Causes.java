@@ -14,8 +14,8 @@ public final class Causes {
     }
 
     /** Returns the message without the name of a class; never empty. */
-    public static String inWords(Throwable failure) {
-        return Failures.inWords(failure);
+    public static String describe(Throwable failure) {
+        return Failures.describe(failure);
     }
 
     /** Returns only the kind, such as "socket timeout", for a failure whose message may hold personal data. */

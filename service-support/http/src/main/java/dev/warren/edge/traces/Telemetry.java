@@ -41,7 +41,7 @@ final class Telemetry {
     @Singleton
     @Bean(preDestroy = "close")
     Running running(
-            KeptSpans kept,
+            SpanStore kept,
             @Value("${micronaut.application.name:service}") String service,
             @Value("${info.version:unknown}") String version) {
         return new Running(AutoConfiguredOpenTelemetrySdk.builder()

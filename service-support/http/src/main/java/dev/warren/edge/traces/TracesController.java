@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
 @Secured(Roles.OPERATOR)
 final class TracesController {
 
-    private final KeptSpans kept;
-    private final Neighbours neighbours;
+    private final SpanStore kept;
+    private final TraceCollector neighbours;
     private final BeanProvider<Warren> warren;
 
-    TracesController(KeptSpans kept, Neighbours neighbours, BeanProvider<Warren> warren) {
+    TracesController(SpanStore kept, TraceCollector neighbours, BeanProvider<Warren> warren) {
         this.kept = kept;
         this.neighbours = neighbours;
         this.warren = warren;

@@ -1,6 +1,6 @@
 package dev.warren.edge.tracing;
 
-import dev.warren.edge.services.EveryEdge;
+import dev.warren.edge.services.BuiltInControllers;
 import dev.warren.internal.events.Traces;
 import dev.warren.internal.events.Tracing;
 import io.micronaut.http.HttpMethod;
@@ -67,7 +67,7 @@ final class RequestSpans {
 
     private static boolean isOperational(HttpRequest<?> request) {
         return RouteAttributes.getRouteMatch(request).orElse(null) instanceof MethodBasedRouteMatch<?, ?> operation
-                ? EveryEdge.has(operation.getDeclaringType())
+                ? BuiltInControllers.has(operation.getDeclaringType())
                 : request.getPath().startsWith(FORWARDED);
     }
 

@@ -1,7 +1,7 @@
 package dev.warren.edge.testing;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.warren.edge.problem.Mistakes;
+import dev.warren.edge.problem.ProblemMapper;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.UnavailableException;
@@ -85,7 +85,7 @@ class TroubleController {
     static class Beans {
 
         @Bean
-        Mistakes mistakes() {
+        ProblemMapper mistakes() {
             return thrown -> thrown instanceof Mistake mistake
                     ? Optional.of(ProblemException.invalid(mistake.field, 0, mistake.reason))
                     : Optional.empty();

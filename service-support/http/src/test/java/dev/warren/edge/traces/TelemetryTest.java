@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.edge.testing.Owner;
-import dev.warren.edge.traces.KeptSpans.TraceSettings;
+import dev.warren.edge.traces.SpanStore.TraceSettings;
 import dev.warren.edge.traces.Trace.Step;
 import dev.warren.internal.events.Traces;
 import dev.warren.internal.events.Tracing;
@@ -31,10 +31,10 @@ class TelemetryTest {
             "otel.traces.sampler",
             "otel.traces.sampler.arg");
 
-    private final KeptSpans kept = new KeptSpans(new TraceSettings(100_000, Duration.ofSeconds(1)), "parcels");
+    private final SpanStore kept = new SpanStore(new TraceSettings(100_000, Duration.ofSeconds(1)), "parcels");
     private Telemetry.Running running;
 
-    private Tracing tracing(KeptSpans spans) {
+    private Tracing tracing(SpanStore spans) {
         running = new Telemetry().running(spans, "parcels", "1.2.3");
         return new Tracing(running.sdk());
     }
@@ -155,7 +155,7 @@ class TelemetryTest {
 
     @Test
     void where_nobody_would_see_a_span_none_is_recorded() {
-        var nothing = new KeptSpans(new TraceSettings(0, Duration.ofSeconds(1)), "parcels");
+        var nothing = new SpanStore(new TraceSettings(0, Duration.ofSeconds(1)), "parcels");
         Span span = tracing(nothing).begin(SpanKind.SERVER, "POST /parcels", SpanContext.getInvalid());
 
         assertThat(span.isRecording()).isFalse();

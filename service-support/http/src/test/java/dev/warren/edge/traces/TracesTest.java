@@ -8,7 +8,7 @@ import dev.warren.edge.discovery.LiveInstances;
 import dev.warren.edge.security.SecuritySettings;
 import dev.warren.edge.testing.Announced;
 import dev.warren.edge.testing.Owner;
-import dev.warren.edge.traces.KeptSpans.TraceSettings;
+import dev.warren.edge.traces.SpanStore.TraceSettings;
 import dev.warren.local.TestClient;
 import io.micronaut.context.annotation.Property;
 import io.micronaut.http.client.HttpClient;
@@ -110,7 +110,7 @@ class TracesTest {
         silent.does((exchange, asked) ->
                 Owner.say(exchange, asked.header("Authorization") == null ? 401 : 404, new byte[1]));
 
-        new Neighbours(instances, addresses, client, settings, Optional.of(security))
+        new TraceCollector(instances, addresses, client, settings, Optional.of(security))
                 .complete(new Trace(TRACE, List.of(), List.of()), null, "Bearer a-token")
                 .join();
 
@@ -131,7 +131,7 @@ class TracesTest {
         });
         withoutTraces.does((exchange, asked) -> Owner.say(exchange, 429, new byte[1]));
 
-        Trace trace = new Neighbours(instances, addresses, client, settings, Optional.of(security))
+        Trace trace = new TraceCollector(instances, addresses, client, settings, Optional.of(security))
                 .complete(new Trace(TRACE, List.of(), List.of()), null, "Bearer a-token")
                 .join();
 

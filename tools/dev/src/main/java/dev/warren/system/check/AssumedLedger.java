@@ -1,7 +1,7 @@
 package dev.warren.system.check;
 
-import dev.warren.system.check.Books.Entry;
-import dev.warren.system.check.Books.Payment;
+import dev.warren.system.check.Ledger.Entry;
+import dev.warren.system.check.Ledger.Payment;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

@@ -1,8 +1,8 @@
 package dev.warren.system.check;
 
-import dev.warren.system.check.Books.Account;
-import dev.warren.system.check.Books.Order;
-import dev.warren.system.check.Books.Reservation;
+import dev.warren.system.check.Ledger.Account;
+import dev.warren.system.check.Ledger.Order;
+import dev.warren.system.check.Ledger.Reservation;
 import dev.warren.system.check.Traffic.Event;
 import dev.warren.system.check.Violation.Findings;
 import java.time.Duration;

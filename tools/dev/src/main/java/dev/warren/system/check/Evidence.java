@@ -18,7 +18,7 @@ public record Evidence(
         Instant takenAt,
         Limits limits,
         Optional<List<Call>> calls,
-        Books books,
+        Ledger books,
         Traffic traffic,
         Optional<Broker> broker,
         Optional<Mailroom> mailroom,

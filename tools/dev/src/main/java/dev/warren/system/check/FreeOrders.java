@@ -1,7 +1,7 @@
 package dev.warren.system.check;
 
-import dev.warren.system.check.Books.Order;
-import dev.warren.system.check.Books.Payment;
+import dev.warren.system.check.Ledger.Order;
+import dev.warren.system.check.Ledger.Payment;
 import dev.warren.system.check.Violation.Findings;
 import java.util.stream.Stream;
 

@@ -1,6 +1,6 @@
 package dev.warren.system.check;
 
-import dev.warren.system.check.Books.Order;
+import dev.warren.system.check.Ledger.Order;
 import dev.warren.system.check.Traffic.Event;
 import dev.warren.system.check.Violation.Findings;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package dev.warren.system.check;
 
-import dev.warren.system.check.Books.Notification;
-import dev.warren.system.check.Books.Order;
-import dev.warren.system.check.Books.Recipient;
+import dev.warren.system.check.Ledger.Notification;
+import dev.warren.system.check.Ledger.Order;
+import dev.warren.system.check.Ledger.Recipient;
 import dev.warren.system.check.Evidence.Mailroom;
 import dev.warren.system.check.Evidence.Mailroom.Mail;
 import dev.warren.system.check.Traffic.Event;

@@ -1,8 +1,8 @@
 package dev.warren.system.check;
 
-import dev.warren.system.check.Books.Entry;
-import dev.warren.system.check.Books.Order;
-import dev.warren.system.check.Books.Payment;
+import dev.warren.system.check.Ledger.Entry;
+import dev.warren.system.check.Ledger.Order;
+import dev.warren.system.check.Ledger.Payment;
 import dev.warren.system.check.Traffic.Event;
 import dev.warren.system.check.Violation.Findings;
 import java.time.Duration;

@@ -7,7 +7,7 @@ import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.Filter;
 import dev.warren.system.launcher.DeadLetterClient;
 import dev.warren.system.launcher.DeadLetterSource;
-import dev.warren.system.launcher.Letters;
+import dev.warren.system.launcher.DeadLetterOperations;
 import dev.warren.system.launcher.Service;
 import dev.warren.system.text.Progress;
 import java.net.URI;
@@ -60,7 +60,7 @@ public final class DeadLettersCommand extends WritingCommand {
         private URI url;
 
         /** Returns the dead letters of the services that use the library, by service. */
-        Map<String, Letters> letters() {
+        Map<String, DeadLetterOperations> letters() {
             if (url != null) {
                 if (only != null) {
                     throw new LocalException("BAD_OPTION", "--url selects one service, so leave out --service " + only);
@@ -70,7 +70,7 @@ public final class DeadLettersCommand extends WritingCommand {
                 return Map.of(console.service(), console);
             }
             DeadLetterSource running = DeadLetterSource.current();
-            var all = new LinkedHashMap<String, Letters>();
+            var all = new LinkedHashMap<String, DeadLetterOperations>();
             chosen(running).forEach(service -> running.letters(service).ifPresent(it -> all.put(service.label(), it)));
             return all;
         }
@@ -105,8 +105,8 @@ public final class DeadLettersCommand extends WritingCommand {
         }
 
         /** Finds the service that has this dead letter. Ids are unique across services. */
-        Letters of(UUID id) {
-            for (Letters letters : letters().values()) {
+        DeadLetterOperations of(UUID id) {
+            for (DeadLetterOperations letters : letters().values()) {
                 if (letters.find(id).isPresent()) {
                     return letters;
                 }
@@ -276,7 +276,7 @@ public final class DeadLettersCommand extends WritingCommand {
         }
     }
 
-    private boolean one(Letters letters, UUID id, boolean force) {
+    private boolean one(DeadLetterOperations letters, UUID id, boolean force) {
         letters.redrive(id, force);
         Await.until(
                 ANSWER,
@@ -290,7 +290,7 @@ public final class DeadLettersCommand extends WritingCommand {
         return handled;
     }
 
-    private boolean all(String service, Letters letters, Filter which, boolean force) {
+    private boolean all(String service, DeadLetterOperations letters, Filter which, boolean force) {
         var started = letters.redrive(which, force);
         var id = UUID.fromString(started.get("id").asText());
         try (var bar = Progress.of(service, started.get("matching").asLong()).build()) {

@@ -80,7 +80,7 @@ public final class ReconcileCommand extends WritingCommand {
             err().println("STRIPE_UNREADABLE: the command stopped before it was complete. " + e.getMessage());
         } catch (RuntimeException e) {
             // The usual exit code of a failure would say that something differs.
-            err().println("FAILED: " + Failures.inWords(e));
+            err().println("FAILED: " + Failures.describe(e));
         }
         return INCOMPLETE;
     }

@@ -38,7 +38,7 @@ public final class Asking {
         } catch (IOException e) {
             throw new LocalException(
                     "NO_ANSWER",
-                    "a service is unreachable (%s). Check ./warren status".formatted(Failures.inWords(e)),
+                    "a service is unreachable (%s). Check ./warren status".formatted(Failures.describe(e)),
                     e);
         }
     }

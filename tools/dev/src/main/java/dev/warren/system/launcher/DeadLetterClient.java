@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** Calls the dead letter routes of a console, or those of a service of the shop. Blocks until the service responds. */
-public final class DeadLetterClient implements Letters {
+public final class DeadLetterClient implements DeadLetterOperations {
 
     /** Holds the value of the Authorization header. An option would show it in the list of processes. */
     public static final String AUTHORIZATION = "WARREN_CONSOLE_AUTHORIZATION";
@@ -199,7 +199,7 @@ public final class DeadLetterClient implements Letters {
         } catch (IOException e) {
             String remedy = server == Server.SHOP ? "./warren status" : "--url";
             throw new LocalException(
-                    "NO_ANSWER", "%s is unreachable (%s). Check %s".formatted(api, Failures.inWords(e), remedy), e);
+                    "NO_ANSWER", "%s is unreachable (%s). Check %s".formatted(api, Failures.describe(e), remedy), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new LocalException("INTERRUPTED", "the call to %s was interrupted".formatted(request.uri()), e);

@@ -19,7 +19,7 @@ public interface DeadLetterSource {
     List<Service> services();
 
     /** Returns empty if the service does not store its dead letters as the library does. */
-    Optional<Letters> letters(Service service);
+    Optional<DeadLetterOperations> letters(Service service);
 
     /** Returns the place of the gap of each added service whose dead letters are read from its database. */
     default List<StoredGap> gaps() {

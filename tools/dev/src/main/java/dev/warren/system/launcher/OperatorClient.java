@@ -1,7 +1,7 @@
 package dev.warren.system.launcher;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.warren.edge.problem.Shown;
+import dev.warren.edge.problem.SafeValues;
 import dev.warren.internal.connections.Failures;
 import dev.warren.local.errors.LocalException;
 import java.io.IOException;
@@ -57,7 +57,7 @@ public final class OperatorClient {
                                 + encoded(CLIENT_SECRET)));
             }
             if (response.statusCode() != 200) {
-                throw failure("it returned %s %s".formatted(response.statusCode(), Shown.cut(response.body())));
+                throw failure("it returned %s %s".formatted(response.statusCode(), SafeValues.cut(response.body())));
             }
             return Optional.ofNullable(new ObjectMapper()
                             .readTree(response.body())
@@ -65,7 +65,7 @@ public final class OperatorClient {
                             .textValue())
                     .orElseThrow(() -> failure("its response has no access_token"));
         } catch (IOException e) {
-            throw failure(Failures.inWords(e));
+            throw failure(Failures.describe(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw failure("the request was interrupted");

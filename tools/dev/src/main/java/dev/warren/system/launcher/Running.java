@@ -70,7 +70,7 @@ public final class Running implements DeadLetterSource {
     }
 
     @Override
-    public Optional<Letters> letters(Service service) {
+    public Optional<DeadLetterOperations> letters(Service service) {
         var described = service.described();
         if (described.isOfEngine()) {
             return Optional.of(DeadLetterClient.ofShop(url(service), token()));

@@ -227,7 +227,7 @@ public final class ServicePart {
                         || (isNew && description.isRefused())
                         || isReady(instance.service(), port, state))) {
             String now = instance.service().described().isOfEngine()
-                    ? trouble(edge)
+                    ? problem(edge)
                     : ": " + state.url(state.run(instance).port()) + "/health/readiness does not return 200";
             // A debugger may hold it for any time.
             if (wait.isOver() && state.run(instance).debugger() == null) {
@@ -354,15 +354,15 @@ public final class ServicePart {
     }
 
     /** What keeps a service from being ready, in its own words after a colon; empty when it is ready or says nothing. */
-    private static String trouble(Edge edge) {
+    private static String problem(Edge edge) {
         try {
-            return trouble(edge.get("/health/readiness").body());
+            return problem(edge.get("/health/readiness").body());
         } catch (IOException e) {
             return "";
         }
     }
 
-    public static String trouble(JsonNode health) {
+    public static String problem(JsonNode health) {
         JsonNode details = health.path("details").path("messaging").path("details");
         return Stream.of("database", "broker")
                 .filter(part -> details.hasNonNull(part))

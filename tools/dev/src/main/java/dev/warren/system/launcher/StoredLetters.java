@@ -37,7 +37,7 @@ import javax.sql.DataSource;
  * Works on the tables of an added service, whose console may be off or closed. The sweep of the service's outbox
  * sends what is redriven here.
  */
-record StoredLetters(DeadLetters letters, StoredGap gap) implements Letters {
+record StoredLetters(DeadLetters letters, StoredGap gap) implements DeadLetterOperations {
 
     private static final String ACTOR = "./warren dead-letters";
     private static final ObjectMapper JSON = JsonMapper.builder()
@@ -64,7 +64,7 @@ record StoredLetters(DeadLetters letters, StoredGap gap) implements Letters {
     }
 
     /** Returns empty if the database does not have the library's tables. */
-    static Optional<Letters> in(DataSource database, Participant participant) {
+    static Optional<DeadLetterOperations> in(DataSource database, Participant participant) {
         if (call(() -> Sql.select(database, "select where to_regclass('dead_letter_audit') is not null", row -> true))
                 .isEmpty()) {
             return Optional.empty();

@@ -147,7 +147,7 @@ public final class ToolsContainer extends Containers implements DeadLetterSource
     }
 
     @Override
-    public Optional<Letters> letters(Service service) {
+    public Optional<DeadLetterOperations> letters(Service service) {
         if (!service.isGuest()) {
             return Optional.of(DeadLetterClient.ofShop(url(service), Optional.of(operatorToken())));
         }

@@ -76,7 +76,7 @@ final class Comparison {
                     orderId,
                     intent.id(),
                     intent.created(),
-                    payment == null ? "no such order" : "no such order, but " + payment.inWords(),
+                    payment == null ? "no such order" : "no such order, but " + payment.describe(),
                     intentInWords(),
                     payment == null ? refundable() : null));
         }
@@ -94,7 +94,7 @@ final class Comparison {
                     orderId,
                     intent.id(),
                     intent.created(),
-                    "a %s order with %s".formatted(order.status(), payment == null ? "no payment" : payment.inWords()),
+                    "a %s order with %s".formatted(order.status(), payment == null ? "no payment" : payment.describe()),
                     intentInWords(),
                     order.isCancelled() && (payment == null || payment.reference() == null) ? refundable() : null));
         }
@@ -109,15 +109,15 @@ final class Comparison {
         if (payment.isCapturing()) {
             isInProgress = true;
         } else if (payment.isHeld()) {
-            add(Kind.HELD, "a %s order with %s".formatted(order.status(), payment.inWords()), intentInWords());
+            add(Kind.HELD, "a %s order with %s".formatted(order.status(), payment.describe()), intentInWords());
         } else if (payment.status().equals("DECLINED")) {
             if (holdsMoney()) {
-                add(Kind.STATUS, payment.inWords(), intentInWords());
+                add(Kind.STATUS, payment.describe(), intentInWords());
             } else if (order.isConfirmed()) {
                 add(Kind.NOT_PAID, "a CONFIRMED order of " + order.total(), intentInWords());
             }
         } else if (!isPaid()) {
-            add(Kind.STATUS, payment.inWords(), intentInWords());
+            add(Kind.STATUS, payment.describe(), intentInWords());
         } else if (!intent.amount().equals(payment.amount()) || !intent.amount().equals(order.total())) {
             add(
                     Kind.AMOUNT,
@@ -141,7 +141,7 @@ final class Comparison {
                 : order.awaitsRefund()) {
             isInProgress = true;
         } else {
-            add(Kind.NOT_REFUNDED, "a CANCELLED order with " + payment.inWords(), intentInWords());
+            add(Kind.NOT_REFUNDED, "a CANCELLED order with " + payment.describe(), intentInWords());
         }
     }
 
@@ -150,12 +150,12 @@ final class Comparison {
             Refund known = known(refund, payment.returns()).orElse(null);
             if (known == null) {
                 if (refund.counts()) {
-                    add(Kind.REFUND, "no such refund", inWords(refund));
+                    add(Kind.REFUND, "no such refund", describe(refund));
                 }
             } else if (isAwaited(known) && !payment.status().equals("UNRESOLVED")) {
                 isInProgress = true;
             } else if (!known.amount().equals(refund.amount()) || isSent(known) != isSent(refund)) {
-                add(Kind.REFUND, inWords(known), inWords(refund));
+                add(Kind.REFUND, describe(known), describe(refund));
             }
         }
         for (Dispute dispute : atStripe.disputes()) {
@@ -166,7 +166,7 @@ final class Comparison {
             if (known == null
                     || known.outcome() != dispute.outcome()
                     || !known.amount().equals(dispute.amount())) {
-                add(Kind.DISPUTE, known == null ? "no such dispute" : inWords(known), inWords(dispute));
+                add(Kind.DISPUTE, known == null ? "no such dispute" : describe(known), describe(dispute));
             }
         }
     }
@@ -176,12 +176,12 @@ final class Comparison {
             if (isSent(refund)
                     && atStripe.refunds().stream()
                             .noneMatch(it -> Objects.equals(it.reference(), refund.reference()))) {
-                add(Kind.REFUND, inWords(refund), "no such refund");
+                add(Kind.REFUND, describe(refund), "no such refund");
             }
         }
         for (Dispute dispute : inShop.disputes()) {
             if (atStripe.disputes().stream().noneMatch(it -> it.reference().equals(dispute.reference()))) {
-                add(Kind.DISPUTE, inWords(dispute), "no such dispute");
+                add(Kind.DISPUTE, describe(dispute), "no such dispute");
             }
         }
     }
@@ -229,13 +229,13 @@ final class Comparison {
                         atStripe.hasOpenDispute() ? ", and an open dispute" : "");
     }
 
-    private static String inWords(Refund refund) {
+    private static String describe(Refund refund) {
         return "the %s refund %s of %s"
                 .formatted(
                         refund.status(), Objects.requireNonNullElse(refund.reference(), refund.key()), refund.amount());
     }
 
-    private static String inWords(Dispute dispute) {
+    private static String describe(Dispute dispute) {
         return "the %s dispute %s of %s"
                 .formatted(
                         Objects.toString(dispute.outcome(), "open").toLowerCase(Locale.ROOT),

@@ -139,7 +139,7 @@ public final class Reconciliation {
     private void compareUnlisted(StoredOrder order, @Nullable StoredPayment payment) {
         String reference = payment == null ? null : payment.reference();
         String inShop = "a CONFIRMED order of %s with %s"
-                .formatted(order.total(), payment == null ? "no payment" : payment.inWords());
+                .formatted(order.total(), payment == null ? "no payment" : payment.describe());
         if (reference == null) {
             if (payment != null && payment.isCapturing()) {
                 inProgress++;

@@ -85,7 +85,7 @@ record StoredPayment(
         return Set.of("CAPTURING", "AWAITING_CUSTOMER", "SETTLING").contains(status);
     }
 
-    String inWords() {
+    String describe() {
         return "a %s payment%s".formatted(status, reference == null ? "" : " " + reference);
     }
 }

@@ -189,9 +189,9 @@ public final class Tour {
                     STUCK,
                     ("expected the redriven dead letters to %s, but the result was: %s. To see the"
                                     + " parked ones, run ./warren dead-letters list")
-                            .formatted(expected, redriven.inWords()));
+                            .formatted(expected, redriven.describe()));
         }
-        guide.sees(redriven.inWords());
+        guide.sees(redriven.describe());
     }
 
     private void compareBooks(String user) {

@@ -145,7 +145,7 @@ record TourLetters(Edge door, Set<String> messages) {
             return handled == all;
         }
 
-        String inWords() {
+        String describe() {
             int sent = failure.isPresent() ? handled + 1 : handled;
             return "%s of %s sent, %s handled%s"
                     .formatted(sent, all, handled, failure.map(it -> ": " + it).orElse(""));

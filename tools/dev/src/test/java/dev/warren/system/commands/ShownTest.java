@@ -71,11 +71,11 @@ class ShownTest {
     @CsvSource({"up, the queue is not there, ': broker: the queue is not there'", "up, up, ''"})
     void of_what_a_service_says_of_its_health_the_trouble_is_told(String database, String broker, String told)
             throws JsonProcessingException {
-        assertThat(ServicePart.trouble(new ObjectMapper().readTree("""
+        assertThat(ServicePart.problem(new ObjectMapper().readTree("""
                 {"details": {"messaging": {"details": {"database": "%s", "broker": "%s"}}}}
                 """.formatted(database, broker))))
                 .isEqualTo(told);
-        assertThat(ServicePart.trouble(new ObjectMapper().readTree("{\"status\": \"DOWN\"}")))
+        assertThat(ServicePart.problem(new ObjectMapper().readTree("{\"status\": \"DOWN\"}")))
                 .isEmpty();
     }
 

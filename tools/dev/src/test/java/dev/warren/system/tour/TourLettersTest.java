@@ -29,9 +29,9 @@ class TourLettersTest {
 
     @Test
     void how_far_they_were_sent_back_is_told_in_words() {
-        assertThat(new Redriven(3, 0, Optional.of("the canary failed again")).inWords())
+        assertThat(new Redriven(3, 0, Optional.of("the canary failed again")).describe())
                 .isEqualTo("1 of 3 sent, 0 handled: the canary failed again");
-        assertThat(new Redriven(3, 3, Optional.empty()).inWords()).isEqualTo("3 of 3 sent, 3 handled");
+        assertThat(new Redriven(3, 3, Optional.empty()).describe()).isEqualTo("3 of 3 sent, 3 handled");
     }
 
     @Test

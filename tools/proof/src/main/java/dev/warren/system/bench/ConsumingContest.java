@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.warren.system.rig.TcpProxy;
-import dev.warren.system.rig.Trouble.Direction;
-import dev.warren.system.rig.Trouble.Fate;
+import dev.warren.system.rig.Disruption.Direction;
+import dev.warren.system.rig.Disruption.Fate;
 import java.io.IOException;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -41,7 +41,7 @@ final class ConsumingContest {
     JsonNode run(int rounds, Duration warmUpLimit) throws IOException, SQLException {
         try (var proxy = TcpProxy.to(servers.postgres().port())) {
             // Delaying only the requests takes one timer for a round trip, so the timer's overshoot counts once.
-            proxy.trouble((direction, piece) -> {
+            proxy.problem((direction, piece) -> {
                 if (direction == Direction.TO_SERVER) {
                     Thread.sleep(1);
                 }

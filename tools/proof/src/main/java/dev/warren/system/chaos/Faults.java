@@ -17,9 +17,9 @@ import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.ServiceProcess;
 import dev.warren.system.rig.Site.Extras;
 import dev.warren.system.rig.TcpProxy;
-import dev.warren.system.rig.Trouble;
-import dev.warren.system.rig.Trouble.Direction;
-import dev.warren.system.rig.Trouble.Reply;
+import dev.warren.system.rig.Disruption;
+import dev.warren.system.rig.Disruption.Direction;
+import dev.warren.system.rig.Disruption.Reply;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -97,19 +97,19 @@ final class Faults {
             case DATABASE_KILLED -> new Fault(database::kill, database::start);
             case BACKENDS_TERMINATED -> Fault.once(() -> endSessions(target));
             case TABLE_LOCKED, TABLE_LOCKED_LONG -> tableLocked(target);
-            case BROKER_SLOW -> trouble(toBroker(target), Trouble.delay(DELAY, JITTER, random));
-            case DATABASE_SLOW -> trouble(toDatabase(target), Trouble.delay(DELAY, JITTER, random));
+            case BROKER_SLOW -> problem(toBroker(target), Disruption.delay(DELAY, JITTER, random));
+            case DATABASE_SLOW -> problem(toDatabase(target), Disruption.delay(DELAY, JITTER, random));
             case BROKER_CUT, BROKER_CUT_LONG -> new Fault(toBroker(target)::cut, toBroker(target)::heal);
             case DATABASE_CUT -> new Fault(toDatabase(target)::cut, toDatabase(target)::heal);
             case BROKER_RESET -> Fault.once(toBroker(target)::reset);
             case DATABASE_RESET -> Fault.once(toDatabase(target)::reset);
-            case BROKER_MUTE -> trouble(toBroker(target), Trouble.halfOpen(Direction.TO_CLIENT));
-            case BROKER_DEAF -> trouble(toBroker(target), Trouble.halfOpen(Direction.TO_SERVER));
-            case DATABASE_MUTE -> trouble(toDatabase(target), Trouble.halfOpen(Direction.TO_CLIENT));
-            case CONFIRM_LOST -> trouble(toBroker(target), Trouble.lostReply(Reply.CONFIRMED));
-            case CONFIRM_SWALLOWED -> trouble(toBroker(target), Trouble.swallowedReply(Reply.CONFIRMED));
-            case COMMIT_REPLY_LOST -> trouble(toDatabase(target), Trouble.lostReply(Reply.COMMITTED));
-            case COMMIT_REPLY_SWALLOWED -> trouble(toDatabase(target), Trouble.swallowedReply(Reply.COMMITTED));
+            case BROKER_MUTE -> problem(toBroker(target), Disruption.halfOpen(Direction.TO_CLIENT));
+            case BROKER_DEAF -> problem(toBroker(target), Disruption.halfOpen(Direction.TO_SERVER));
+            case DATABASE_MUTE -> problem(toDatabase(target), Disruption.halfOpen(Direction.TO_CLIENT));
+            case CONFIRM_LOST -> problem(toBroker(target), Disruption.lostReply(Reply.CONFIRMED));
+            case CONFIRM_SWALLOWED -> problem(toBroker(target), Disruption.swallowedReply(Reply.CONFIRMED));
+            case COMMIT_REPLY_LOST -> problem(toDatabase(target), Disruption.lostReply(Reply.COMMITTED));
+            case COMMIT_REPLY_SWALLOWED -> problem(toDatabase(target), Disruption.swallowedReply(Reply.COMMITTED));
             case DUPLICATES -> messages.again(target);
             case REORDERING -> messages.shuffled(target);
             case POISON -> messages.poison(target);
@@ -141,8 +141,8 @@ final class Faults {
         return rig.service(service).toDatabase();
     }
 
-    private static Fault trouble(TcpProxy proxy, Trouble trouble) {
-        return new Fault(() -> proxy.trouble(trouble), proxy::heal);
+    private static Fault problem(TcpProxy proxy, Disruption trouble) {
+        return new Fault(() -> proxy.problem(trouble), proxy::heal);
     }
 
     private Fault mail(Mood mood) {

@@ -1,7 +1,7 @@
 package dev.warren.system.rig;
 
 import dev.warren.local.Door;
-import dev.warren.system.rig.Trouble.Direction;
+import dev.warren.system.rig.Disruption.Direction;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -26,7 +26,7 @@ public final class TcpProxy implements AutoCloseable {
 
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
     private final int server;
-    private volatile Trouble trouble = Trouble.NONE;
+    private volatile Disruption trouble = Disruption.NONE;
     private final LongAdder roundTrips = new LongAdder();
     private volatile Duration roundTripDelay = Duration.ZERO;
     private volatile boolean cut;
@@ -64,14 +64,14 @@ public final class TcpProxy implements AutoCloseable {
     }
 
     /** From now on, for the connections there are and those to come. */
-    public void trouble(Trouble newTrouble) {
+    public void problem(Disruption newTrouble) {
         trouble = newTrouble;
     }
 
     /** No trouble from now on. A direction that went dark stays dark: what was swallowed cannot be put back. */
     public void heal() {
         cut = false;
-        trouble = Trouble.NONE;
+        trouble = Disruption.NONE;
     }
 
     /** Breaks every connection and refuses new ones until healed. */
@@ -134,7 +134,7 @@ public final class TcpProxy implements AutoCloseable {
                 for (int read = from.getInputStream().read(buffer);
                         read >= 0;
                         read = from.getInputStream().read(buffer)) {
-                    var fate = dark ? Trouble.Fate.GOES_DARK : trouble.befalls(direction, Arrays.copyOf(buffer, read));
+                    var fate = dark ? Disruption.Fate.GOES_DARK : trouble.befalls(direction, Arrays.copyOf(buffer, read));
                     switch (fate) {
                         case PASSES -> {
                             trackRoundTrip(direction);

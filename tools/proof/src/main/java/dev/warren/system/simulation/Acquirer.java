@@ -3,7 +3,7 @@ package dev.warren.system.simulation;
 import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
 import dev.warren.payments.provider.PaymentProvider;
-import dev.warren.system.check.Books;
+import dev.warren.system.check.Ledger;
 import java.util.List;
 
 /** A payment provider in a simulated world. */
@@ -32,5 +32,5 @@ interface Acquirer {
         return false;
     }
 
-    List<Books.Entry> ledger();
+    List<Ledger.Entry> ledger();
 }

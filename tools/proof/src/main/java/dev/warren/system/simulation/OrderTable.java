@@ -13,7 +13,7 @@ import dev.warren.orders.saga.OrderInput.PlaceOrder;
 import dev.warren.orders.saga.Purchase;
 import dev.warren.simulation.internal.MemoryDatabase;
 import dev.warren.simulation.internal.Waiting;
-import dev.warren.system.check.Books;
+import dev.warren.system.check.Ledger;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -42,7 +42,7 @@ final class OrderTable implements States<OrderId, Order, OrderInput> {
     private final Map<Key, OrderId> byKey = new HashMap<>();
 
     /** Of all orders; like the table it takes no line a second time. */
-    final Set<Books.Line> timelines = new LinkedHashSet<>();
+    final Set<Ledger.Line> timelines = new LinkedHashSet<>();
 
     private final Waiting<Order, OrderInput> waiting = new Waiting<>(
             rows,
@@ -93,7 +93,7 @@ final class OrderTable implements States<OrderId, Order, OrderInput> {
     @Override
     public void record(Connection transaction, List<Occurrence<OrderId>> occurrences) {
         for (var it : occurrences) {
-            var line = new Books.Line(it.key().value(), it.eventId(), it.direction() == Direction.SAID);
+            var line = new Ledger.Line(it.key().value(), it.eventId(), it.direction() == Direction.SAID);
             database.change(() -> timelines.add(line));
         }
     }

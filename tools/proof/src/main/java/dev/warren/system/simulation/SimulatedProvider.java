@@ -12,7 +12,7 @@ import dev.warren.payments.provider.Returns;
 import dev.warren.simulation.internal.Chance;
 import dev.warren.simulation.internal.Fault;
 import dev.warren.system.check.Amount;
-import dev.warren.system.check.Books.Entry;
+import dev.warren.system.check.Ledger.Entry;
 import java.time.Clock;
 import java.util.LinkedHashMap;
 import java.util.List;

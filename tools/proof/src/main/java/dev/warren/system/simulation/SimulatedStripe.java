@@ -17,7 +17,7 @@ import dev.warren.payments.provider.stripe.StripeProvider;
 import dev.warren.payments.provider.stripe.StripeSettings;
 import dev.warren.simulation.internal.Chance;
 import dev.warren.simulation.internal.Fault;
-import dev.warren.system.check.Books;
+import dev.warren.system.check.Ledger;
 import dev.warren.system.check.collect.StripeLedger;
 import java.net.URI;
 import java.time.Clock;
@@ -144,7 +144,7 @@ final class SimulatedStripe extends HttpClient implements Acquirer {
     }
 
     @Override
-    public List<Books.Entry> ledger() {
+    public List<Ledger.Entry> ledger() {
         return StripeLedger.entries(books.lines());
     }
 }

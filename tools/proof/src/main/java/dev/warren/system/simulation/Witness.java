@@ -15,7 +15,7 @@ import dev.warren.payments.domain.Payment;
 import dev.warren.payments.domain.PaymentStatus;
 import dev.warren.payments.provider.Refund;
 import dev.warren.system.check.Amount;
-import dev.warren.system.check.Books;
+import dev.warren.system.check.Ledger;
 import dev.warren.system.check.Evidence;
 import dev.warren.system.check.Evidence.Broker;
 import dev.warren.system.check.Evidence.Instances;
@@ -74,8 +74,8 @@ final class Witness {
                 Optional.empty());
     }
 
-    private Books books() {
-        return new Books(
+    private Ledger books() {
+        return new Ledger(
                 tables.orders.rows.values().stream().map(Witness::order).toList(),
                 tables.accounts.users.values().stream().map(Witness::account).toList(),
                 tables.accounts.reservations.values().stream()
@@ -92,9 +92,9 @@ final class Witness {
                 List.copyOf(tables.orders.timelines));
     }
 
-    private static Books.Order order(Order order) {
+    private static Ledger.Order order(Order order) {
         Order.Refusal refusal = order.refusal();
-        return new Books.Order(
+        return new Ledger.Order(
                 order.id().value(),
                 order.purchase().userId().value(),
                 amount(order.purchase().total()),
@@ -110,8 +110,8 @@ final class Witness {
                 order.confirmedAt());
     }
 
-    private static Books.Account account(User user) {
-        return new Books.Account(
+    private static Ledger.Account account(User user) {
+        return new Ledger.Account(
                 user.id().value(),
                 amount(user.credit().limitOrZero()),
                 amount(user.credit().reserved()),
@@ -119,7 +119,7 @@ final class Witness {
                 user.sequence());
     }
 
-    private static Books.Reservation reservation(Reservation it) {
+    private static Ledger.Reservation reservation(Reservation it) {
         return switch (it) {
             case Reservation.Reserved reserved -> reservation(it, "RESERVED", amount(reserved.amount()));
             case Reservation.Waived waived -> reservation(it, "WAIVED", amount(waived.amount()));
@@ -130,13 +130,13 @@ final class Witness {
         };
     }
 
-    private static Books.Reservation reservation(Reservation it, String status, @Nullable Amount amount) {
-        return new Books.Reservation(it.orderId().value(), it.userId().value(), status, amount);
+    private static Ledger.Reservation reservation(Reservation it, String status, @Nullable Amount amount) {
+        return new Ledger.Reservation(it.orderId().value(), it.userId().value(), status, amount);
     }
 
-    private static Books.Payment payment(Payment payment) {
+    private static Ledger.Payment payment(Payment payment) {
         var billed = payment instanceof Payment.Billed it ? it.bill() : null;
-        return new Books.Payment(
+        return new Ledger.Payment(
                 billed == null ? null : billed.paymentId().value(),
                 payment.orderId().value(),
                 billed == null ? null : amount(billed.amount()),
@@ -166,12 +166,12 @@ final class Witness {
         return isUsual ? null : total.minus(it.left()).getAmountMinorLong();
     }
 
-    private static Books.Recipient recipient(UUID user, Contact contact) {
-        return new Books.Recipient(
+    private static Ledger.Recipient recipient(UUID user, Contact contact) {
+        return new Ledger.Recipient(
                 user, contact instanceof Contact.Known it ? it.email() : null, contact instanceof Contact.Erased);
     }
 
-    private static Books.Notification notification(Notification it) {
+    private static Ledger.Notification notification(Notification it) {
         String status = switch (it) {
             case Notification.WaitingForAddress waiting -> "WAITING_FOR_ADDRESS";
             case Notification.Sending sending -> "SENDING";
@@ -180,7 +180,7 @@ final class Witness {
             case Notification.Skipped skipped -> "SKIPPED";
         };
         long serial = it.notice().topic().serial();
-        return new Books.Notification(
+        return new Ledger.Notification(
                 it.id().value(),
                 it.notice().orderId().value(),
                 it.notice().userId().value(),

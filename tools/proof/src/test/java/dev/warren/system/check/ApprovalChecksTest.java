@@ -91,7 +91,7 @@ class ApprovalChecksTest {
         UUID placed = publish("order.placed.v2", null);
         UUID reserved = UUID.randomUUID();
         run.events.add(new Event(reserved, "user.credit-reserved.v1", ORDER, 1, now, ORDER, placed, null, null));
-        run.reservations.add(new Books.Reservation(ORDER, USER, "WAIVED", total));
+        run.reservations.add(new Ledger.Reservation(ORDER, USER, "WAIVED", total));
         publish(ApprovalEvent.REQUESTED, reserved);
         String stillOpen = "I3 order";
 
@@ -109,7 +109,7 @@ class ApprovalChecksTest {
         UUID id = UUID.randomUUID();
         run.events.add(
                 new Event(id, type, ORDER, ++sequence, now, ORDER, cause, total, reason, null, reason != null, false));
-        run.timelines.add(new Books.Line(ORDER, id, true));
+        run.timelines.add(new Ledger.Line(ORDER, id, true));
         return id;
     }
 
@@ -123,10 +123,10 @@ class ApprovalChecksTest {
     /** Checks the events so far against an order that is stored with these values. */
     private List<String> violations(String status, String awaiting, String refusedBy, String code) {
         run.orders.clear();
-        run.orders.add(new Books.Order(
+        run.orders.add(new Ledger.Order(
                 ORDER, USER, total, null, status, reason, "NOTHING", sequence, null, awaiting, refusedBy, code, null));
         run.notifications.clear();
-        run.notifications.add(new Books.Notification(UUID.randomUUID(), ORDER, USER, "ORDER_" + status, "SENT", null));
+        run.notifications.add(new Ledger.Notification(UUID.randomUUID(), ORDER, USER, "ORDER_" + status, "SENT", null));
         return Checker.check(Tampered.with(run.evidence().withoutMailroom(), "calls", Optional.empty())).stream()
                 .map(it -> it.invariant() + " " + it.what())
                 .toList();

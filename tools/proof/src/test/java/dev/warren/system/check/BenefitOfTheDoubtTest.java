@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BenefitOfTheDoubtTest {
 
     private final Tampered run = Tampered.of(SmallRun.evidence());
-    private final Books.Order refused = first(run.orders, it -> "INSUFFICIENT_CREDIT".equals(it.reason()));
+    private final Ledger.Order refused = first(run.orders, it -> "INSUFFICIENT_CREDIT".equals(it.reason()));
     private final Event limit = first(run.events, event -> event.type().equals("user.credit-limit-changed.v1"));
     private final Event grant = first(run.events, event -> event.type().equals("user.credit-reserved.v1"));
 
@@ -141,7 +141,7 @@ class BenefitOfTheDoubtTest {
                 .containsOnly(Invariant.I3, Invariant.I4);
     }
 
-    private void anOperatorResends(Books.Order order) {
+    private void anOperatorResends(Ledger.Order order) {
         run.calls.add(Tampered.call(
                 "operator", new Call.Resend(order.id()), new Call.Ok(Instant.now(), order.id(), order.status(), true)));
     }
@@ -151,7 +151,7 @@ class BenefitOfTheDoubtTest {
     }
 
     /** Under a new id and for no message's sake; what the order said later moves up by one. */
-    private Event sayAgain(Books.Order order, String type, String after) {
+    private Event sayAgain(Ledger.Order order, String type, String after) {
         Event before = said(order, after);
         Event original = said(order, type);
         var again = new Event(
@@ -170,8 +170,8 @@ class BenefitOfTheDoubtTest {
                         : it);
         run.events.add(again);
         run.timelines.add(
-                run.timelines.indexOf(new Books.Line(order.id(), before.id(), true)) + 1,
-                new Books.Line(order.id(), again.id(), true));
+                run.timelines.indexOf(new Ledger.Line(order.id(), before.id(), true)) + 1,
+                new Ledger.Line(order.id(), again.id(), true));
         run.inboxes.forEach((service, inbox) -> {
             if (run.hears.get(service).contains(type)) {
                 inbox.add(again.id());
@@ -181,7 +181,7 @@ class BenefitOfTheDoubtTest {
         return again;
     }
 
-    private Event said(Books.Order order, String type) {
+    private Event said(Ledger.Order order, String type) {
         return first(run.events, it -> it.type().equals(type) && it.subject().equals(order.id()));
     }
 }

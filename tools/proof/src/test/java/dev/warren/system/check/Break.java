@@ -73,9 +73,9 @@ public enum Break {
     A_CONFIRMATION_HAS_NO_CAUSE(it -> event(it, "order.confirmed.v1", event -> with(event, "cause", null)), I4),
     A_NUMBER_IS_LEFT_OUT(
             it -> event(it, "payment.refunded.v1", event -> with(event, "sequence", event.sequence() + 1)), I4),
-    A_TIMELINE_LACKS_WHAT_WAS_SAID(it -> it.timelines.remove(first(it.timelines, Books.Line::said)), I4),
+    A_TIMELINE_LACKS_WHAT_WAS_SAID(it -> it.timelines.remove(first(it.timelines, Ledger.Line::said)), I4),
     A_TIMELINE_LACKS_WHAT_WAS_RECEIVED(it -> it.timelines.remove(first(it.timelines, line -> !line.said())), I4),
-    A_TIMELINE_SAYS_IT_TWICE(it -> it.timelines.add(first(it.timelines, Books.Line::said)), I4),
+    A_TIMELINE_SAYS_IT_TWICE(it -> it.timelines.add(first(it.timelines, Ledger.Line::said)), I4),
     A_CENT_TOO_MUCH_IS_CAPTURED(
             it -> {
                 change(
@@ -208,7 +208,7 @@ public enum Break {
     AN_EMAIL_CLAIMS_A_REFUND(it -> it.notify(confirmed(it), "REFUND_SUCCEEDED#32"), I19),
     A_FREE_ORDER_HAS_A_PAYMENT(
             it -> it.payments.add(
-                    new Books.Payment(null, it.addFreeOrder().id(), null, "TOMBSTONE", null, null, null, null, null)),
+                    new Ledger.Payment(null, it.addFreeOrder().id(), null, "TOMBSTONE", null, null, null, null, null)),
             I20);
 
     private final Consumer<Tampered> change;

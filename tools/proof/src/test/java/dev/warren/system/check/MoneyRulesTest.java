@@ -6,8 +6,8 @@ import static dev.warren.system.check.Tampered.first;
 import static dev.warren.system.check.Tampered.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.system.check.Books.Entry;
-import dev.warren.system.check.Books.Order;
+import dev.warren.system.check.Ledger.Entry;
+import dev.warren.system.check.Ledger.Order;
 import dev.warren.system.check.Traffic.Event;
 import java.time.Duration;
 import java.time.Instant;

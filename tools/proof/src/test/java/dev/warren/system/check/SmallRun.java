@@ -1,13 +1,13 @@
 package dev.warren.system.check;
 
-import dev.warren.system.check.Books.Account;
-import dev.warren.system.check.Books.Entry;
-import dev.warren.system.check.Books.Line;
-import dev.warren.system.check.Books.Notification;
-import dev.warren.system.check.Books.Order;
-import dev.warren.system.check.Books.Payment;
-import dev.warren.system.check.Books.Recipient;
-import dev.warren.system.check.Books.Reservation;
+import dev.warren.system.check.Ledger.Account;
+import dev.warren.system.check.Ledger.Entry;
+import dev.warren.system.check.Ledger.Line;
+import dev.warren.system.check.Ledger.Notification;
+import dev.warren.system.check.Ledger.Order;
+import dev.warren.system.check.Ledger.Payment;
+import dev.warren.system.check.Ledger.Recipient;
+import dev.warren.system.check.Ledger.Reservation;
 import dev.warren.system.check.Evidence.Broker;
 import dev.warren.system.check.Evidence.Mailroom.Mail;
 import dev.warren.system.check.Evidence.Resource;

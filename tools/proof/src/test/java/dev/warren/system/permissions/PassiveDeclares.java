@@ -1,6 +1,6 @@
 package dev.warren.system.permissions;
 
-import dev.warren.system.rig.Trouble;
+import dev.warren.system.rig.Disruption;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
  * Reads along on the way to the broker, and notes which exchanges and queues are looked at by a passive declare. Clients write whole
  * frames, so a piece holds whole methods. Thread-safe.
  */
-final class PassiveDeclares implements Trouble {
+final class PassiveDeclares implements Disruption {
 
     private static final int METHOD_FRAME = 1;
     private static final int EXCHANGE = 40;

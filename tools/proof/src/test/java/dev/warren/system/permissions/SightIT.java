@@ -46,7 +46,7 @@ class SightIT {
     void a_service_has_a_right_on_everything_that_it_looks_at(Participant participant) throws Exception {
         ServiceProcess service = system.service(participant.name());
         var seen = new PassiveDeclares();
-        service.toBroker().trouble(seen);
+        service.toBroker().problem(seen);
         service.toBroker().reset();
         try {
             // Queues are checked again every few seconds.

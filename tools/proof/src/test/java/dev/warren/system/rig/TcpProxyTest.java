@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.local.Await;
 import dev.warren.local.TestSeed;
-import dev.warren.system.rig.Trouble.Direction;
-import dev.warren.system.rig.Trouble.Reply;
+import dev.warren.system.rig.Disruption.Direction;
+import dev.warren.system.rig.Disruption.Reply;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -101,7 +101,7 @@ class TcpProxyTest {
 
     @Test
     void a_delay_holds_every_piece_back() throws Exception {
-        proxy.trouble(Trouble.delay(
+        proxy.problem(Disruption.delay(
                 Duration.ofMillis(150), Duration.ofMillis(10), new Random(TestSeed.of(TcpProxyTest.class))));
         try (var pair = connect()) {
             long start = System.nanoTime();
@@ -137,7 +137,7 @@ class TcpProxyTest {
     @Test
     void a_half_open_connection_is_mute_in_one_direction_even_after_healing() throws Exception {
         try (var pair = connect()) {
-            proxy.trouble(Trouble.halfOpen(Direction.TO_CLIENT));
+            proxy.problem(Disruption.halfOpen(Direction.TO_CLIENT));
             pair.serverSays("pong");
             pair.clientSays("ping");
             assertThat(pair.serverHears(4)).isEqualTo("ping");
@@ -151,7 +151,7 @@ class TcpProxyTest {
 
     @Test
     void a_reply_that_is_lost_takes_the_connection_with_it() throws Exception {
-        proxy.trouble(Trouble.lostReply(Reply.COMMITTED));
+        proxy.problem(Disruption.lostReply(Reply.COMMITTED));
         try (var pair = connect()) {
             pair.serverSays("anything else");
             assertThat(pair.clientHears(13)).isEqualTo("anything else");
@@ -162,7 +162,7 @@ class TcpProxyTest {
 
     @Test
     void a_reply_that_is_swallowed_leaves_the_connection_open() throws Exception {
-        proxy.trouble(Trouble.swallowedReply(Reply.CONFIRMED));
+        proxy.problem(Disruption.swallowedReply(Reply.CONFIRMED));
         try (var pair = connect()) {
             var ack = HexFormat.of().parseHex("0100010000000d003c0050000000000000000100ce");
             pair.server.getOutputStream().write(ack);

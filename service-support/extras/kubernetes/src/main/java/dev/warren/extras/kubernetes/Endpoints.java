@@ -96,7 +96,7 @@ final class Endpoints implements InstanceSource {
             known = Slices.instances(list, clock.instant());
             lastFailure = "";
         } catch (IOException | RuntimeException e) {
-            String failure = Failures.inWords(e);
+            String failure = Failures.describe(e);
             if (!failure.equals(lastFailure)) {
                 log.warn(
                         "The Kubernetes API request to {} failed; the last known instances remain in use: {}",

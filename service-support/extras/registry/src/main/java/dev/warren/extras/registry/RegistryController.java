@@ -7,7 +7,7 @@ import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.proxies.Proxies;
 import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
-import dev.warren.edge.services.EveryEdge;
+import dev.warren.edge.services.BuiltInControllers;
 import dev.warren.internal.requests.HeartbeatRegistry;
 import dev.warren.internal.requests.RegistryEvent;
 import dev.warren.internal.requests.RegistryEvent.Heartbeat;
@@ -130,7 +130,7 @@ class RegistryController {
     /** Every gateway answers these paths itself, so no instance announces them. */
     private void requireNotBuiltIn(String name) {
         boolean isBuiltIn = router.uriRoutes()
-                .filter(route -> EveryEdge.has(route.getDeclaringType()))
+                .filter(route -> BuiltInControllers.has(route.getDeclaringType()))
                 .anyMatch(route -> isBelow(name, route.getUriMatchTemplate().toPathString()));
         if (isBuiltIn) {
             throw new ProblemException(

@@ -8,7 +8,7 @@ import dev.warren.edge.feed.Selection;
 import dev.warren.edge.problem.Codes;
 import dev.warren.edge.problem.Ids;
 import dev.warren.edge.problem.ProblemException;
-import dev.warren.edge.problem.Shown;
+import dev.warren.edge.problem.SafeValues;
 import dev.warren.edge.security.Caller;
 import io.micronaut.http.HttpStatus;
 import java.util.List;
@@ -29,7 +29,7 @@ record FeedQuery(Map<String, String> parameters) {
                 throw new ProblemException(
                         HttpStatus.BAD_REQUEST,
                         Codes.UNKNOWN_FIELD,
-                        Shown.cut(name) + " is not a known field. The known fields are " + String.join(", ", KNOWN));
+                        SafeValues.cut(name) + " is not a known field. The known fields are " + String.join(", ", KNOWN));
             }
         }
     }

@@ -1,7 +1,7 @@
 package dev.warren.system.check.collect;
 
-import dev.warren.system.check.Books;
-import dev.warren.system.check.Books.Account;
+import dev.warren.system.check.Ledger;
+import dev.warren.system.check.Ledger.Account;
 import dev.warren.system.check.Call;
 import dev.warren.system.check.Evidence;
 import dev.warren.system.check.Evidence.Instances;
@@ -37,7 +37,7 @@ public record Collector(LiveSystem system, Limits limits, Interference interfere
         var resources = baseline.map(before -> Usage.of(system).since(before));
         try (var archive = new LiveArchive(system, limits)) {
             Evidence rest = archive.rest();
-            Books books = archive.books();
+            Ledger books = archive.books();
             Traffic traffic = traffic(archive, rest.traffic(), books.accounts(), Journal.read(system, Instant.EPOCH));
             return evidence(rest, calls, books, traffic, system.mails().get(), resources);
         }
@@ -52,7 +52,7 @@ public record Collector(LiveSystem system, Limits limits, Interference interfere
     public Evidence collectForCustomers(Set<UUID> placed, Instant since) {
         try (var archive = new LiveArchive(system, limits)) {
             Evidence rest = archive.rest();
-            Books books = archive.booksOfCustomers(placed);
+            Ledger books = archive.booksOfCustomers(placed);
             var subjects = new HashSet<UUID>();
             books.orders().forEach(order -> subjects.addAll(List.of(order.id(), order.userId())));
             List<Event> journal = Journal.read(system, since).stream()
@@ -71,7 +71,7 @@ public record Collector(LiveSystem system, Limits limits, Interference interfere
     private Evidence evidence(
             Evidence rest,
             Optional<List<Call>> calls,
-            Books books,
+            Ledger books,
             Traffic traffic,
             List<Mail> mails,
             Optional<List<Resource>> resources) {

@@ -4,15 +4,15 @@ import dev.warren.internal.amqp.Definitions;
 import dev.warren.local.errors.LocalException;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.internal.support.Participant;
-import dev.warren.system.check.Books;
-import dev.warren.system.check.Books.Account;
-import dev.warren.system.check.Books.Entry;
-import dev.warren.system.check.Books.Line;
-import dev.warren.system.check.Books.Notification;
-import dev.warren.system.check.Books.Order;
-import dev.warren.system.check.Books.Payment;
-import dev.warren.system.check.Books.Recipient;
-import dev.warren.system.check.Books.Reservation;
+import dev.warren.system.check.Ledger;
+import dev.warren.system.check.Ledger.Account;
+import dev.warren.system.check.Ledger.Entry;
+import dev.warren.system.check.Ledger.Line;
+import dev.warren.system.check.Ledger.Notification;
+import dev.warren.system.check.Ledger.Order;
+import dev.warren.system.check.Ledger.Payment;
+import dev.warren.system.check.Ledger.Recipient;
+import dev.warren.system.check.Ledger.Reservation;
 import dev.warren.system.check.Evidence;
 import dev.warren.system.check.Evidence.Broker;
 import dev.warren.system.check.Evidence.Instances;
@@ -242,8 +242,8 @@ final class LiveArchive implements Archive {
     }
 
     /** All of them at once. */
-    Books books() {
-        return new Books(
+    Ledger books() {
+        return new Ledger(
                 all(Order.class),
                 all(Account.class),
                 all(Reservation.class),
@@ -255,14 +255,14 @@ final class LiveArchive implements Archive {
     }
 
     /** Only the rows of the users who placed these orders, and of all orders of those users. */
-    Books booksOfCustomers(Set<UUID> placed) {
+    Ledger booksOfCustomers(Set<UUID> placed) {
         Set<UUID> users =
                 select(Order.class, "id", placed).stream().map(Order::userId).collect(Collectors.toSet());
         List<Order> orders = select(Order.class, "user_id", users);
         Set<UUID> ids = orders.stream().map(Order::id).collect(Collectors.toSet());
         var ledger = new ArrayList<>(select(Entry.class, ORDER_OF_KEY + "::uuid", ids));
         elsewhere.stream().filter(entry -> ids.contains(entry.orderId())).forEach(ledger::add);
-        return new Books(
+        return new Ledger(
                 orders,
                 select(Account.class, "user_id", users),
                 select(Reservation.class, "order_id", ids),
@@ -384,7 +384,7 @@ final class LiveArchive implements Archive {
                 takenAt,
                 limits,
                 Optional.empty(),
-                new Books(shared, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of()),
+                new Ledger(shared, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of()),
                 new Traffic(hears, List.of(), Map.of(), outboxes, parked, List.of()),
                 Optional.of(broker),
                 Optional.empty(),

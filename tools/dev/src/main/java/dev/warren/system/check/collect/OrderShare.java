@@ -1,13 +1,13 @@
 package dev.warren.system.check.collect;
 
 import dev.warren.system.check.AssumedLedger;
-import dev.warren.system.check.Books;
-import dev.warren.system.check.Books.Entry;
-import dev.warren.system.check.Books.Line;
-import dev.warren.system.check.Books.Notification;
-import dev.warren.system.check.Books.Order;
-import dev.warren.system.check.Books.Payment;
-import dev.warren.system.check.Books.Reservation;
+import dev.warren.system.check.Ledger;
+import dev.warren.system.check.Ledger.Entry;
+import dev.warren.system.check.Ledger.Line;
+import dev.warren.system.check.Ledger.Notification;
+import dev.warren.system.check.Ledger.Order;
+import dev.warren.system.check.Ledger.Payment;
+import dev.warren.system.check.Ledger.Reservation;
 import dev.warren.system.check.Traffic.Event;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** All rows and events of some orders. An order may have them without being stored itself. */
-record OrderShare(Books books, List<Event> events) {
+record OrderShare(Ledger books, List<Event> events) {
 
     int size() {
         return books.orders().size();
@@ -32,7 +32,7 @@ record OrderShare(Books books, List<Event> events) {
     /** Keeps the ledger entries that name no order, too. */
     OrderShare only(Predicate<UUID> order) {
         return new OrderShare(
-                new Books(
+                new Ledger(
                         only(books.orders(), Order::id, order),
                         books.accounts(),
                         only(books.reservations(), Reservation::orderId, order),
@@ -101,7 +101,7 @@ record OrderShare(Books books, List<Event> events) {
 
     private OrderShare with(List<Entry> ledger, List<Event> kept) {
         return new OrderShare(
-                new Books(
+                new Ledger(
                         books.orders(),
                         books.accounts(),
                         books.reservations(),

@@ -1,6 +1,6 @@
 package dev.warren.system.check.collect;
 
-import dev.warren.system.check.Books.Account;
+import dev.warren.system.check.Ledger.Account;
 import dev.warren.system.check.Traffic.Event;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

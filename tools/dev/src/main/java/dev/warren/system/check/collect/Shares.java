@@ -2,14 +2,14 @@ package dev.warren.system.check.collect;
 
 import static dev.warren.system.check.collect.Coverage.timeOf;
 
-import dev.warren.system.check.Books;
-import dev.warren.system.check.Books.Account;
-import dev.warren.system.check.Books.Entry;
-import dev.warren.system.check.Books.Line;
-import dev.warren.system.check.Books.Notification;
-import dev.warren.system.check.Books.Order;
-import dev.warren.system.check.Books.Payment;
-import dev.warren.system.check.Books.Reservation;
+import dev.warren.system.check.Ledger;
+import dev.warren.system.check.Ledger.Account;
+import dev.warren.system.check.Ledger.Entry;
+import dev.warren.system.check.Ledger.Line;
+import dev.warren.system.check.Ledger.Notification;
+import dev.warren.system.check.Ledger.Order;
+import dev.warren.system.check.Ledger.Payment;
+import dev.warren.system.check.Ledger.Reservation;
 import dev.warren.system.check.Checker;
 import dev.warren.system.check.Checker.Scope;
 import dev.warren.system.check.Evidence;
@@ -178,7 +178,7 @@ public final class Shares implements AutoCloseable {
             UUID bound = bound(orders, events);
             List<Order> share = orders.until(bound);
             this.orders += share.size();
-            var books = new Books(
+            var books = new Ledger(
                     share,
                     List.of(),
                     reservations.until(bound),
@@ -281,8 +281,8 @@ public final class Shares implements AutoCloseable {
         } while (accounts.next() != null || events.next() != null);
     }
 
-    private static Books accounts(List<Account> accounts, List<Reservation> reserved) {
-        return new Books(List.of(), accounts, reserved, List.of(), List.of(), List.of(), List.of(), List.of());
+    private static Ledger accounts(List<Account> accounts, List<Reservation> reserved) {
+        return new Ledger(List.of(), accounts, reserved, List.of(), List.of(), List.of(), List.of(), List.of());
     }
 
     private void credit() {
@@ -317,7 +317,7 @@ public final class Shares implements AutoCloseable {
         return said.stream().filter(event -> ids.add(event.id())).collect(Collectors.toCollection(ArrayList::new));
     }
 
-    private void check(Books books, Traffic traffic, Scope scope) {
+    private void check(Ledger books, Traffic traffic, Scope scope) {
         Checker.check(evidence(books, traffic), Set.of(scope)).forEach(found);
     }
 
@@ -325,7 +325,7 @@ public final class Shares implements AutoCloseable {
         return new Traffic(archive.hears(), said, handled, Map.of(), List.of(), List.of());
     }
 
-    private Evidence evidence(Books books, Traffic traffic) {
+    private Evidence evidence(Ledger books, Traffic traffic) {
         return new Evidence(
                 rest.takenAt(),
                 rest.limits(),

@@ -2,7 +2,7 @@ package dev.warren.system.check.collect;
 
 import dev.warren.local.stripe.StripeBooks;
 import dev.warren.system.check.Amount;
-import dev.warren.system.check.Books.Entry;
+import dev.warren.system.check.Ledger.Entry;
 import java.time.Instant;
 import java.util.List;
 

@@ -20,7 +20,7 @@ import dev.warren.local.TestVhost;
 import dev.warren.local.WithBrokerAndDatabase;
 import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Sql;
-import dev.warren.system.check.Books;
+import dev.warren.system.check.Ledger;
 import dev.warren.system.check.Evidence;
 import dev.warren.system.check.Limits;
 import dev.warren.system.check.Traffic;
@@ -140,12 +140,12 @@ class ApprovalEvidenceIT {
                     'EUR' as currency, 'key' as idempotency_key, 'PLACED' as status, null as reason,
                     null as outstanding, 1::bigint as sequence, now() as deadline""");
         try (var archive = new LiveArchive(system(), Limits.DEFAULT)) {
-            assertThat(archive.rows(Books.Order.class).next().awaiting()).isNull();
+            assertThat(archive.rows(Ledger.Order.class).next().awaiting()).isNull();
         }
 
         run("alter table orders add awaiting text default 'stock', add refused_by text, add refusal_code text");
         try (var archive = new LiveArchive(system(), Limits.DEFAULT)) {
-            assertThat(archive.rows(Books.Order.class).next().awaiting()).isEqualTo("stock");
+            assertThat(archive.rows(Ledger.Order.class).next().awaiting()).isEqualTo("stock");
         }
     }
 

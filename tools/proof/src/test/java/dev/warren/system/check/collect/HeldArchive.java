@@ -1,15 +1,15 @@
 package dev.warren.system.check.collect;
 
 import dev.warren.system.check.Amount;
-import dev.warren.system.check.Books;
-import dev.warren.system.check.Books.Account;
-import dev.warren.system.check.Books.Entry;
-import dev.warren.system.check.Books.Line;
-import dev.warren.system.check.Books.Notification;
-import dev.warren.system.check.Books.Order;
-import dev.warren.system.check.Books.Payment;
-import dev.warren.system.check.Books.Recipient;
-import dev.warren.system.check.Books.Reservation;
+import dev.warren.system.check.Ledger;
+import dev.warren.system.check.Ledger.Account;
+import dev.warren.system.check.Ledger.Entry;
+import dev.warren.system.check.Ledger.Line;
+import dev.warren.system.check.Ledger.Notification;
+import dev.warren.system.check.Ledger.Order;
+import dev.warren.system.check.Ledger.Payment;
+import dev.warren.system.check.Ledger.Recipient;
+import dev.warren.system.check.Ledger.Reservation;
 import dev.warren.system.check.Evidence;
 import dev.warren.system.check.Traffic;
 import dev.warren.system.check.Traffic.Event;
@@ -50,7 +50,7 @@ class HeldArchive implements Archive {
 
     @Override
     public <T> Iterator<T> rows(Class<T> type) {
-        Books books = evidence.books();
+        Ledger books = evidence.books();
         return Stream.of(
                         books.orders(),
                         books.accounts(),
@@ -136,7 +136,7 @@ class HeldArchive implements Archive {
                 evidence.takenAt(),
                 evidence.limits(),
                 Optional.empty(),
-                new Books(shared, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of()),
+                new Ledger(shared, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of()),
                 new Traffic(all.hears(), List.of(), Map.of(), all.outboxes(), all.parked(), all.poison()),
                 evidence.broker(),
                 Optional.empty(),

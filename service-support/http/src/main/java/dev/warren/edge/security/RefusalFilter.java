@@ -1,6 +1,6 @@
 package dev.warren.edge.security;
 
-import dev.warren.edge.problem.Mistakes;
+import dev.warren.edge.problem.ProblemMapper;
 import dev.warren.edge.problem.Problem;
 import dev.warren.edge.problem.ProblemException;
 import io.micrometer.core.instrument.Counter;
@@ -19,13 +19,13 @@ import java.util.Set;
  * Adds the {@code WWW-Authenticate} challenge to a refusal, and counts it in {@code warren.edge.refused} by its code.
  */
 @ServerFilter(ServerFilter.MATCH_ALL_PATTERN)
-final class Refusals implements Mistakes, Ordered {
+final class RefusalFilter implements ProblemMapper, Ordered {
 
     private static final Set<Integer> REFUSED = Set.of(401, 403, 429);
 
     private final MeterRegistry meters;
 
-    Refusals(MeterRegistry meters) {
+    RefusalFilter(MeterRegistry meters) {
         this.meters = meters;
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-class RestingHeapTest {
+class IdleHeapShrinkerTest {
 
     private static final long ALIVE = 60;
 
@@ -12,7 +12,7 @@ class RestingHeapTest {
     private long size = 128;
     private int collections;
 
-    private final RestingHeap heap = new RestingHeap(() -> isAtRest, () -> size, () -> {
+    private final IdleHeapShrinker heap = new IdleHeapShrinker(() -> isAtRest, () -> size, () -> {
         size = ALIVE;
         collections++;
     });

@@ -7,9 +7,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-class UnderWayTest {
+class InFlightRequestsTest {
 
-    private final UnderWay<String, String> underWay = new UnderWay<>();
+    private final InFlightRequests<String, String> underWay = new InFlightRequests<>();
 
     @Test
     void whoever_comes_while_the_first_is_under_way_shares_its_answer() {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** The dead letters of one service. A refused action throws a {@link LocalException} with the service's message. */
-public sealed interface Letters permits DeadLetterClient, StoredLetters {
+public sealed interface DeadLetterOperations permits DeadLetterClient, StoredLetters {
 
     /** @return {@code items}, and a {@code nextCursor} if there are more */
     JsonNode list(Filter which, int limit);

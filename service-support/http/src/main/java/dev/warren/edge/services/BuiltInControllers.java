@@ -3,7 +3,7 @@ package dev.warren.edge.services;
 import java.util.List;
 
 /** The controllers that every service has. Their routes are not announced, and never forwarded. */
-public final class EveryEdge {
+public final class BuiltInControllers {
 
     private static final List<String> CONTROLLERS = List.of(
             "io.micronaut.",
@@ -12,7 +12,7 @@ public final class EveryEdge {
             "dev.warren.edge.traces.",
             "dev.warren.edge.console.");
 
-    private EveryEdge() {}
+    private BuiltInControllers() {}
 
     public static boolean has(Class<?> controller) {
         return CONTROLLERS.stream().anyMatch(controller.getName()::startsWith);

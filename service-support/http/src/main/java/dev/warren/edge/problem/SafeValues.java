@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Values as problems show them: short, and never personal data. */
-public final class Shown {
+public final class SafeValues {
 
     private static final int LONGEST = 100;
 
@@ -17,7 +17,7 @@ public final class Shown {
     /** Also matches the unknown fields that a caller may try, such as {@code cardNumber}. */
     private static final Pattern PAYMENT = Pattern.compile("(?i)payment_?method|card");
 
-    private Shown() {}
+    private SafeValues() {}
 
     private static boolean isHidden(String field, @Nullable Object value) {
         String last = field.substring(field.lastIndexOf('.') + 1).replaceAll("\\[\\d*]", "");

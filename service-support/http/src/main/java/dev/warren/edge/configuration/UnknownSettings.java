@@ -1,6 +1,6 @@
 package dev.warren.edge.configuration;
 
-import static dev.warren.edge.configuration.Written.variable;
+import static dev.warren.edge.configuration.SettingNames.variable;
 
 import io.micronaut.context.env.PropertySource;
 import io.micronaut.core.naming.NameUtils;
@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /** Finds the names in a property source that are no settings. */
-final class Names {
+final class UnknownSettings {
 
     /** The log reads it by this name, as a system property too. */
     private static final String OF_THE_LOG = "EDGE_LOG_FORMAT";
@@ -34,7 +34,7 @@ final class Names {
     private final Set<String> groups;
     private final Misspellings misspellings;
 
-    Names(List<KnownSetting> known) {
+    UnknownSettings(List<KnownSetting> known) {
         this.known = known;
         misspellings = new Misspellings(known.stream().map(KnownSetting::name).toList());
         groups = known.stream().map(it -> variable(group(it.name()))).collect(Collectors.toSet());
@@ -46,7 +46,7 @@ final class Names {
 
     /** A sentence about each name that no setting has, and that is within our groups or one letter from a setting. */
     Stream<String> unknown(PropertySource source) {
-        boolean areVariables = Written.areVariables(source);
+        boolean areVariables = SettingNames.areVariables(source);
         return StreamSupport.stream(source.spliterator(), false)
                 .filter(written -> !written.equals(OF_THE_LOG))
                 .sorted()
@@ -57,7 +57,7 @@ final class Names {
     }
 
     private Optional<String> misspelt(String written, PropertySource source) {
-        boolean isVariable = Written.areVariables(source);
+        boolean isVariable = SettingNames.areVariables(source);
         // A file may write orders.creditDeadline, which differs from the variable by one underscore.
         return misspellings
                 .intended(
@@ -67,8 +67,8 @@ final class Names {
 
     private boolean isUnknownInGroup(String written, PropertySource source) {
         return groups.stream().anyMatch(variable(written)::startsWith)
-                && known.stream().noneMatch(it -> Written.is(it.name(), it.isList(), written, source))
-                && !(Written.areVariables(source)
+                && known.stream().noneMatch(it -> SettingNames.is(it.name(), it.isList(), written, source))
+                && !(SettingNames.areVariables(source)
                         && OF_OTHERS.matcher(variable(written)).matches());
     }
 

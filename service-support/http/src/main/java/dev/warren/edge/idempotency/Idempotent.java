@@ -13,4 +13,4 @@ import java.lang.annotation.Target;
 @Target(ElementType.METHOD)
 @Parameter(name = "Idempotency-Key", in = ParameterIn.HEADER)
 @ApiResponse(responseCode = "422", description = "The idempotency key was already used for a different request.")
-public @interface KeyedOnce {}
+public @interface Idempotent {}

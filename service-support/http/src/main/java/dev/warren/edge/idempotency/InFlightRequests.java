@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * @param <K> a key, whole: with its user where every user has keys of its own
  * @param <V> an answer
  */
-public final class UnderWay<K, V> {
+public final class InFlightRequests<K, V> {
 
     private final Map<K, CompletableFuture<V>> answers = new ConcurrentHashMap<>();
 

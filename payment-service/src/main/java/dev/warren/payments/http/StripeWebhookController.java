@@ -38,13 +38,13 @@ import org.slf4j.LoggerFactory;
 
 /** Has a payment looked at whenever Stripe has news of it: at once by webhook, and by a sweep in case that is lost. */
 @Hidden
-@Controller(StripeNews.PATH)
+@Controller(StripeWebhookController.PATH)
 @Secured(SecurityRule.IS_ANONYMOUS)
 @Requires(property = "payments.provider", pattern = "(?i)stripe")
-final class StripeNews {
+final class StripeWebhookController {
     static final String PATH = "/webhooks/stripe";
 
-    private static final Logger log = LoggerFactory.getLogger(StripeNews.class);
+    private static final Logger log = LoggerFactory.getLogger(StripeWebhookController.class);
     /** For clocks that differ, events that are listed late, and payments that were busy when their news came. */
     private static final Duration OVERLAP = Duration.ofMinutes(30);
 
@@ -54,7 +54,7 @@ final class StripeNews {
     private final Commands<PaymentInput, Payment> commands;
     private Instant swept;
 
-    StripeNews(StripeEvents events, Payments payments, Restores restores, Commands<PaymentInput, Payment> commands) {
+    StripeWebhookController(StripeEvents events, Payments payments, Restores restores, Commands<PaymentInput, Payment> commands) {
         this.events = events;
         this.payments = payments;
         this.restores = restores;

@@ -6,4 +6,4 @@ package dev.warren.edge.idempotency;
  * @param caller the token's subject; one for all while the service is unsecured
  * @param key as it was sent
  */
-public record CallersKey(String caller, String key) {}
+public record IdempotencyKey(String caller, String key) {}

@@ -7,7 +7,7 @@ import java.util.random.RandomGenerator;
 
 /** What befalls the data that passes through a {@link TcpProxy}. Thread-safe: every connection has two threads of its own. */
 @FunctionalInterface
-public interface Trouble {
+public interface Disruption {
 
     enum Direction {
         TO_SERVER,
@@ -22,13 +22,13 @@ public interface Trouble {
         BREAKS
     }
 
-    Trouble NONE = (direction, piece) -> Fate.PASSES;
+    Disruption NONE = (direction, piece) -> Fate.PASSES;
 
     /** Decides about a piece of data, in pieces as they come; may block to delay it. */
     Fate befalls(Direction direction, byte[] piece) throws InterruptedException;
 
     /** Every piece waits for at least the delay, and up to the jitter longer. */
-    static Trouble delay(Duration delay, Duration jitter, RandomGenerator random) {
+    static Disruption delay(Duration delay, Duration jitter, RandomGenerator random) {
         return (direction, piece) -> {
             Thread.sleep(delay.plusNanos(random.nextLong(jitter.toNanos() + 1)));
             return Fate.PASSES;
@@ -36,17 +36,17 @@ public interface Trouble {
     }
 
     /** A half-open connection: one direction is dead, and nobody is told. */
-    static Trouble halfOpen(Direction dead) {
+    static Disruption halfOpen(Direction dead) {
         return (direction, piece) -> direction == dead ? Fate.GOES_DARK : Fate.PASSES;
     }
 
     /** The server has done it, and its reply never arrives: the connection breaks at the first reply like this. */
-    static Trouble lostReply(Reply reply) {
+    static Disruption lostReply(Reply reply) {
         return (direction, piece) -> direction == Direction.TO_CLIENT && reply.isIn(piece) ? Fate.BREAKS : Fate.PASSES;
     }
 
     /** The same, but the connection stays open and mute. */
-    static Trouble swallowedReply(Reply reply) {
+    static Disruption swallowedReply(Reply reply) {
         return (direction, piece) ->
                 direction == Direction.TO_CLIENT && reply.isIn(piece) ? Fate.GOES_DARK : Fate.PASSES;
     }

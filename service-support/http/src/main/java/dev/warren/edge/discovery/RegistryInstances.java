@@ -12,12 +12,12 @@ import java.util.stream.Stream;
 
 /** From the heartbeats that messaging consumes, and from every {@link InstanceSource}. */
 @Singleton
-final class HeardInstances implements LiveInstances {
+final class RegistryInstances implements LiveInstances {
 
     private final BeanProvider<Warren> warren;
     private final List<InstanceSource> sources;
 
-    HeardInstances(BeanProvider<Warren> warren, List<InstanceSource> sources) {
+    RegistryInstances(BeanProvider<Warren> warren, List<InstanceSource> sources) {
         this.sources = sources;
         this.warren = warren;
     }

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is decided about a request, without any server. */
-class PassingOnTest {
+class ForwardingTest {
 
     private static final Instance USERS = Announced.instance("users", 1, "/users", "/users/{id}");
     private static final Instance ORDERS =

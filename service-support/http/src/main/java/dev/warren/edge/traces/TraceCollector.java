@@ -3,7 +3,7 @@ package dev.warren.edge.traces;
 import dev.warren.edge.discovery.Addresses;
 import dev.warren.edge.discovery.LiveInstances;
 import dev.warren.edge.security.SecuritySettings;
-import dev.warren.edge.traces.KeptSpans.TraceSettings;
+import dev.warren.edge.traces.SpanStore.TraceSettings;
 import dev.warren.edge.traces.Trace.Missing;
 import dev.warren.messaging.registry.Instance;
 import io.micronaut.core.type.Argument;
@@ -27,7 +27,7 @@ import reactor.core.publisher.Mono;
 
 /** Asks all other live instances for their spans of a trace, all at once. Never blocks. Thread-safe. */
 @Singleton
-final class Neighbours {
+final class TraceCollector {
 
     private final LiveInstances instances;
     private final Addresses addresses;
@@ -35,7 +35,7 @@ final class Neighbours {
     private final TraceSettings settings;
     private final Optional<SecuritySettings> security;
 
-    Neighbours(
+    TraceCollector(
             LiveInstances instances,
             Addresses addresses,
             @Client("gateway") HttpClient client,
@@ -87,7 +87,7 @@ final class Neighbours {
                 client.retrieve(HttpRequest.GET(uri).header(HttpHeaders.AUTHORIZATION, authorization), Trace.class)));
         return security.isEmpty()
                 ? withToken
-                : anonymously.onErrorResume(Neighbours::asksForToken, thrown -> withToken);
+                : anonymously.onErrorResume(TraceCollector::asksForToken, thrown -> withToken);
     }
 
     /** Under a rate limit, a 429 with a challenge takes the place of the 401. */

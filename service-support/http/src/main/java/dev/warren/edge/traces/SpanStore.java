@@ -19,12 +19,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Keeps the latest spans of this instance in memory. Never blocks. Thread-safe. */
 @Singleton
-final class KeptSpans implements SpanProcessor {
+final class SpanStore implements SpanProcessor {
 
     private final SpanRing ring;
     private final String service;
 
-    KeptSpans(TraceSettings settings, @Value("${micronaut.application.name:service}") String service) {
+    SpanStore(TraceSettings settings, @Value("${micronaut.application.name:service}") String service) {
         this.ring = new SpanRing(settings.memory());
         this.service = service;
     }

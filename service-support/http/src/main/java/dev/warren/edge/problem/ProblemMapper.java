@@ -7,7 +7,7 @@ import java.util.Optional;
  * bean explains is an internal error.
  */
 @FunctionalInterface
-public interface Mistakes {
+public interface ProblemMapper {
 
     /** @return the problem to answer, typically {@link ProblemException#invalid}; empty if it is not the caller's mistake */
     Optional<ProblemException> explain(Throwable thrown);

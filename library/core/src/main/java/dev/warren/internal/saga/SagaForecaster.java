@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the deciders of instances forward from deadline to deadline, and adds up what they do. Not thread-safe. */
-final class Forecaster {
+final class SagaForecaster {
 
     /** A decider may renew its deadline forever. */
     private static final int MOST_INPUTS = 200;
@@ -27,12 +27,12 @@ final class Forecaster {
     private @Nullable Instant from;
     private @Nullable Instant until;
 
-    Forecaster(Programs programs, Instant now) {
+    SagaForecaster(Programs programs, Instant now) {
         this.programs = programs;
         this.now = now;
     }
 
-    Forecaster add(StoredSaga stored) {
+    SagaForecaster add(StoredSaga stored) {
         instances++;
         SagaStatus ending = stored.state() instanceof UnreadableStateException ? stored.status() : run(stored);
         endings.merge(ending, 1L, Long::sum);

@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** Looks into the service's database, past the service. */
-final class Books implements AutoCloseable {
+final class Ledger implements AutoCloseable {
 
     /** Tests poll, and each new connection would start a server process. */
     private final HikariDataSource database = new HikariDataSource();
 
-    Books(Infrastructure surroundings) {
+    Ledger(Infrastructure surroundings) {
         database.setJdbcUrl(surroundings.jdbcUrl());
         database.setMaximumPoolSize(1);
     }

@@ -16,9 +16,9 @@ import java.util.function.LongSupplier;
  * comes. That stops the service for a moment, so it is done only in a JVM that was told to shrink its heap at once.
  */
 @Singleton
-@Requires(condition = RestingHeap.IsWanted.class)
+@Requires(condition = IdleHeapShrinker.IsWanted.class)
 @Requires(beans = ServiceHost.class)
-final class RestingHeap {
+final class IdleHeapShrinker {
 
     private final BooleanSupplier isAtRest;
     private final LongSupplier size;
@@ -27,11 +27,11 @@ final class RestingHeap {
     private long shrunkTo;
 
     @Inject
-    RestingHeap(ServiceHost host) {
+    IdleHeapShrinker(ServiceHost host) {
         this(host::isIdle, Runtime.getRuntime()::totalMemory, System::gc);
     }
 
-    RestingHeap(BooleanSupplier isAtRest, LongSupplier size, Runnable collect) {
+    IdleHeapShrinker(BooleanSupplier isAtRest, LongSupplier size, Runnable collect) {
         this.isAtRest = isAtRest;
         this.size = size;
         this.collect = collect;

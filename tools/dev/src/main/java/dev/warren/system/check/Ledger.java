@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param timelines what the orders received and said, each in the order of handling
  */
-public record Books(
+public record Ledger(
         List<Order> orders,
         List<Account> accounts,
         List<Reservation> reservations,

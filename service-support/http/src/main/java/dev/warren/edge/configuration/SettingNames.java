@@ -11,14 +11,14 @@ import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
 
 /** How people write the names of settings: {@code ORDERS_CREDIT_DEADLINE} in an environment, {@code orders.creditDeadline} in a file. */
-final class Written {
+final class SettingNames {
 
     /** For a service {@code notification-smtp}, Kubernetes sets {@code NOTIFICATION_SMTP_PORT=tcp://10.0.0.7:25}. */
     static final Pattern SERVICE_LINK = Pattern.compile("(tcp|udp|sctp)://\\S+");
 
     static final Pattern LIST_INDEX = Pattern.compile("(_|\\[)\\d+]?$");
 
-    private Written() {}
+    private SettingNames() {}
 
     /** {@code orders.credit-deadline} is {@code ORDERS_CREDIT_DEADLINE} in an environment. */
     static String variable(String name) {
