@@ -33,6 +33,7 @@ class RefusalsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
                     dead-letters                                                | Missing subcommand: list, show, forecast, redrive or discard
+                    listener                                                    | Missing subcommand: add, list, redrive or remove
                     dead-letters redrive                                        | Missing required argument
                     dead-letters show 7                                         | is not a valid id
                     replay                                                      | Missing required argument

@@ -25,11 +25,6 @@ public record Evidence(
         Optional<Instances> instances,
         Optional<List<Resource>> resources) {
 
-    /** The same, if what the mail server shows is not all it took. */
-    public Evidence withoutMailroom() {
-        return new Evidence(takenAt, limits, calls, books, traffic, broker, Optional.empty(), instances, resources);
-    }
-
     /**
      * The broker at rest.
      *

@@ -43,20 +43,6 @@ public record Ledger(
             @Nullable String refusalCode,
             @Nullable Instant confirmedAt) {
 
-        /** An order that neither awaits approval nor was refused. */
-        public Order(
-                UUID id,
-                UUID userId,
-                Amount total,
-                @Nullable String key,
-                String status,
-                @Nullable String reason,
-                @Nullable String outstanding,
-                long sequence,
-                @Nullable Instant deadline) {
-            this(id, userId, total, key, status, reason, outstanding, sequence, deadline, null, null, null, null);
-        }
-
         /** An earlier release keeps the approvers' names when it cancels the order. */
         boolean awaitsApproval() {
             return status.equals("PLACED") && awaiting != null;

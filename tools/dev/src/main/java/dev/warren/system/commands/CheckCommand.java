@@ -48,18 +48,10 @@ public final class CheckCommand extends WritingCommand {
                     + " lag by up to 5 seconds (default: ${DEFAULT-VALUE}).")
     private int interval;
 
-    @Option(names = "--allow-waiting", hidden = true)
-    private boolean hasRemovedOption;
-
     private long violations;
 
     @Override
     public Integer call() {
-        if (hasRemovedOption) {
-            throw new LocalException(
-                    "BAD_OPTION",
-                    "--allow-waiting no longer exists, because a waiting order is never a violation. Remove it.");
-        }
         var system = which.live();
         Settled settled = new Quiescence(system, Duration.ofSeconds(interval), true)
                 .settle(

@@ -7,7 +7,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.NullMarked;
 
-/** Asks before a command deletes data. */
+/** Asks before a command does something that cannot be undone. */
 @NullMarked
 final class Confirmation {
 

@@ -6,7 +6,6 @@ import dev.warren.system.launcher.CacheWriter;
 import dev.warren.system.launcher.ContainerBroker;
 import dev.warren.system.launcher.Handover;
 import dev.warren.system.launcher.Home;
-import dev.warren.system.launcher.Instance;
 import dev.warren.system.launcher.LaunchSettings;
 import dev.warren.system.launcher.OneAtATime;
 import dev.warren.system.launcher.Parts;
@@ -18,11 +17,11 @@ import dev.warren.system.launcher.Steps;
 import dev.warren.system.launcher.StripePart;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.BooleanSupplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -54,8 +53,7 @@ public final class Down implements Callable<Integer> {
                     "Delete all orders, users, queues, passwords and logs in %s?".formatted(home.local()),
                     "nothing was stopped or deleted. To confirm, answer y or add --yes.");
         }
-        OneAtATime turn = OneAtATime.in(home);
-        try {
+        try (OneAtATime ignored = OneAtATime.in(home)) {
             State state = file.read();
             PreviousStart previous;
             try {
@@ -72,8 +70,6 @@ public final class Down implements Callable<Integer> {
                 System.out.println("To start it as it was:\n" + previous.instructions());
             }
             return 0;
-        } finally {
-            turn.close();
         }
     }
 
@@ -126,20 +122,13 @@ public final class Down implements Callable<Integer> {
     }
 
     private void stopServices(State state) {
-        List<Instance> running = state.instances().stream().filter(state::runs).toList();
-        if (!running.isEmpty()) {
-            steps.step("services", () -> outcome(stopTogether(running, state)));
+        var stops = new LinkedHashMap<String, BooleanSupplier>();
+        state.instances().stream()
+                .filter(state::runs)
+                .forEach(it -> stops.put(it.label(), () -> parts.services().shutDown(it, state)));
+        if (!stops.isEmpty()) {
+            steps.step("services", () -> "stopped" + stopTogether(stops));
         }
-    }
-
-    private List<String> stopTogether(List<Instance> running, State state) {
-        List<String> killed = Collections.synchronizedList(new ArrayList<>());
-        Together.run(running.stream().map(instance -> () -> {
-            if (!parts.services().shutDown(instance, state)) {
-                killed.add(instance.label());
-            }
-        }));
-        return killed;
     }
 
     /** They do not depend on each other, so they stop at the same time. */
@@ -158,21 +147,22 @@ public final class Down implements Callable<Integer> {
             System.out.println("  The broker was left running, because ./warren up did not start it.");
         }
         if (!stops.isEmpty()) {
-            steps.step("servers", () -> {
-                List<String> killed = Collections.synchronizedList(new ArrayList<>());
-                Together.run(stops.entrySet().stream().map(stop -> () -> {
-                    if (!stop.getValue().getAsBoolean()) {
-                        killed.add(stop.getKey());
-                    }
-                }));
-                return String.join(", ", stops.keySet()) + " " + outcome(killed);
-            });
+            steps.step("servers", () -> String.join(", ", stops.keySet()) + " stopped" + stopTogether(stops));
         }
     }
 
-    private static String outcome(List<String> killed) {
-        return killed.isEmpty()
-                ? "stopped"
-                : "stopped; killed after the shutdown timeout: " + String.join(", ", killed);
+    /**
+     * Returns a clause that names the killed components, or an empty text.
+     *
+     * @param stops by name; each returns false if it had to kill its component
+     */
+    static String stopTogether(Map<String, BooleanSupplier> stops) {
+        var killed = new ConcurrentSkipListSet<String>();
+        Together.run(stops.entrySet().stream().map(stop -> () -> {
+            if (!stop.getValue().getAsBoolean()) {
+                killed.add(stop.getKey());
+            }
+        }));
+        return killed.isEmpty() ? "" : "; killed after the shutdown timeout: " + String.join(", ", killed);
     }
 }

@@ -7,27 +7,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.local.errors.LocalException;
 import dev.warren.system.launcher.Service;
 import dev.warren.system.load.Edge;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** The emails of the running system. */
-@Command(name = "emails", description = "Resend the emails that have failed.", subcommands = HelpCommand.class)
-public final class EmailsCommand extends WritingCommand {
-
-    @Override
-    public Integer call() {
-        throw new ParameterException(spec.commandLine(), "Missing subcommand: resend");
-    }
+@Command(name = "emails", description = "Resend the emails that have failed.")
+public final class EmailsCommand extends CommandGroup {
 
     @Command(
             name = "resend",
@@ -54,7 +44,7 @@ public final class EmailsCommand extends WritingCommand {
             return 0;
         }
         if (!yes) {
-            confirm();
+            Confirmation.require("Resend them?", "no email was resent. To confirm, answer y or add --yes.");
         }
         long queued = 0;
         String next = from.toString();
@@ -75,13 +65,5 @@ public final class EmailsCommand extends WritingCommand {
     private static JsonNode request(Edge service, boolean dryRun, String from, Optional<String> to) {
         return done(() -> service.post("/notifications/failed/resend?dryRun=" + dryRun
                 + parameter("from", Optional.of(from)) + parameter("to", to)));
-    }
-
-    private void confirm() throws IOException {
-        out().printf("Resend them? [y/N] ").flush();
-        String answer = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
-        if (answer == null || !answer.strip().matches("(?i)y|yes")) {
-            throw new LocalException("NOT_CONFIRMED", "no email was resent. To confirm, answer y or add --yes.");
-        }
     }
 }

@@ -10,17 +10,14 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.HelpCommand;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Repairs the gaps of added services through their databases, because a secured shop closes their consoles. */
 @Command(
         name = "gaps",
         description = "List, recover or dismiss the gaps of added services: periods in which a service may have lost"
-                + " events, as after a restore.",
-        subcommands = HelpCommand.class)
-public final class GapsCommand extends WritingCommand {
+                + " events, as after a restore.")
+public final class GapsCommand extends CommandGroup {
 
     private static final String ACTOR = "./warren gaps";
     private static final String ID = "The gap's id, as shown by gaps list.";
@@ -33,11 +30,6 @@ public final class GapsCommand extends WritingCommand {
 
     GapsCommand(Supplier<List<StoredGap>> services) {
         this.services = services;
-    }
-
-    @Override
-    public Integer call() {
-        throw new ParameterException(spec.commandLine(), "Missing subcommand: list, recover or dismiss");
     }
 
     @Command(name = "list", description = "List the open gaps. The service's log has the number of missing events.")

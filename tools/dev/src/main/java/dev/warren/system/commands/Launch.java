@@ -23,13 +23,14 @@ import dev.warren.system.launcher.UnstoredSettings;
 import dev.warren.system.text.ShellWord;
 import dev.warren.system.topology.DescribedService;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -208,16 +209,9 @@ final class Launch {
             return;
         }
         parts.requireMailPorts(state);
-        steps.step("stopping", () -> {
-            var killed = new ConcurrentSkipListSet<String>();
-            Together.run(instances.stream().map(instance -> () -> {
-                if (!parts.services().stopForRestart(instance, state)) {
-                    killed.add(instance.label());
-                }
-            }));
-            return instances.stream().map(Instance::label).collect(Collectors.joining(", "))
-                    + (killed.isEmpty() ? "" : "; killed after the shutdown timeout: " + String.join(", ", killed));
-        });
+        var stops = new LinkedHashMap<String, BooleanSupplier>();
+        instances.forEach(it -> stops.put(it.label(), () -> parts.services().stopForRestart(it, state)));
+        steps.step("stopping", () -> String.join(", ", stops.keySet()) + Down.stopTogether(stops));
     }
 
     private int start(Scale wanted, StartOptions options, StartFailures failures) {

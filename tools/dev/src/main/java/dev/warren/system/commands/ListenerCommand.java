@@ -18,10 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Lets another team consume events. */
@@ -29,17 +27,11 @@ import picocli.CommandLine.Parameters;
         name = "listener",
         description = "Manage listeners. A listener is a broker user and a queue through which another"
                 + " team consumes events. To use an external broker, set WARREN_AMQP_URI and"
-                + " WARREN_AMQP_ADMIN_URI.",
-        subcommands = HelpCommand.class)
-public final class ListenerCommand extends WritingCommand {
+                + " WARREN_AMQP_ADMIN_URI.")
+public final class ListenerCommand extends CommandGroup {
 
     private static final Map<String, String> CONSUMERS =
             Map.of("python", "consumer.py", "node", "consumer.js", "java", "Consumer.java");
-
-    @Override
-    public Integer call() {
-        throw new ParameterException(spec.commandLine(), "Missing subcommand: add, list, redrive or remove");
-    }
 
     @Command(
             name = "add",

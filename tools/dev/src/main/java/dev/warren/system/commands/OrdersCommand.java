@@ -16,25 +16,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Support's questions, from the command line. */
 @Command(
         name = "orders",
-        description = "Find orders, list delayed orders, or repeat the request that they wait for.",
-        subcommands = HelpCommand.class)
-public final class OrdersCommand extends WritingCommand {
+        description = "Find orders, list delayed orders, or repeat the request that they wait for.")
+public final class OrdersCommand extends CommandGroup {
 
     private static final Duration PATIENCE = Duration.ofSeconds(3);
-
-    @Override
-    public Integer call() {
-        throw new ParameterException(spec.commandLine(), "Missing subcommand: find, waiting or resend");
-    }
 
     @Command(name = "find", description = "Find orders, newest first. Exits with 1 if no order matches.")
     int find(

@@ -15,26 +15,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** The price list of the running system, as a file for spreadsheets. */
-@Command(name = "prices", description = "Import or export the price list.", subcommands = HelpCommand.class)
-public final class PricesCommand extends WritingCommand {
+@Command(name = "prices", description = "Import or export the price list.")
+public final class PricesCommand extends CommandGroup {
     @Option(
             names = "--zone",
             scope = CommandLine.ScopeType.INHERIT,
             defaultValue = "UTC",
             description = "Time zone of the dates in the file, for example Europe/Berlin (default: ${DEFAULT-VALUE}).")
     private ZoneId zone;
-
-    @Override
-    public Integer call() {
-        throw new ParameterException(spec.commandLine(), "Missing subcommand: import or export");
-    }
 
     @Command(
             name = "import",

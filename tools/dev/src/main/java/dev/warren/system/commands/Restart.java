@@ -62,8 +62,7 @@ public final class Restart implements Callable<Integer> {
         }
         LaunchSettings.refuseMisspelt(System.getenv());
         Home home = Home.here();
-        OneAtATime turn = OneAtATime.in(home);
-        try {
+        try (OneAtATime ignored = OneAtATime.in(home)) {
             State before = StateFile.of(home).read();
             if (before.startedBroker() == null
                     || !Parts.of(home, System.getenv()).anythingRuns(before)) {
@@ -106,8 +105,6 @@ public final class Restart implements Callable<Integer> {
                     ? launch.handOver(instances.getFirst().service())
                     : launch.restart(
                             instances, debug || !agent.isEmpty(), agent.isEmpty() ? null : new Debugger(agent));
-        } finally {
-            turn.close();
         }
     }
 

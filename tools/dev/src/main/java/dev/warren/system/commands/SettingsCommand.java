@@ -17,19 +17,16 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 
 /** Writes and reads the file of changes that the services follow; none of them has to run. */
 @Command(
         name = "settings",
-        description = "View and change service settings at runtime, without a restart.",
-        subcommands = HelpCommand.class)
-public final class SettingsCommand extends WritingCommand {
+        description = "View and change service settings at runtime, without a restart.")
+public final class SettingsCommand extends CommandGroup {
 
     @Option(
             names = "--compose",
@@ -68,11 +65,6 @@ public final class SettingsCommand extends WritingCommand {
                 description = "Accept a custom service or setting that this command does not know. The service"
                         + " validates the value.")
         private boolean own;
-    }
-
-    @Override
-    public Integer call() {
-        throw new ParameterException(spec.commandLine(), "Missing subcommand: list, set, unset or history");
     }
 
     @Command(

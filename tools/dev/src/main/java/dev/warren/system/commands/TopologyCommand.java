@@ -82,9 +82,9 @@ public final class TopologyCommand extends WritingCommand {
             String ofShop = Definitions.read(Home.here().definitions());
             String ofGuests = SystemTopology.definitions(SystemTopology.VHOST, guests);
             FreeOrderBindings.check(admin, SystemTopology.VHOST, ofShop, ofGuests);
-            complete(admin, ofShop);
+            Definitions.importInto(admin, ofShop, this::password);
             if (!guests.isEmpty()) {
-                complete(admin, ofGuests);
+                Definitions.importInto(admin, ofGuests, this::password);
             }
             out().println("Imported the definitions into " + admin.uri());
         }
@@ -102,10 +102,6 @@ public final class TopologyCommand extends WritingCommand {
             throw new LocalException(
                     "BAD_OPTION", "--import requires a URL such as http://host:15672: " + e.getReason());
         }
-    }
-
-    private void complete(RabbitAdmin admin, String definitions) {
-        Definitions.importInto(admin, definitions, this::password);
     }
 
     private void requireNodes(RabbitAdmin admin) {

@@ -136,8 +136,7 @@ public final class Up implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         LaunchSettings.refuseMisspelt(System.getenv());
-        OneAtATime turn = OneAtATime.in(home);
-        try {
+        try (OneAtATime ignored = OneAtATime.in(home)) {
             State stored = file.read();
             boolean runs = parts.anythingRuns(stored);
             if (fresh && runs) {
@@ -162,8 +161,6 @@ public final class Up implements Callable<Integer> {
             prepareData(next, runs);
             before.trustHere(home);
             return new Launch(home, before, next, environment, steps).up(wanted);
-        } finally {
-            turn.close();
         }
     }
 

@@ -136,11 +136,12 @@ public final class Demo {
     private Ending ending(int number, Story story, String id) {
         await(
                 "order " + id + " to settle",
-                () -> isTerminal(order(id)) && order(id).get("settled").asBoolean());
+                () -> TERMINAL.contains(order(id).get("status").asText())
+                        && order(id).get("settled").asBoolean());
         int outcomes = story.cancel() == Cancel.AFTER_PAYMENT ? 2 : 1;
         await(
                 "the emails about order " + id,
-                () -> notifications(id).stream()
+                () -> ofOrder(id, "notification").stream()
                                 .filter(n -> TOLD.contains(n.get("status").asText()))
                                 .count()
                         == outcomes);
@@ -158,35 +159,24 @@ public final class Demo {
                 reason,
                 String.join(
                         ", ",
-                        payments(id).stream().map(p -> p.get("status").asText()).toList()),
+                        ofOrder(id, "payment").stream().map(p -> p.get("status").asText()).toList()),
                 String.join(
                         ", ",
-                        notifications(id).stream()
+                        ofOrder(id, "notification").stream()
                                 .map(n -> n.get("template").asText() + " "
                                         + n.get("status").asText())
                                 .toList()),
                 asAnnounced);
     }
 
-    private static boolean isTerminal(JsonNode order) {
-        return TERMINAL.contains(order.get("status").asText());
-    }
-
     private JsonNode order(String id) {
         return SampleOrders.readUnlessRefused("DEMO_STUCK", system.edge("order-service"), id);
     }
 
-    private List<JsonNode> payments(String id) {
-        return system.edge("payment-service")
-                .read("/payments?orderId=" + id)
-                .get("items")
-                .valueStream()
-                .toList();
-    }
-
-    private List<JsonNode> notifications(String id) {
-        return system.edge("notification-service")
-                .read("/notifications?orderId=" + id)
+    /** @param resource {@code payment} or {@code notification}, which is also the name of its service */
+    private List<JsonNode> ofOrder(String id, String resource) {
+        return system.edge(resource + "-service")
+                .read("/%ss?orderId=%s".formatted(resource, id))
                 .get("items")
                 .valueStream()
                 .toList();

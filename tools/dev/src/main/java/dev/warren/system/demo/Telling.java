@@ -64,12 +64,11 @@ public record Telling(PrintWriter out, Ansi ansi) {
         return data.has("template") ? "  " + data.get("template").asText() : "";
     }
 
-    /** The table of outcomes. */
-    public void endings(List<Ending> endings) {
-        endings(endings, UnaryOperator.identity());
-    }
-
-    /** @param link returns the address at which the reader can open an order's page */
+    /**
+     * Prints the table of outcomes.
+     *
+     * @param link returns the address at which the reader can open an order's page
+     */
     public synchronized void endings(List<Ending> endings, UnaryOperator<URI> link) {
         out.println();
         out.printf("%-2s  %-24s  %-10s  %-19s  %-10s  %s%n", "#", "order", "status", "reason", "payment", "emails");

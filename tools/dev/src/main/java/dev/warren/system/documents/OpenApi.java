@@ -10,7 +10,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,14 +31,12 @@ public final class OpenApi {
 
     static ObjectNode document(List<ObjectNode> parts) {
         ObjectNode document = Yaml.read(OpenApi.class.getResource("openapi-base.yaml"));
-        var paths = new TreeMap<String, JsonNode>();
-        var schemas = new TreeMap<String, JsonNode>();
-        for (ObjectNode part : parts) {
-            part.path("components").path("schemas").properties().forEach(it -> schemas.put(it.getKey(), it.getValue()));
-            part.path("paths").properties().forEach(it -> paths.put(it.getKey(), it.getValue()));
+        // The base document takes precedence, and then the later part.
+        for (ObjectNode part : parts.reversed()) {
+            for (String section : List.of("/components/schemas", "/paths")) {
+                part.at(section).forEachEntry(document.withObject(section)::putIfAbsent);
+            }
         }
-        put(document.withObject("/components/schemas"), schemas);
-        put(document.withObject("/paths"), paths);
         new SecurityRequirements(document).complete();
         new Operations(document).complete();
         new Schemas(document).complete();
@@ -47,15 +44,6 @@ public final class OpenApi {
         sort(document.withObject("/components/schemas"));
         sort(document.withObject("/paths"));
         return document;
-    }
-
-    /** What is there already stays. */
-    private static void put(ObjectNode into, Map<String, JsonNode> more) {
-        more.forEach((name, node) -> {
-            if (!into.has(name)) {
-                into.set(name, node);
-            }
-        });
     }
 
     static void sort(ObjectNode node) {

@@ -55,10 +55,7 @@ final class Schemas {
         used.addAll(answered);
         used.addAll(named(document.at("/components/parameters")));
         used.addAll(reached("parameters"));
-        Set<String> all = new TreeSet<>();
-        schemas.fieldNames().forEachRemaining(all::add);
-        all.removeAll(used);
-        schemas.remove(all);
+        schemas.retain(used);
     }
 
     /** A field that is not known is refused, and one that is optional is left out. */
@@ -126,10 +123,7 @@ final class Schemas {
 
         static void modern(JsonNode node) {
             if (node instanceof ObjectNode object) {
-                object.remove(object.properties().stream()
-                        .map(Map.Entry::getKey)
-                        .filter(name -> name.startsWith("x-"))
-                        .toList());
+                object.properties().removeIf(it -> it.getKey().startsWith("x-"));
                 unwrapped(object);
                 plainReference(object);
                 pattern(object);

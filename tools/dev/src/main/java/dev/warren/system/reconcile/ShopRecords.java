@@ -71,11 +71,7 @@ public final class ShopRecords implements AutoCloseable {
     }
 
     public boolean hasStripePayments() {
-        return !select(
-                        payments,
-                        "select 1 from payments where starts_with(capture_reference, 'pi_') limit 1",
-                        row -> true)
-                .isEmpty();
+        return exists(payments, "select 1 from payments where starts_with(capture_reference, 'pi_') limit 1");
     }
 
     /** Returns when the order was placed that has this many newer ones; empty if there are not so many. */
@@ -90,8 +86,7 @@ public final class ShopRecords implements AutoCloseable {
     }
 
     public boolean hasOrdersBefore(Instant time) {
-        return !select(orders, "select 1 from orders where id < ? limit 1", row -> true, firstIdAt(time))
-                .isEmpty();
+        return exists(orders, "select 1 from orders where id < ? limit 1", firstIdAt(time));
     }
 
     /** An order's ID is a UUIDv7, so a range of the primary key selects the orders of a period. */
@@ -150,13 +145,15 @@ public final class ShopRecords implements AutoCloseable {
 
     /** Reserves a lost payment for a refund, for good. Returns false if an order has adopted it. */
     boolean claim(String reference, UUID order) {
-        return !select(payments, CLAIM, row -> true, reference, order, reference)
-                .isEmpty();
+        return exists(payments, CLAIM, reference, order, reference);
     }
 
     private boolean hasTable(String name) {
-        return !select(payments, "select 1 where to_regclass(?) is not null", row -> true, name)
-                .isEmpty();
+        return exists(payments, "select 1 where to_regclass(?) is not null", name);
+    }
+
+    private static boolean exists(Connection database, String sql, Object... values) {
+        return !select(database, sql, row -> true, values).isEmpty();
     }
 
     private static <T> List<T> select(Connection database, String sql, Sql.Reader<T> reader, Object... values) {

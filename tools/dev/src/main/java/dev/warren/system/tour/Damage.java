@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Date;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,7 +34,6 @@ public record Damage(ConnectionFactory broker) {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration CONFIRMED = Duration.ofSeconds(10);
     private static final int COPIES = 3;
-    private static final int NEWEST = 50;
 
     /**
      * Damages messages about the newest cancelled orders, three at most; returns how many when the broker has confirmed them.
@@ -44,15 +42,12 @@ public record Damage(ConnectionFactory broker) {
      * @throws LocalException {@code NOTHING_CANCELLED} if there is no such order
      */
     public int ofNewest(Edge door, Optional<UUID> user) throws IOException, TimeoutException {
-        var cancelled = new ArrayList<JsonNode>();
         String whose = user.map(it -> "&userId=" + it).orElse("");
-        for (JsonNode order : door.get("/orders?status=CANCELLED&limit=" + NEWEST + whose)
+        List<JsonNode> cancelled = door.get("/orders?status=CANCELLED&limit=" + COPIES + whose)
                 .expect(200)
-                .get("items")) {
-            if (cancelled.size() < COPIES) {
-                cancelled.add(order);
-            }
-        }
+                .get("items")
+                .valueStream()
+                .toList();
         if (cancelled.isEmpty()) {
             throw new LocalException(
                     "NOTHING_CANCELLED",

@@ -127,7 +127,8 @@ class ApprovalChecksTest {
                 ORDER, USER, total, null, status, reason, "NOTHING", sequence, null, awaiting, refusedBy, code, null));
         run.notifications.clear();
         run.notifications.add(new Ledger.Notification(UUID.randomUUID(), ORDER, USER, "ORDER_" + status, "SENT", null));
-        return Checker.check(Tampered.with(run.evidence().withoutMailroom(), "calls", Optional.empty())).stream()
+        var withoutMailroom = Tampered.with(run.evidence(), "mailroom", Optional.empty());
+        return Checker.check(Tampered.with(withoutMailroom, "calls", Optional.empty())).stream()
                 .map(it -> it.invariant() + " " + it.what())
                 .toList();
     }

@@ -139,7 +139,8 @@ public final class Tampered {
     /** Adds a confirmed free order. */
     Order addFreeOrder() {
         UUID user = confirmed(this).userId();
-        var order = new Order(UUID.randomUUID(), user, cents(0), null, "CONFIRMED", null, null, 0, null);
+        var order = new Order(
+                UUID.randomUUID(), user, cents(0), null, "CONFIRMED", null, null, 0, null, null, null, null, null);
         orders.add(order);
         calls.add(call(
                 "client",

@@ -10,6 +10,7 @@ import dev.warren.system.check.Violation;
 import dev.warren.system.check.collect.Collector;
 import dev.warren.system.check.collect.Interference;
 import dev.warren.system.check.collect.LiveSystem;
+import dev.warren.system.check.collect.PartialEvidence;
 import dev.warren.system.check.collect.Quiescence;
 import dev.warren.system.rig.Broker;
 import dev.warren.system.rig.Rig;
@@ -49,7 +50,7 @@ public final class Audit {
         // An order's id begins with the time at which it was placed.
         Instant first = Instant.ofEpochMilli(Collections.min(orders).getMostSignificantBits() >>> 16);
         awaitQuiet(rig);
-        expectAll(accepted, collector(rig).collectForCustomers(orders, first));
+        expectAll(accepted, PartialEvidence.ofCustomers(collector(rig), orders, first));
     }
 
     /** What is wrong once the rig is quiet, if these messages are known to be bad. */
@@ -80,8 +81,7 @@ public final class Audit {
     static void of(LiveSystem system, Duration interval, Collection<String> accepted) {
         awaitQuiet(system, interval);
         var collector = new Collector(system, Limits.DEFAULT, Interference.NONE);
-        expectAll(
-                accepted, collector.collect(Optional.empty(), Optional.empty()).withoutMailroom());
+        expectAll(accepted, PartialEvidence.withoutMails(collector.collect(Optional.empty(), Optional.empty())));
     }
 
     private static void awaitQuiet(LiveSystem system, Duration interval) {

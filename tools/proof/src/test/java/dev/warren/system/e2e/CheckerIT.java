@@ -16,6 +16,7 @@ import dev.warren.system.check.Violation;
 import dev.warren.system.check.collect.Collector;
 import dev.warren.system.check.collect.Interference;
 import dev.warren.system.check.collect.LiveSystem;
+import dev.warren.system.check.collect.PartialEvidence;
 import dev.warren.system.check.collect.Quiescence;
 import dev.warren.system.check.collect.Settled;
 import dev.warren.system.check.collect.Shares;
@@ -206,8 +207,8 @@ class CheckerIT {
     void the_evidence_for_one_customer_has_all_orders_of_that_customer_and_no_other() {
         var first = healthy.books().orders().getFirst();
 
-        Evidence own = new Collector(system, Limits.DEFAULT, Interference.NONE)
-                .collectForCustomers(Set.of(first.id()), Instant.EPOCH);
+        var collector = new Collector(system, Limits.DEFAULT, Interference.NONE);
+        Evidence own = PartialEvidence.ofCustomers(collector, Set.of(first.id()), Instant.EPOCH);
 
         assertThat(own.books().orders()).hasSize(6).allMatch(it -> it.userId().equals(first.userId()));
         assertThat(Checker.check(own)).isEmpty();

@@ -76,7 +76,7 @@ abstract class Journeys {
             }
         }
         String confirmed = endings.getFirst().orderId();
-        telling.endings(endings);
+        telling.endings(endings, page -> page);
         assertThat(told.toString()).contains("/#/orders/" + confirmed);
         assertThat(Recording.of(UUID.fromString(confirmed), system().administrator(), AT_MOST))
                 .extracting(event -> Flow.shape(event.type(), event.data()))

@@ -43,32 +43,7 @@ public record Collector(LiveSystem system, Limits limits, Interference interfere
         }
     }
 
-    /**
-     * Collects only what concerns the users who placed these orders, and the state of queues, dead letters and instances.
-     * Only {@link #collect} can show a row or a handled message that belongs to no order.
-     *
-     * @param since the time of those users' first event in the journal, or an earlier one
-     */
-    public Evidence collectForCustomers(Set<UUID> placed, Instant since) {
-        try (var archive = new LiveArchive(system, limits)) {
-            Evidence rest = archive.rest();
-            Ledger books = archive.booksOfCustomers(placed);
-            var subjects = new HashSet<UUID>();
-            books.orders().forEach(order -> subjects.addAll(List.of(order.id(), order.userId())));
-            List<Event> journal = Journal.read(system, since).stream()
-                    .filter(event -> subjects.contains(event.order()) || subjects.contains(event.subject()))
-                    .toList();
-            Traffic traffic = traffic(archive, rest.traffic(), books.accounts(), journal);
-            Set<UUID> events = traffic.events().stream().map(Event::id).collect(Collectors.toSet());
-            traffic.inboxes().values().forEach(inbox -> inbox.retainAll(events));
-            List<Mail> mails = system.mails().get().stream()
-                    .filter(mail -> subjects.contains(mail.order()))
-                    .toList();
-            return evidence(rest, Optional.empty(), books, traffic, mails, Optional.empty());
-        }
-    }
-
-    private Evidence evidence(
+    Evidence evidence(
             Evidence rest,
             Optional<List<Call>> calls,
             Ledger books,
@@ -87,7 +62,7 @@ public record Collector(LiveSystem system, Limits limits, Interference interfere
                 resources);
     }
 
-    private Traffic traffic(LiveArchive archive, Traffic rest, List<Account> accounts, List<Event> journal) {
+    Traffic traffic(LiveArchive archive, Traffic rest, List<Account> accounts, List<Event> journal) {
         Map<String, Set<UUID>> inboxes = new HashMap<>();
         rest.hears().keySet().forEach(service -> {
             var inbox = new HashSet<UUID>();

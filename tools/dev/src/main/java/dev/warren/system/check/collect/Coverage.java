@@ -12,8 +12,6 @@ import java.util.UUID;
  */
 record Coverage(Activity activity, History history, Map<String, Inbox> inboxes) {
 
-    static final Coverage COMPLETE = new Coverage(Activity.NONE, History.UNBROKEN, Map.of());
-
     /**
      * The work that may have been in progress while the evidence was read, one part after the other.
      *
@@ -29,9 +27,7 @@ record Coverage(Activity activity, History history, Map<String, Inbox> inboxes) 
      * @param timelinesSince the timelines of earlier orders may have expired
      * @param oldest the first order and the first user
      */
-    record History(Instant restoredAt, Instant timelinesSince, Set<UUID> oldest) {
-        static final History UNBROKEN = new History(Instant.MIN, Instant.MIN, Set.of());
-    }
+    record History(Instant restoredAt, Instant timelinesSince, Set<UUID> oldest) {}
 
     /**
      * @param since the entries of earlier events may have expired

@@ -15,13 +15,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads a shop's {@link Coverage}, also from the databases of earlier releases.
+ * Reads a shop's {@link Coverage}.
  *
  * @param databases by service
  */
 record CoverageReader(Map<String, Snapshot> databases) {
-
-    private record Time(Instant value) {}
 
     private record Subscription(String type, Instant since) {}
 
@@ -51,11 +49,8 @@ record CoverageReader(Map<String, Snapshot> databases) {
     Activity activity(Instant since, boolean wasIdle) {
         var orders = new HashSet<UUID>();
         for (Changes it : CHANGES) {
-            Snapshot database = database(it.service());
-            if (database.has(it.table())) {
-                String query = "select %s from %s where %s > '%s'".formatted(it.order(), it.table(), it.time(), since);
-                database.each(UUID.class, query).forEachRemaining(orders::add);
-            }
+            String query = "select %s from %s where %s > '%s'".formatted(it.order(), it.table(), it.time(), since);
+            database(it.service()).each(UUID.class, query).forEachRemaining(orders::add);
         }
         return new Activity(since, wasIdle, orders);
     }
@@ -64,14 +59,8 @@ record CoverageReader(Map<String, Snapshot> databases) {
         Snapshot orders = database("order-service");
         var oldest = new HashSet<>(orders.rows(UUID.class, "select id from orders order by id limit 1"));
         oldest.addAll(database("user-service").rows(UUID.class, "select user_id from accounts order by 1 limit 1"));
-        Instant timelinesSince;
-        if (!orders.has("order_events")) {
-            timelinesSince = Instant.MAX;
-        } else if (orders.count(FIRST_TIMELINE) > 0) {
-            timelinesSince = Instant.MIN;
-        } else {
-            timelinesSince = time(orders, OLDEST_ROW.formatted("order_events"));
-        }
+        Instant timelinesSince =
+                orders.count(FIRST_TIMELINE) > 0 ? Instant.MIN : orders.time(OLDEST_ROW.formatted("order_events"));
         return new History(restoredAt(), timelinesSince, oldest);
     }
 
@@ -89,25 +78,23 @@ record CoverageReader(Map<String, Snapshot> databases) {
 
     private static Stream<Instant> times(Snapshot database, String table, String column) {
         String query = "select %2$s from %1$s where %2$s is not null".formatted(table, column);
-        return database.has(table) ? database.rows(Time.class, query).stream().map(Time::value) : Stream.empty();
+        return database.has(table) ? database.rows(Instant.class, query).stream() : Stream.empty();
     }
 
     private static Inbox inbox(String service, Snapshot database) {
-        String query = "select type, min(since) from warren_subscriptions where service = any(?) group by type";
-        List<Subscription> subscriptions = database.has("warren_subscriptions")
-                ? database.rows(Subscription.class, query, "text", List.of(service))
-                : List.of();
         // A dismissed gap gives up the service's earlier events.
         Instant since = times(database, "warren_markers", "ignored_until")
                 .reduce(
-                        time(database, OLDEST_ROW.formatted("inbox")),
+                        database.time(OLDEST_ROW.formatted("inbox")),
                         (one, other) -> one.isAfter(other) ? one : other);
-        return new Inbox(
-                since, subscriptions.stream().collect(Collectors.toMap(Subscription::type, Subscription::since)));
+        return new Inbox(since, subscriptions(database, "service", service));
     }
 
-    private static Instant time(Snapshot database, String query) {
-        return database.rows(Time.class, query).getFirst().value();
+    /** Returns since when each event type has been consumed, by the service or the handler that the column names. */
+    static Map<String, Instant> subscriptions(Snapshot database, String column, String name) {
+        String query = "select type, min(since) from warren_subscriptions where %s = ? group by type".formatted(column);
+        return database.rows(Subscription.class, query, name).stream()
+                .collect(Collectors.toMap(Subscription::type, Subscription::since));
     }
 
     private Snapshot database(String service) {

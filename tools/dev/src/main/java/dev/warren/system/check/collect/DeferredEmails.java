@@ -11,14 +11,12 @@ import java.util.Set;
  */
 record DeferredEmails(Set<String> names) {
 
-    /** A refusal of the shop's account is the shop's fault. The database of an earlier release lacks these columns. */
-    static final String CONDITION = """
-            status = 'SENDING' and to_jsonb(notifications) ->> 'put_off_since' is not null
-                and to_jsonb(notifications) ->> 'is_account_refused' is distinct from 'true'""";
+    /** A refusal of the shop's account is the shop's fault. */
+    static final String CONDITION = "status = 'SENDING' and put_off_since is not null and not is_account_refused";
 
-    private static final String NAMES = """
-            select concat_ws('#', template, nullif(to_jsonb(notifications) ->> 'serial', '0')) || ' of order ' || order_id
-            from notifications where\s""" + CONDITION;
+    private static final String NAMES =
+            "select concat_ws('#', template, nullif(serial, 0)) || ' of order ' || order_id from notifications where "
+                    + CONDITION;
 
     static DeferredEmails in(Snapshot notifications) {
         return new DeferredEmails(Set.copyOf(notifications.rows(String.class, NAMES)));

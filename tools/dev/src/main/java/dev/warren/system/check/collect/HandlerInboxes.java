@@ -4,6 +4,7 @@ import dev.warren.events.ApprovalEvent;
 import dev.warren.internal.amqp.ServiceNeeds;
 import dev.warren.internal.consume.Recipient;
 import dev.warren.internal.support.Participant;
+import dev.warren.messaging.database.Sql;
 import dev.warren.system.check.Traffic.Event;
 import java.time.Instant;
 import java.util.HashMap;
@@ -21,8 +22,6 @@ import org.jspecify.annotations.Nullable;
  * hashes instead of message ids, and an approver is usually added to a shop that already has events.
  */
 record HandlerInboxes(Participant service, Snapshot database) {
-
-    private record Subscription(String type, Instant since) {}
 
     static boolean areNeededFor(Participant service) {
         return service.consumes().contains(ApprovalEvent.REQUESTED)
@@ -46,7 +45,7 @@ record HandlerInboxes(Participant service, Snapshot database) {
 
     private Set<UUID> unhandled(@Nullable String handler, Set<String> types, List<Event> events) {
         var recipient = new Recipient(service, handler);
-        Map<String, Instant> since = subscribedSince(handler);
+        Map<String, Instant> since = CoverageReader.subscriptions(database, "handler", Objects.toString(handler, ""));
         var byInboxId = new HashMap<UUID, UUID>();
         for (Event event : events) {
             // The time of an added service's event is not known.
@@ -56,18 +55,8 @@ record HandlerInboxes(Participant service, Snapshot database) {
                 byInboxId.put(recipient.inboxId(event.id()), event.id());
             }
         }
-        database.rows(UUID.class, "select message_id from inbox where message_id = any(?)", "uuid", byInboxId.keySet())
+        database.rows(UUID.class, "select message_id from inbox where message_id = any(?)", Sql.ids(byInboxId.keySet()))
                 .forEach(byInboxId::remove);
         return Set.copyOf(byInboxId.values());
-    }
-
-    private Map<String, Instant> subscribedSince(@Nullable String handler) {
-        // The service may use an earlier release of the library.
-        if (database.count("select count(to_regclass('warren_subscriptions'))") == 0) {
-            return Map.of();
-        }
-        String query = "select type, min(since) from warren_subscriptions where handler = any(?) group by type";
-        return database.rows(Subscription.class, query, "text", List.of(Objects.toString(handler, ""))).stream()
-                .collect(Collectors.toMap(Subscription::type, Subscription::since));
     }
 }

@@ -13,6 +13,15 @@ import dev.warren.system.check.Ledger.Order;
 import dev.warren.system.check.Ledger.Payment;
 import dev.warren.system.check.Ledger.Recipient;
 import dev.warren.system.check.Ledger.Reservation;
+import dev.warren.messaging.database.Sql;
+import dev.warren.system.inputs.Ledger.Account;
+import dev.warren.system.inputs.Ledger.Entry;
+import dev.warren.system.inputs.Ledger.Line;
+import dev.warren.system.inputs.Ledger.Notification;
+import dev.warren.system.inputs.Ledger.Order;
+import dev.warren.system.inputs.Ledger.Payment;
+import dev.warren.system.inputs.Ledger.Recipient;
+import dev.warren.system.inputs.Ledger.Reservation;
 import dev.warren.system.check.Evidence;
 import dev.warren.system.check.Evidence.Broker;
 import dev.warren.system.check.Evidence.Instances;
@@ -47,7 +56,7 @@ final class LiveArchive implements Archive {
     private static final int MOST = 100_000;
 
     /** Out of the keys that payment-service gives the provider. */
-    private static final String ORDER_OF_KEY = "substring(key from '^(?:capture|refund)-([0-9a-f-]{36})')";
+    static final String ORDER_OF_KEY = "substring(key from '^(?:capture|refund)-([0-9a-f-]{36})')";
 
     /** What Stripe refuses before there is an intent is in nobody's books. */
     private static final String BOOKED_REASON =
@@ -60,14 +69,9 @@ final class LiveArchive implements Archive {
             select user_id, user_id, 'RESERVED', sum(amount_minor)::bigint, min(currency)
             from reservations where status = 'RESERVED' group by user_id order by user_id""";
 
-    /** The columns of {@code orders} that the database of an earlier release may lack, and what to read instead. */
-    private static final Map<String, String> LATER_COLUMNS = Map.of(
-            "awaiting", "null",
-            "refused_by", "null",
-            "refusal_code", "null::text",
-            "cancelled_by_staff", "false",
-            "payment_abandoned", "false",
-            "confirmed_at", "null::timestamptz");
+    /** The columns of {@code orders} that data format 13 lacks, and what to read instead. */
+    private static final Map<String, String> LATER_COLUMNS =
+            Map.of("payment_abandoned", "false", "confirmed_at", "null::timestamptz");
 
     /** Until the upgrade, a paid order keeps its reservation. This reads the rows as the upgrade will leave them. */
     private static final String RESERVATIONS_BEFORE_UPGRADE =
@@ -254,29 +258,10 @@ final class LiveArchive implements Archive {
                 all(Line.class));
     }
 
-    /** Only the rows of the users who placed these orders, and of all orders of those users. */
-    Ledger booksOfCustomers(Set<UUID> placed) {
-        Set<UUID> users =
-                select(Order.class, "id", placed).stream().map(Order::userId).collect(Collectors.toSet());
-        List<Order> orders = select(Order.class, "user_id", users);
-        Set<UUID> ids = orders.stream().map(Order::id).collect(Collectors.toSet());
-        var ledger = new ArrayList<>(select(Entry.class, ORDER_OF_KEY + "::uuid", ids));
-        elsewhere.stream().filter(entry -> ids.contains(entry.orderId())).forEach(ledger::add);
-        return new Ledger(
-                orders,
-                select(Account.class, "user_id", users),
-                select(Reservation.class, "order_id", ids),
-                select(Payment.class, "order_id", ids),
-                ledger,
-                recipients(users),
-                select(Notification.class, "order_id", ids),
-                select(Line.class, "order_id", ids));
-    }
-
-    private <T> List<T> select(Class<T> type, String column, Set<UUID> ids) {
+    <T> List<T> select(Class<T> type, String column, Set<UUID> ids) {
         Table table = table(type);
         String query = "%s where %s = any(?) order by %s".formatted(table.rows(), column, table.order());
-        return database(table.service()).rows(type, query, "uuid", ids);
+        return database(table.service()).rows(type, query, Sql.ids(ids));
     }
 
     private List<Entry> ledger() {
@@ -342,7 +327,7 @@ final class LiveArchive implements Archive {
     @Override
     public Set<UUID> handled(String service, Set<UUID> messages) {
         return new HashSet<>(database(service)
-                .rows(UUID.class, "select message_id from inbox where message_id = any(?)", "uuid", messages));
+                .rows(UUID.class, "select message_id from inbox where message_id = any(?)", Sql.ids(messages)));
     }
 
     @Override
@@ -352,8 +337,7 @@ final class LiveArchive implements Archive {
                 .rows(
                         Parked.class,
                         PARKED.formatted(service) + "status in ('PARKED', 'DISCARDED') and message_id = any(?)",
-                        "text",
-                        ids));
+                        Sql.array("text", ids, id -> id)));
         parked.stream()
                 .filter(it -> it.service().equals(service) && ids.contains(it.messageId()))
                 .forEach(found::add);

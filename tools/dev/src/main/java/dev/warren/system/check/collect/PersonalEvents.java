@@ -1,6 +1,9 @@
 package dev.warren.system.check.collect;
 
 import dev.warren.system.check.Ledger.Account;
+import static dev.warren.system.check.collect.Coverage.timeOf;
+
+import dev.warren.system.inputs.Ledger.Account;
 import dev.warren.system.check.Traffic.Event;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -51,7 +54,7 @@ final class PersonalEvents {
                     String type = sequence == 1 ? "user.registered.v1" : "user.updated.v1";
                     Hash hash = hash(type, account.userId(), sequence);
                     var id = new UUID(0x7000L | hash.high(), 1L << 63 | hash.low());
-                    events.add(new Event(id, type, account.userId(), sequence, at(id), null, null, null, null));
+                    events.add(new Event(id, type, account.userId(), sequence, timeOf(id), null, null, null, null));
                 }
             }
         }
@@ -68,7 +71,7 @@ final class PersonalEvents {
         met.forEach(id -> ids.put(Hash.of(id), id));
         return events.stream()
                 .map(event -> {
-                    UUID id = at(event.id()).equals(Instant.EPOCH) ? ids.get(Hash.of(event.id())) : null;
+                    UUID id = timeOf(event.id()).equals(Instant.EPOCH) ? ids.get(Hash.of(event.id())) : null;
                     return id == null
                             ? event
                             : new Event(
@@ -76,17 +79,13 @@ final class PersonalEvents {
                                     event.type(),
                                     event.subject(),
                                     event.sequence(),
-                                    at(id),
+                                    timeOf(id),
                                     null,
                                     null,
                                     null,
                                     null);
                 })
                 .toList();
-    }
-
-    private static Instant at(UUID id) {
-        return Instant.ofEpochMilli(id.getMostSignificantBits() >>> 16);
     }
 
     private static Hash hash(String type, UUID user, long sequence) {

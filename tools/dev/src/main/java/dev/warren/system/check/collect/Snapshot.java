@@ -1,6 +1,7 @@
 package dev.warren.system.check.collect;
 
 import dev.warren.local.errors.LocalException;
+import dev.warren.messaging.database.Sql;
 import dev.warren.system.check.Amount;
 import java.lang.reflect.RecordComponent;
 import java.sql.Connection;
@@ -10,7 +11,6 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -46,16 +46,10 @@ final class Snapshot implements AutoCloseable {
         }
     }
 
-    <T> List<T> rows(Class<T> type, String query) {
-        var rows = new ArrayList<T>();
-        each(type, query).forEachRemaining(rows::add);
-        return rows;
-    }
-
-    /** The rows that have one of these ids, or one of these texts, where the query has its question mark. */
-    <T> List<T> rows(Class<T> type, String query, String sqlType, Collection<?> wanted) {
+    /** Returns all rows, as {@link #each} reads them. The values are bound as {@link Sql} binds them. */
+    <T> List<T> rows(Class<T> type, String query, Object... values) {
         try (var statement = connection.prepareStatement(query)) {
-            statement.setArray(1, connection.createArrayOf(sqlType, wanted.toArray()));
+            Sql.bind(statement, values);
             var rows = new ArrayList<T>();
             new Cursor<>(statement.executeQuery(), type).forEachRemaining(rows::add);
             return rows;
@@ -117,7 +111,7 @@ final class Snapshot implements AutoCloseable {
                 throw new NoSuchElementException();
             }
             try {
-                T row = type.isRecord() ? row() : type.cast(result.getObject(1));
+                T row = type.isRecord() ? row() : type.cast(value(type, 1));
                 advance();
                 return row;
             } catch (SQLException e) {
@@ -161,10 +155,12 @@ final class Snapshot implements AutoCloseable {
 
     /** Returns the database's time. The first query of a snapshot fixes the moment that it shows. */
     Instant now() {
-        return rows(Now.class, "select clock_timestamp()").getFirst().value();
+        return time("select clock_timestamp()");
     }
 
-    private record Now(Instant value) {}
+    Instant time(String query) {
+        return rows(Instant.class, query).getFirst();
+    }
 
     long count(String query) {
         return rows(Number.class, query).getFirst().longValue();

@@ -34,9 +34,7 @@ record Upgrade(String service, Instant at) {
 
     static Upgrade of(String service, Snapshot database) {
         Change change = CHANGES.get(service);
-        if (change == null
-                || database.count("select count(*) from pg_class where oid = to_regclass('service_schema_history')")
-                        == 0) {
+        if (change == null || !database.has("service_schema_history")) {
             return new Upgrade(service, Instant.MIN);
         }
         Optional<Installed> installed = database.rows(Installed.class, INSTALLED.formatted(change.migration())).stream()

@@ -1,7 +1,6 @@
 package dev.warren.system.check.collect;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RunningProcess;
 import dev.warren.internal.support.Participant;
@@ -12,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What the services hold at one moment: connections and channels at the broker, threads, sessions that sit in a transaction. The
@@ -33,13 +33,13 @@ public record Usage(Map<String, Long> held) {
     public static Usage of(LiveSystem system) {
         var held = new TreeMap<String, Long>();
         String vhost = RabbitAdmin.encoded(system.vhost());
-        JsonNode channels = lastingChannels(system, vhost);
+        List<JsonNode> channels =  lastingChannels(system, vhost);
         for (Participant participant : system.participants()) {
             String service = participant.name();
             held.put(
                     "connections of " + service,
-                    usedBy(service, system.admin().get("vhosts/" + vhost + "/connections")));
-            held.put("channels of " + service, usedBy(service, channels));
+                    usedBy(service, system.admin().get("vhosts/" + vhost + "/connections").valueStream()));
+            held.put("channels of " + service, usedBy(service, channels.stream()));
             // Between two statements every transaction is idle for a moment.
             held.put("idle transactions of " + service, system.count(service, """
                     select count(*) from pg_stat_activity
@@ -65,7 +65,7 @@ public record Usage(Map<String, Long> held) {
     }
 
     /** A service opens a channel for a moment to exchange its marker, so only those of two looks count. */
-    private static JsonNode lastingChannels(LiveSystem system, String vhost) {
+    private static List<JsonNode> lastingChannels(LiveSystem system, String vhost) {
         String path = "vhosts/" + vhost + "/channels";
         var earlier = new HashSet<String>();
         system.admin().get(path).forEach(it -> earlier.add(it.path("name").asText()));
@@ -75,20 +75,14 @@ public record Usage(Map<String, Long> held) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("The thread was interrupted while it counted the broker's channels", e);
         }
-        var lasting = JsonNodeFactory.instance.arrayNode();
-        for (JsonNode channel : system.admin().get(path)) {
-            if (earlier.contains(channel.path("name").asText())) {
-                lasting.add(channel);
-            }
-        }
-        return lasting;
+        return system.admin()
+                .get(path)
+                .valueStream()
+                .filter(channel -> earlier.contains(channel.path("name").asText()))
+                .toList();
     }
 
-    private static long usedBy(String user, JsonNode all) {
-        long count = 0;
-        for (JsonNode one : all) {
-            count += one.path("user").asText().equals(user) ? 1 : 0;
-        }
-        return count;
+    private static long usedBy(String user, Stream<JsonNode> all) {
+        return all.filter(it -> it.path("user").asText().equals(user)).count();
     }
 }

@@ -13,9 +13,7 @@ import java.util.UUID;
  */
 public record WaitingOrder(UUID id, String party, Instant deadline) {
 
-    /** The database of an earlier release has no column {@code awaiting}. */
-    static final String CONDITION =
-            "deadline > now() and (delayed_by is not null or to_jsonb(orders) ->> 'awaiting' is not null)";
+    static final String CONDITION = "deadline > now() and (delayed_by is not null or awaiting is not null)";
 
     private static final String CANCELLED = "select order_id from payments where is_cancelled and status in (%s)";
 

@@ -133,17 +133,13 @@ class ApprovalEvidenceIT {
     }
 
     @Test
-    void orders_are_read_with_and_without_the_columns_of_approvals() throws SQLException {
+    void orders_are_read_from_the_columns_of_format_13() throws SQLException {
         run("""
                 create table orders as
                 select gen_random_uuid() as id, gen_random_uuid() as user_id, 100::bigint as total_minor,
                     'EUR' as currency, 'key' as idempotency_key, 'PLACED' as status, null as reason,
-                    null as outstanding, 1::bigint as sequence, now() as deadline""");
-        try (var archive = new LiveArchive(system(), Limits.DEFAULT)) {
-            assertThat(archive.rows(Ledger.Order.class).next().awaiting()).isNull();
-        }
-
-        run("alter table orders add awaiting text default 'stock', add refused_by text, add refusal_code text");
+                    null as outstanding, 1::bigint as sequence, now() as deadline, 'stock' as awaiting,
+                    null as refused_by, null as refusal_code, false as cancelled_by_staff""");
         try (var archive = new LiveArchive(system(), Limits.DEFAULT)) {
             assertThat(archive.rows(Ledger.Order.class).next().awaiting()).isEqualTo("stock");
         }

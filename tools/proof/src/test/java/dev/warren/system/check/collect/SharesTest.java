@@ -11,12 +11,15 @@ import dev.warren.system.check.Checker;
 import dev.warren.system.check.Evidence;
 import dev.warren.system.check.SmallRun;
 import dev.warren.system.check.Violation;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -38,7 +41,9 @@ class SharesTest {
     }
 
     private static Shares.Outcome check(Archive archive, int size, Consumer<Violation> found) {
-        try (var shares = new Shares(archive, archive.rest(), Coverage.COMPLETE, size, found)) {
+        var unbroken = new Coverage.History(Instant.MIN, Instant.MIN, Set.of());
+        var complete = new Coverage(Coverage.Activity.NONE, unbroken, Map.of());
+        try (var shares = new Shares(archive, archive.rest(), complete, size, found)) {
             return shares.check();
         }
     }
