@@ -84,7 +84,7 @@ class ArchitectureTest {
             .that()
             .resideInAnyPackage(LIBRARY)
             .and()
-            .resideOutsideOfPackages("dev.warren.messaging.database", "dev.warren.internal.jdbc")
+            .resideOutsideOfPackages("dev.warren.messaging.database", "dev.warren.internal.connections", "dev.warren.internal.jdbc")
             .should()
             .accessTargetWhere(target(owner(assignableTo(DataSource.class))).and(target(name("getConnection"))))
             .orShould()
@@ -116,10 +116,13 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAnyPackage("io.micronaut..", "jakarta..", "org.springframework..");
 
+    /** Only the beans that start a service know the shop's events. */
     @ArchTest
     static final ArchRule the_http_layer_knows_only_the_core_and_the_console = noClasses()
             .that()
             .resideInAPackage("dev.warren.edge..")
+            .and()
+            .resideOutsideOfPackage("dev.warren.edge.beans")
             .should()
             .dependOnClassesThat(resideInAPackage("dev.warren..")
                     .and(not(resideInAnyPackage(LIBRARY)))

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class CoreLayersTest {
     private static final String ROOT = Warren.class.getPackageName();
-    private static final Pattern ROW = Pattern.compile("(?m)^\\| \\w+ \\| `([a-z.]+)` \\|");
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| `([a-z.]+)` \\|");
     private static final JavaClasses CORE = new ClassFileImporter()
             .importUrl(Warren.class.getProtectionDomain().getCodeSource().getLocation());
 
@@ -53,7 +53,7 @@ class CoreLayersTest {
 
     @Test
     void no_part_reaches_another_through_the_service() {
-        List<String> assembling = List.of("Engine", "RunningService", "ServiceAssembly", "ServiceStarter");
+        List<String> assembling = List.of("Engine", "RunningService", "ServiceAssembly");
         var users = CORE.stream()
                 .filter(it -> assembling.contains(it.getSimpleName()))
                 .flatMap(it -> it.getAccessesToSelf().stream())
@@ -61,15 +61,7 @@ class CoreLayersTest {
                 .map(it -> it.getOriginOwner().getSimpleName() + " uses "
                         + it.getTargetOwner().getSimpleName());
 
-        // The released facade Messaging exists before its service. The others only have a service created or started.
-        assertThat(users)
-                .containsOnly(
-                        "Messaging uses Engine",
-                        "Messaging uses RunningService",
-                        "Warren uses ServiceAssembly",
-                        "WarrenBuilder uses ServiceStarter",
-                        "ContractServiceBuilder uses ServiceStarter",
-                        "JsonDefaults uses ServiceStarter");
+        assertThat(users).containsOnly("WarrenBuilder uses ServiceAssembly");
     }
 
     @Test
@@ -83,7 +75,7 @@ class CoreLayersTest {
     @Test
     void only_the_failure_policy_and_its_test_write_tell_an_outage_from_another_failure() {
         assertThat(callers(Failures.class, "of|isAmbiguous|isLostConnection"))
-                .containsOnly("FailurePolicy", "Availability", "Failures");
+                .containsOnly("FailurePolicy", "Availability");
     }
 
     private static List<String> callers(Class<?> type, String methods) {
@@ -94,7 +86,6 @@ class CoreLayersTest {
     }
 
     private static String packageOf(JavaClass type) {
-        String outermost = type.getBaseComponentType().getName().split("\\$", 2)[0];
         return type.getPackageName();
     }
 

@@ -55,7 +55,7 @@ record HandlerInboxes(Participant service, Snapshot database) {
                 byInboxId.put(recipient.inboxId(event.id()), event.id());
             }
         }
-        database.rows(UUID.class, "select message_id from inbox where message_id = any(?)", Sql.ids(byInboxId.keySet()))
+        database.rows(UUID.class, "select message_id from inbox where message_id = any(?)", (Object) byInboxId.keySet().toArray(UUID[]::new))
                 .forEach(byInboxId::remove);
         return Set.copyOf(byInboxId.values());
     }

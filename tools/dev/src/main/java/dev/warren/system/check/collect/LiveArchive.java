@@ -14,14 +14,14 @@ import dev.warren.system.check.Ledger.Payment;
 import dev.warren.system.check.Ledger.Recipient;
 import dev.warren.system.check.Ledger.Reservation;
 import dev.warren.messaging.database.Sql;
-import dev.warren.system.inputs.Ledger.Account;
-import dev.warren.system.inputs.Ledger.Entry;
-import dev.warren.system.inputs.Ledger.Line;
-import dev.warren.system.inputs.Ledger.Notification;
-import dev.warren.system.inputs.Ledger.Order;
-import dev.warren.system.inputs.Ledger.Payment;
-import dev.warren.system.inputs.Ledger.Recipient;
-import dev.warren.system.inputs.Ledger.Reservation;
+import dev.warren.system.check.Ledger.Account;
+import dev.warren.system.check.Ledger.Entry;
+import dev.warren.system.check.Ledger.Line;
+import dev.warren.system.check.Ledger.Notification;
+import dev.warren.system.check.Ledger.Order;
+import dev.warren.system.check.Ledger.Payment;
+import dev.warren.system.check.Ledger.Recipient;
+import dev.warren.system.check.Ledger.Reservation;
 import dev.warren.system.check.Evidence;
 import dev.warren.system.check.Evidence.Broker;
 import dev.warren.system.check.Evidence.Instances;
@@ -261,7 +261,7 @@ final class LiveArchive implements Archive {
     <T> List<T> select(Class<T> type, String column, Set<UUID> ids) {
         Table table = table(type);
         String query = "%s where %s = any(?) order by %s".formatted(table.rows(), column, table.order());
-        return database(table.service()).rows(type, query, Sql.ids(ids));
+        return database(table.service()).rows(type, query, (Object) ids.toArray(UUID[]::new));
     }
 
     private List<Entry> ledger() {
@@ -327,7 +327,7 @@ final class LiveArchive implements Archive {
     @Override
     public Set<UUID> handled(String service, Set<UUID> messages) {
         return new HashSet<>(database(service)
-                .rows(UUID.class, "select message_id from inbox where message_id = any(?)", Sql.ids(messages)));
+                .rows(UUID.class, "select message_id from inbox where message_id = any(?)", (Object) messages.toArray(UUID[]::new)));
     }
 
     @Override
@@ -337,7 +337,7 @@ final class LiveArchive implements Archive {
                 .rows(
                         Parked.class,
                         PARKED.formatted(service) + "status in ('PARKED', 'DISCARDED') and message_id = any(?)",
-                        Sql.array("text", ids, id -> id)));
+                        (Object) ids.toArray(String[]::new)));
         parked.stream()
                 .filter(it -> it.service().equals(service) && ids.contains(it.messageId()))
                 .forEach(found::add);

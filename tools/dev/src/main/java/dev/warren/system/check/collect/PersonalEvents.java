@@ -3,7 +3,7 @@ package dev.warren.system.check.collect;
 import dev.warren.system.check.Ledger.Account;
 import static dev.warren.system.check.collect.Coverage.timeOf;
 
-import dev.warren.system.inputs.Ledger.Account;
+import dev.warren.system.check.Ledger.Account;
 import dev.warren.system.check.Traffic.Event;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

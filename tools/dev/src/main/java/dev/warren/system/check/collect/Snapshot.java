@@ -1,7 +1,6 @@
 package dev.warren.system.check.collect;
 
 import dev.warren.local.errors.LocalException;
-import dev.warren.messaging.database.Sql;
 import dev.warren.system.check.Amount;
 import java.lang.reflect.RecordComponent;
 import java.sql.Connection;
@@ -46,10 +45,12 @@ final class Snapshot implements AutoCloseable {
         }
     }
 
-    /** Returns all rows, as {@link #each} reads them. The values are bound as {@link Sql} binds them. */
+    /** Returns all rows, as {@link #each} reads them. */
     <T> List<T> rows(Class<T> type, String query, Object... values) {
         try (var statement = connection.prepareStatement(query)) {
-            Sql.bind(statement, values);
+            for (int i = 0; i < values.length; i++) {
+                statement.setObject(i + 1, values[i]);
+            }
             var rows = new ArrayList<T>();
             new Cursor<>(statement.executeQuery(), type).forEachRemaining(rows::add);
             return rows;

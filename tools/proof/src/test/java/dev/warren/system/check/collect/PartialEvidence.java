@@ -1,13 +1,13 @@
 package dev.warren.system.check.collect;
 
-import dev.warren.system.inputs.Ledger;
-import dev.warren.system.inputs.Ledger.Account;
-import dev.warren.system.inputs.Ledger.Entry;
-import dev.warren.system.inputs.Ledger.Line;
-import dev.warren.system.inputs.Ledger.Notification;
-import dev.warren.system.inputs.Ledger.Order;
-import dev.warren.system.inputs.Ledger.Payment;
-import dev.warren.system.inputs.Ledger.Reservation;
+import dev.warren.system.check.Ledger;
+import dev.warren.system.check.Ledger.Account;
+import dev.warren.system.check.Ledger.Entry;
+import dev.warren.system.check.Ledger.Line;
+import dev.warren.system.check.Ledger.Notification;
+import dev.warren.system.check.Ledger.Order;
+import dev.warren.system.check.Ledger.Payment;
+import dev.warren.system.check.Ledger.Reservation;
 import dev.warren.system.check.Evidence;
 import dev.warren.system.check.Evidence.Mailroom.Mail;
 import dev.warren.system.check.Traffic;
