@@ -3,6 +3,7 @@ package dev.warren;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import dev.warren.internal.codec.CheckedCodec;
+import dev.warren.internal.codec.Contract;
 import dev.warren.internal.codec.EventTypes;
 import dev.warren.internal.codec.Jackson2Codec;
 import dev.warren.internal.consume.Limits;
@@ -18,11 +19,10 @@ import dev.warren.internal.jdbc.Schema;
 import dev.warren.internal.publish.RecurringEvent;
 import dev.warren.internal.runtime.DeclaredEvents;
 import dev.warren.internal.runtime.Hosting;
-import dev.warren.internal.support.Routes;
-import dev.warren.messaging.ConsumeInterceptor;
-import dev.warren.internal.codec.Contract;
 import dev.warren.internal.support.Participant;
 import dev.warren.internal.support.Privacy;
+import dev.warren.internal.support.Routes;
+import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.PublishInterceptor;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.requests.Answer;
@@ -106,7 +106,8 @@ final class Description {
     }
 
     DeclaredEvents declaredEvents() {
-        return new DeclaredEvents(name, Set.copyOf(published), Set.copyOf(consumed), erasingEvent, requests(), catchesUp);
+        return new DeclaredEvents(
+                name, Set.copyOf(published), Set.copyOf(consumed), erasingEvent, requests(), catchesUp);
     }
 
     /** The hosting stands for the declared classes from now on, because they have no {@link Event} annotation. */

@@ -66,8 +66,7 @@ record DescriptionCheck(Description service) {
                     Serde and Jackson encode %s differently. Set warren.json=default if the other publishers and \
                     consumers of these existing queues and exchanges use Jackson, or \
                     warren.json=application-for-existing if they use Serde. If this application has run before, it \
-                    has used Serde, unless it comes from data format 8 or earlier""".formatted(
-                            String.join(", ", fields)));
+                    has used Serde, unless it comes from data format 8 or earlier""".formatted(String.join(", ", fields)));
         }
     }
 

@@ -1,11 +1,11 @@
 package dev.warren;
 
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.consume.Guard;
 import dev.warren.internal.decider.DeciderService;
 import dev.warren.internal.declarations.SagaRecoveryWarnings;
 import dev.warren.internal.health.ProgressMonitor;
 import dev.warren.internal.health.Unfinished;
-import dev.warren.internal.connections.Failures;
 import dev.warren.internal.runtime.Dependencies;
 import dev.warren.internal.runtime.SagaOutput;
 import dev.warren.internal.saga.Command;
@@ -77,8 +77,8 @@ final class SagaRuntime {
     Optional<DeciderService<Object, SagaKey, StoredSaga, Command, SagaEngine.SagaEffect>> decider() {
         return service.sagas.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        new DeciderService<>(service.participant(), service.contract(), engine, table, Optional.of(engine)));
+                : Optional.of(new DeciderService<>(
+                        service.participant(), service.contract(), engine, table, Optional.of(engine)));
     }
 
     /** Counts on another thread, because a pool waits long for an unavailable database. */

@@ -1,6 +1,5 @@
 package dev.warren;
 
-import dev.warren.internal.spi.Statistics;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.internal.consume.Guard;
 import dev.warren.internal.consume.Predecessors;
@@ -15,7 +14,6 @@ import dev.warren.internal.jdbc.DatabaseClock;
 import dev.warren.internal.jdbc.MessagingConfiguration;
 import dev.warren.internal.jdbc.Schema;
 import dev.warren.internal.publish.CallersTransaction;
-import dev.warren.internal.publish.CommitWatcher;
 import dev.warren.internal.publish.Publisher;
 import dev.warren.internal.publish.RecurringEvents;
 import dev.warren.internal.runtime.ApplicationParts;
@@ -28,15 +26,15 @@ import dev.warren.internal.runtime.MessagePath;
 import dev.warren.internal.runtime.PendingWork;
 import dev.warren.internal.runtime.RunningService;
 import dev.warren.internal.runtime.SagaOutput;
-import dev.warren.internal.runtime.ServiceWaits;
 import dev.warren.internal.runtime.ServiceDefinition;
+import dev.warren.internal.runtime.ServiceWaits;
 import dev.warren.internal.runtime.StartupCheck;
 import dev.warren.internal.saga.Command;
 import dev.warren.internal.saga.CommandIds;
+import dev.warren.internal.saga.StoredSaga;
 import dev.warren.internal.spi.OnDemandParts;
 import dev.warren.internal.spi.Operations;
-import dev.warren.internal.support.Lifecycle;
-import dev.warren.internal.saga.StoredSaga;
+import dev.warren.internal.spi.Statistics;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Transactions;
@@ -215,12 +213,7 @@ final class ServiceAssembly {
                 infrastructure.clock(),
                 configuration.outbox().claimAge(),
                 path.relay);
-        var repeats = new RecurringEvents(
-                service.name,
-                service.repeats,
-                publisher,
-                database,
-                infrastructure.clock());
+        var repeats = new RecurringEvents(service.name, service.repeats, publisher, database, infrastructure.clock());
         var targets = new Operations.Targets(parts.handlers, parts.consumers, parts.deadLetters, parts.instances);
         var onDemand = new OnDemandParts(
                 () -> engine.startRequests(service.requestFormats),

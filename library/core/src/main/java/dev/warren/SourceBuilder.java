@@ -1,8 +1,8 @@
 package dev.warren;
 
 import dev.warren.internal.amqp.BrokerNames;
-import dev.warren.internal.support.Routes;
 import dev.warren.internal.support.Participant;
+import dev.warren.internal.support.Routes;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;

@@ -12,12 +12,12 @@ import dev.warren.internal.amqp.MessageSize;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.publish.Outbox;
 import dev.warren.internal.publish.WireProperties;
+import dev.warren.internal.support.Participant;
 import dev.warren.local.NeedsLocalNode;
 import dev.warren.local.RabbitInstallation;
 import dev.warren.local.RabbitNode;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestVhost;
-import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.DeadLetter.Status;
@@ -107,7 +107,8 @@ class BrokerLimitsIT {
             // Earlier releases have stored the size of the whole body in such a dead letter.
             byte[] earlier = WireProperties.write(MessageSize.firstPartOf((int) letter.bodySize(), storedProperties()));
             Sql.transact(shop.database, it -> Sql.update(it, "update dead_letters set properties = ?", earlier));
-            assertThat(MessageSize.wholeBody(warren.deadLetters().find(letter.id()).properties()))
+            assertThat(MessageSize.wholeBody(
+                            warren.deadLetters().find(letter.id()).properties()))
                     .isEmpty();
             assertThat(redriveAll(warren).outcome()).contains("1 still parked");
             assertThat(shop.awaitDeadLetters(1).getFirst().id()).isEqualTo(letter.id());

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.internal.events.Erasures;
+import dev.warren.internal.support.Privacy;
 import dev.warren.local.Await;
 import dev.warren.messaging.NonRetryableException;
-import dev.warren.internal.support.Privacy;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;

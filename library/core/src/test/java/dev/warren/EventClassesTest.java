@@ -86,7 +86,9 @@ class EventClassesTest {
 
     @Test
     void a_class_that_would_be_sent_without_its_fields_is_refused() {
-        assertThatThrownBy(Warren.service("class").publishes(WithoutGetters.class).unwrap(FrameworkHooks.class)::checkEventClasses)
+        assertThatThrownBy(
+                        Warren.service("class").publishes(WithoutGetters.class).unwrap(FrameworkHooks.class)
+                                ::checkEventClasses)
                 .hasMessageContainingAll("WithoutGetters would be sent as {}", "Add getters");
     }
 
@@ -159,7 +161,8 @@ class EventClassesTest {
     void a_field_that_jackson_does_not_see_is_refused_at_any_depth() {
         assertThatThrownBy(consuming(Holder.class).unwrap(FrameworkHooks.class)::checkEventClasses)
                 .hasMessageContainingAll("cannot be read", "[text] of PartlyFluent", "@JsonIgnore");
-        assertThatThrownBy(Warren.service("class").publishes(Holder.class).unwrap(FrameworkHooks.class)::checkEventClasses)
+        assertThatThrownBy(
+                        Warren.service("class").publishes(Holder.class).unwrap(FrameworkHooks.class)::checkEventClasses)
                 .hasMessageContainingAll("cannot be sent", "[text] of PartlyFluent", "@JsonIgnore");
     }
 
@@ -189,7 +192,9 @@ class EventClassesTest {
 
     @Test
     void a_class_that_is_not_read_as_it_is_written_is_refused() {
-        assertThatThrownBy(consuming(TwoNames.class).publishes(TwoNames.class).unwrap(FrameworkHooks.class)::checkEventClasses)
+        assertThatThrownBy(
+                        consuming(TwoNames.class).publishes(TwoNames.class).unwrap(FrameworkHooks.class)
+                                ::checkEventClasses)
                 .hasMessageContaining("[TwoNames.code] would get wrong values");
     }
 
@@ -216,7 +221,8 @@ class EventClassesTest {
     @ParameterizedTest
     @ValueSource(classes = {DayChanged.class, Prefixed.class, OnPurpose.class})
     void a_class_that_comes_back_as_it_asks_to_is_accepted(Class<?> event) {
-        assertThatNoException().isThrownBy(consuming(event).publishes(event).unwrap(FrameworkHooks.class)::checkEventClasses);
+        assertThatNoException()
+                .isThrownBy(consuming(event).publishes(event).unwrap(FrameworkHooks.class)::checkEventClasses);
     }
 
     @Test

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.warren.internal.starter.Format8Check;
 import dev.warren.internal.jdbc.Migrated;
 import dev.warren.internal.jdbc.TableOwner;
 import dev.warren.internal.spi.FrameworkHooks;
+import dev.warren.internal.starter.Format8Check;
 import dev.warren.local.TestBroker;
 import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
@@ -48,7 +48,8 @@ class Format8IT {
         var options = new EngineOptions(service);
         service.published.add(Parked.class);
         service.routing.destinations.put(
-                Parked.class, new DestinationBuilder<>(Parked.class).exchange("").build());
+                Parked.class,
+                new DestinationBuilder<>(Parked.class).exchange("").build());
         rule.accept(new Format8Check(new BuilderHooks(service, options)));
         return !Sql.transact(pool, options.tableCheck).isEmpty();
     }

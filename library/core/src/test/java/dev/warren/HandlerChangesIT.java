@@ -106,10 +106,13 @@ class HandlerChangesIT {
     /** @param methods each is {@code bean.method}, or {@code bean.method=name} */
     private WarrenBuilder listeners(String... methods) {
         var service = workshop.service();
-        service.unwrap(FrameworkHooks.class).listeners(Stream.of(methods)
-                .map(it -> (it + "=").split("=", -1))
-                .map(it -> listener(it[0], it[1], void.class))
-                .toList(), List.of());
+        service.unwrap(FrameworkHooks.class)
+                .listeners(
+                        Stream.of(methods)
+                                .map(it -> (it + "=").split("=", -1))
+                                .map(it -> listener(it[0], it[1], void.class))
+                                .toList(),
+                        List.of());
         return service;
     }
 

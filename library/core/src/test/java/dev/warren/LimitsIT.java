@@ -221,7 +221,8 @@ class LimitsIT {
 
         shop.publish(Workshop.jobs(8));
 
-        await().untilAsserted(() -> assertThat(warren.unwrap(Operations.class).statistics().queues())
+        await().untilAsserted(() -> assertThat(
+                        warren.unwrap(Operations.class).statistics().queues())
                 .contains(new Statistics.Queue("workshop.handler.sms.events", 0L, 8L - called.size())));
     }
 

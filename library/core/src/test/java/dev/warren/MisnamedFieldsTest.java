@@ -122,8 +122,7 @@ class MisnamedFieldsTest {
         var contract = Warren.service("depot").publishes(Scanned.class).contract();
         Scanned sent = new Scanned.Builder().qCode("q7").isSealed(true).build();
 
-        Object received =
-                contract.read("depot.scanned.v1", contract.write("depot.scanned.v1", sent));
+        Object received = contract.read("depot.scanned.v1", contract.write("depot.scanned.v1", sent));
 
         assertThat(received).usingRecursiveComparison().isEqualTo(sent);
     }

@@ -72,8 +72,8 @@ class ReleasedBrokerIT {
         "LATEST, true",
         "LATEST, false"
     })
-    void its_queues_are_used_before_and_after_the_policies_are_replaced(
-            ReleasedLibrary release, boolean imported) throws Exception {
+    void its_queues_are_used_before_and_after_the_policies_are_replaced(ReleasedLibrary release, boolean imported)
+            throws Exception {
         String uri = imported ? importDefinitionsOf(release) : vhost.amqpUri().toString();
         Process released = ReleasedDepot.start(release, tables.jdbcUrl(), tables.owner(), tables.password(), uri);
         try {
@@ -159,8 +159,8 @@ class ReleasedBrokerIT {
         String uri = vhost.amqpUri().toString();
         Warren warren = start(uri);
         assertThat(broker.names("queues")).doesNotContainAnyElementsOf(RETRY_QUEUES);
-        Process released = ReleasedDepot.start(
-                ReleasedLibrary.LATEST, tables.jdbcUrl(), tables.owner(), tables.password(), uri);
+        Process released =
+                ReleasedDepot.start(ReleasedLibrary.LATEST, tables.jdbcUrl(), tables.owner(), tables.password(), uri);
         try {
             try (warren) {
                 awaitDone(1);

@@ -1,7 +1,7 @@
 package dev.warren;
 
-import dev.warren.local.internal.system.Jvm;
 import dev.warren.local.TestDatabase;
+import dev.warren.local.internal.system.Jvm;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;

@@ -58,8 +58,8 @@ class ReleasedSagaSnapshotsIT {
                     .on(Charge.class, (it, transaction) -> {})
                     .on(
                             Refund.class,
-                            (it, transaction) -> Sql.update(
-                                    transaction.connection(), "insert into refunds values (?)", it.fee()));
+                            (it, transaction) ->
+                                    Sql.update(transaction.connection(), "insert into refunds values (?)", it.fee()));
         }
 
         public static void main(String[] arguments) throws Exception {
@@ -74,8 +74,8 @@ class ReleasedSagaSnapshotsIT {
     }
 
     @Test
-    void it_compensates_with_the_data_from_before_an_update(
-            TestDatabase tables, TestVhost vhost, @TempDir Path folder) throws Exception {
+    void it_compensates_with_the_data_from_before_an_update(TestDatabase tables, TestVhost vhost, @TempDir Path folder)
+            throws Exception {
         DataSource database = tables.pool();
         String broker = vhost.amqpUri().toString();
         Sql.transact(database, it -> Sql.update(it, "create table refunds (fee int)"));

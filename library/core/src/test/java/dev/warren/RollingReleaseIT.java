@@ -127,7 +127,8 @@ class RollingReleaseIT {
 
     private void startReleased(String name, int eventsMeanwhile) throws Exception {
         Path ready = folder.resolve(name);
-        processes.add(ReleasedLibrary.LATEST.program(
+        processes.add(ReleasedLibrary.LATEST
+                .program(
                         ReleasedLedger.class,
                         tables.jdbcUrl(),
                         tables.owner(),

@@ -53,7 +53,9 @@ class StalledLoginIT {
 
             assertThatThrownBy(() -> Sql.select(direct, "select 1", row -> true))
                     .isInstanceOfSatisfying(
-                            SQLException.class, e -> assertThat(FailurePolicy.kindOf(e).mayBeOutage()).isTrue());
+                            SQLException.class,
+                            e -> assertThat(FailurePolicy.kindOf(e).mayBeOutage())
+                                    .isTrue());
             assertThat(Sql.select(direct, "select 1", row -> true)).hasSize(1);
         } finally {
             ended.complete(null);

@@ -33,7 +33,8 @@ class TenantsIT {
                 it -> publish(warren, it, new Job("a")),
                 it -> publish(warren, it, new Step("chair", 1)),
                 it -> {
-                    try (var reported = warren.unwrap(Publisher.class).reportCommit(it).orElseThrow()) {
+                    try (var reported =
+                            warren.unwrap(Publisher.class).reportCommit(it).orElseThrow()) {
                         return publish(warren, it, new Job("a"));
                     }
                 },

@@ -126,7 +126,8 @@ class TransactIT {
     void publishing_does_not_make_this_or_the_next_transaction_read_only() throws SQLException {
         try (var connection = POOL.getConnection()) {
             connection.setAutoCommit(false);
-            try (var transaction = warren.unwrap(Publisher.class).reportCommit(connection).orElseThrow()) {
+            try (var transaction =
+                    warren.unwrap(Publisher.class).reportCommit(connection).orElseThrow()) {
                 warren.publish(connection, new Lent("atlas"));
                 Sql.update(connection, "create table loans (book text)");
                 transaction.beforeCommit();

@@ -133,14 +133,11 @@ class ValuesTest {
     }
 
     private static byte[] write(WarrenBuilder service, Object event) {
-        return service.contract()
-                .write(EventBuilder.annotated(event.getClass()).name(), event);
+        return service.contract().write(EventBuilder.annotated(event.getClass()).name(), event);
     }
 
     private static Object read(Class<?> type, String body) {
-        return service(type)
-                .contract()
-                .read(EventBuilder.annotated(type).name(), body.getBytes(UTF_8));
+        return service(type).contract().read(EventBuilder.annotated(type).name(), body.getBytes(UTF_8));
     }
 
     @ParameterizedTest

@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.local.Await;
-import dev.warren.local.internal.system.Ports;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
+import dev.warren.local.internal.system.Ports;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.database.Sql;

@@ -35,7 +35,8 @@ import jakarta.inject.Singleton;
 @Factory
 public final class NotificationService {
 
-    public static final ServiceDescription DESCRIPTION = new ServiceDescription(() -> Warren.service("notification-service")
+    public static final ServiceDescription DESCRIPTION = new ServiceDescription(() -> Warren.service(
+                    "notification-service")
             .publishes(NotificationEvent.class)
             .consumes(UserRegistered.class, UserUpdated.class, UserErased.class)
             .consumes(OrderConfirmed.class, OrderCancelled.class, FreeOrderConfirmed.class, FreeOrderCancelled.class)

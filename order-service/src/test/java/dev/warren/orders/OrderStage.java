@@ -34,7 +34,8 @@ final class OrderStage extends Stage {
         super(
                 SERVICE,
                 OrderService.DESCRIPTION.participant().consumes(),
-                vhost -> Definitions.of(vhost, List.of(OrderService.DESCRIPTION.participant()), ShopEvents.names(), Set.of()));
+                vhost -> Definitions.of(
+                        vhost, List.of(OrderService.DESCRIPTION.participant()), ShopEvents.names(), Set.of()));
     }
 
     /** A command can overtake a reply that is already published. */

@@ -62,7 +62,8 @@ public final class PaymentService {
                 .answers(EventContract.request(Catalogue.PAYMENT_SEARCH), search -> orders(payments, search.text()))
                 .answers(
                         EventContract.request(Catalogue.OPEN_PAYMENTS),
-                        user -> new Search.Hits(payments.openOrders(user.userId().value(), Search.MOST_HITS + 1)))
+                        user -> new Search.Hits(
+                                payments.openOrders(user.userId().value(), Search.MOST_HITS + 1)))
                 .answers(EventContract.request(Catalogue.PAYMENT_HOLDS), asked -> payments.holds(asked.orderIds()))
                 .start(new PaymentDecider(terms), states, calls);
     }

@@ -38,14 +38,16 @@ class FixturesIT extends FixtureTest {
             super(
                     PaymentService.DESCRIPTION.participant().name(),
                     PaymentService.DESCRIPTION.participant().consumes(),
-                    vhost -> Definitions.of(vhost, List.of(PaymentService.DESCRIPTION.participant()), ShopEvents.names(), Set.of()));
+                    vhost -> Definitions.of(
+                            vhost, List.of(PaymentService.DESCRIPTION.participant()), ShopEvents.names(), Set.of()));
         }
 
         /** A refund that an operator requested before the cancellation can complete after it. */
         @Override
         protected Flow arrange(Flow recorded) {
             Flow flow = recorded;
-            for (FlowEvent event : recorded.publishedBy(PaymentService.DESCRIPTION.participant().name())) {
+            for (FlowEvent event : recorded.publishedBy(
+                    PaymentService.DESCRIPTION.participant().name())) {
                 String reference = event.data().path("providerReference").asText("sim_");
                 if (SIMULATED.stream().noneMatch(event::isA) || !reference.startsWith("sim_")) {
                     throw new AssertionError(

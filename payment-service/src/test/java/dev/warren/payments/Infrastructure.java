@@ -11,9 +11,9 @@ import dev.warren.events.UserId;
 import dev.warren.internal.amqp.Definitions;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.ReceivedEvent;
+import dev.warren.internal.support.Participant;
 import dev.warren.local.internal.service.RunningService;
 import dev.warren.local.internal.service.TestInfrastructure;
-import dev.warren.internal.support.Participant;
 import dev.warren.messaging.PublishedEvent;
 import io.opentelemetry.api.trace.SpanContext;
 import java.time.Instant;
@@ -37,7 +37,8 @@ public final class Infrastructure extends TestInfrastructure {
     private final List<ReceivedEvent> heard = new ArrayList<>();
 
     public Infrastructure() {
-        super(vhost -> Definitions.of(vhost, List.of(ORDERS, PaymentService.DESCRIPTION.participant()), ORDERS.consumes(), Set.of()));
+        super(vhost -> Definitions.of(
+                vhost, List.of(ORDERS, PaymentService.DESCRIPTION.participant()), ORDERS.consumes(), Set.of()));
     }
 
     /** Starts a service that needs tokens, and simulates its payments. */

@@ -87,7 +87,8 @@ class PaymentServiceIT {
     }
 
     private void awaitEvents(OrderId order, String... events) {
-        await().untilAsserted(() -> assertThat(surroundings.collectChecks(order).map(it -> it.type() + " " + it.sequence()))
+        await().untilAsserted(() -> assertThat(
+                        surroundings.collectChecks(order).map(it -> it.type() + " " + it.sequence()))
                 .containsExactlyInAnyOrder(events));
     }
 

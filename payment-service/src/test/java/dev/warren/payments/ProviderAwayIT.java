@@ -131,7 +131,11 @@ class ProviderAwayIT {
     }
 
     private boolean isProviderUp() {
-        return !service.bean(Warren.class).health().get("payment-provider").toString().startsWith("down");
+        return !service.bean(Warren.class)
+                .health()
+                .get("payment-provider")
+                .toString()
+                .startsWith("down");
     }
 
     private long captures() {

@@ -22,7 +22,8 @@ class FixturesIT extends FixtureTest {
             super(
                     UserService.DESCRIPTION.participant().name(),
                     UserService.DESCRIPTION.participant().consumes(),
-                    vhost -> Definitions.of(vhost, List.of(UserService.DESCRIPTION.participant()), ShopEvents.names(), Set.of()));
+                    vhost -> Definitions.of(
+                            vhost, List.of(UserService.DESCRIPTION.participant()), ShopEvents.names(), Set.of()));
         }
 
         @Override

@@ -18,8 +18,8 @@ import dev.warren.internal.amqp.Definitions;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.events.ReceivedEvent;
-import dev.warren.local.internal.service.TestInfrastructure;
 import dev.warren.internal.support.Participant;
+import dev.warren.local.internal.service.TestInfrastructure;
 import dev.warren.messaging.PublishedEvent;
 import io.opentelemetry.api.trace.SpanContext;
 import java.time.Instant;
@@ -59,8 +59,8 @@ public final class Infrastructure extends TestInfrastructure {
     private Instant lastSaid = Instant.EPOCH;
 
     public Infrastructure() {
-        super(vhost ->
-                Definitions.of(vhost, List.of(ORDERS, PAYMENTS, UserService.DESCRIPTION.participant()), ORDERS.consumes(), Set.of()));
+        super(vhost -> Definitions.of(
+                vhost, List.of(ORDERS, PAYMENTS, UserService.DESCRIPTION.participant()), ORDERS.consumes(), Set.of()));
     }
 
     public static OrderId newOrder() {

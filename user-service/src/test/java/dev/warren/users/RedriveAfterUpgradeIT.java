@@ -53,8 +53,7 @@ class RedriveAfterUpgradeIT {
     private final Infrastructure surroundings = new Infrastructure();
 
     private final RunningService service = surroundings.startService();
-    private final DeadLetters letters =
-            service.bean(Warren.class).deadLetters();
+    private final DeadLetters letters = service.bean(Warren.class).deadLetters();
     private final UserId user = new UserId(UUID.randomUUID());
 
     @Test
@@ -122,7 +121,8 @@ class RedriveAfterUpgradeIT {
         try (var connection = factory.newConnection()) {
             connection
                     .createChannel()
-                    .basicPublish("", UserService.DESCRIPTION.participant().deadQueue(), failed.properties(), failed.body());
+                    .basicPublish(
+                            "", UserService.DESCRIPTION.participant().deadQueue(), failed.properties(), failed.body());
         }
         return await().until(() -> letterOf(message), Optional::isPresent).orElseThrow();
     }

@@ -2,11 +2,11 @@ package dev.warren.conformance;
 
 import dev.warren.conformance.Combination.Broker;
 import dev.warren.conformance.Combination.Version;
-import dev.warren.local.internal.system.PrivateFile;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RabbitInstallation;
 import dev.warren.local.RabbitNode;
 import dev.warren.local.TestBroker;
+import dev.warren.local.internal.system.PrivateFile;
 import java.io.File;
 import java.net.URI;
 import java.nio.file.Files;

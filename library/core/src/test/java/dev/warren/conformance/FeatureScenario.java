@@ -4,10 +4,10 @@ import static dev.warren.conformance.Feature.*;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.warren.internal.spi.Operations;
-import dev.warren.internal.spi.ScheduledEvents;
 import dev.warren.Warren;
 import dev.warren.conformance.Parcels.Parcel;
+import dev.warren.internal.spi.Operations;
+import dev.warren.internal.spi.ScheduledEvents;
 import dev.warren.messaging.database.Sql;
 import java.nio.file.Path;
 import java.time.Duration;

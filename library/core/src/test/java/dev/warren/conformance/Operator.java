@@ -83,7 +83,8 @@ record Operator(FeatureSet features, ParcelSystem system) {
                 && !label.endsWith(Receiver.SAGA.handlerName(features))) {
             return;
         }
-        if (warren.transact(it -> warren.unwrap(Operations.class).scheduledEvents().retryNow(it, retry.id()))) {
+        if (warren.transact(
+                it -> warren.unwrap(Operations.class).scheduledEvents().retryNow(it, retry.id()))) {
             system.service.failures.waitingForOperator.removeIf(it -> label.endsWith(it.handlerName(features)));
             if (waitsAnHour) {
                 system.service.observations.note(RETRY_NOW);

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.internal.support.UntrustedPeerException;
-import dev.warren.local.internal.system.Certificates;
 import dev.warren.local.SilentPeer;
 import dev.warren.local.TestBroker;
+import dev.warren.local.internal.system.Certificates;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;

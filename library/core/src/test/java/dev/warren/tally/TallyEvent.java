@@ -2,8 +2,8 @@ package dev.warren.tally;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.warren.internal.events.TestContract;
 import dev.warren.internal.codec.Contract;
+import dev.warren.internal.events.TestContract;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;

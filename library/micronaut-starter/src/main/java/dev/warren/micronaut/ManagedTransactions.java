@@ -1,9 +1,9 @@
 package dev.warren.micronaut;
 
+import dev.warren.internal.connections.TransactionState;
 import dev.warren.internal.handlers.CalledMethods;
 import dev.warren.internal.handlers.ListenerTransaction;
 import dev.warren.internal.handlers.ListenerTransaction.Signal;
-import dev.warren.internal.connections.TransactionState;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Transactions;
 import io.micronaut.context.BeanContext;

@@ -1,10 +1,10 @@
 package dev.warren.simulation;
 
+import dev.warren.internal.saga.Execution;
+import dev.warren.internal.saga.SagaDecider;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
-import dev.warren.internal.saga.Execution;
 import dev.warren.saga.SagaCall;
-import dev.warren.internal.saga.SagaDecider;
 import dev.warren.saga.SagaInput;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.StepFlow;

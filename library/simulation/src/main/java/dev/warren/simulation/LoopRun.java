@@ -1,14 +1,14 @@
 package dev.warren.simulation;
 
+import dev.warren.internal.saga.SagaDecider;
+import dev.warren.internal.saga.StepNames;
 import dev.warren.messaging.Decision;
 import dev.warren.saga.SagaCall;
-import dev.warren.internal.saga.SagaDecider;
 import dev.warren.saga.SagaInput;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.SagaStatus;
 import dev.warren.saga.Step;
 import dev.warren.saga.StepFlow;
-import dev.warren.internal.saga.StepNames;
 import dev.warren.saga.StepState;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.warren.simulation;
 
+import dev.warren.internal.saga.StepNames;
 import dev.warren.messaging.Retries;
 import dev.warren.saga.SagaInput;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.Step;
-import dev.warren.internal.saga.StepNames;
 import dev.warren.saga.StepState;
 import java.time.Duration;
 import java.util.ArrayList;

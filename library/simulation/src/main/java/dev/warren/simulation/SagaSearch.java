@@ -120,8 +120,8 @@ final class SagaSearch<T> {
         var updates = new ArrayList<SagaInput>();
         T data = model.type().cast(given.start.data());
         model.updates()
-                .forEach((type, update) -> updates.addAll(source.updates(
-                        type, new UpdateSamples<>(data, given.start.key(), update, json))));
+                .forEach((type, update) -> updates.addAll(
+                        source.updates(type, new UpdateSamples<>(data, given.start.key(), update, json))));
         return new StepsSpace.Inputs(given.start, cancellations, updates);
     }
 

@@ -109,7 +109,8 @@ public final class SagaVerifier<T> {
             if (!model.consumed().contains(event.getClass())
                     || (model.starts().containsKey(event.getClass())
                             && !model.updates().containsKey(event.getClass())
-                            && model.steps().stream().noneMatch(it -> event.getClass().equals(it.completedBy())))) {
+                            && model.steps().stream()
+                                    .noneMatch(it -> event.getClass().equals(it.completedBy())))) {
                 throw new IllegalArgumentException("%s is neither a reply nor a cancellation of saga %s"
                         .formatted(event.getClass().getName(), saga.name()));
             }

@@ -1,10 +1,10 @@
 package dev.warren.simulation;
 
 import dev.warren.internal.codec.Contract;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Effects;
 import dev.warren.messaging.NonRetryableException;
-import dev.warren.internal.support.Participant;
 import dev.warren.messaging.UnavailableException;
 import dev.warren.simulation.internal.Process;
 import dev.warren.simulation.internal.Waiting;

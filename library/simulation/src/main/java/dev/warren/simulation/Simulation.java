@@ -2,7 +2,6 @@ package dev.warren.simulation;
 
 import dev.warren.WarrenBuilder;
 import dev.warren.internal.spi.FrameworkHooks;
-import dev.warren.internal.codec.Contract;
 import dev.warren.messaging.Decider;
 import dev.warren.saga.EffectHandler;
 import dev.warren.saga.SagaCall;

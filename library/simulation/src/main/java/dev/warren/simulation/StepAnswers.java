@@ -1,9 +1,9 @@
 package dev.warren.simulation;
 
 import dev.warren.internal.saga.SagaDecider;
+import dev.warren.internal.saga.StepNames;
 import dev.warren.saga.SagaInput;
 import dev.warren.saga.Step;
-import dev.warren.internal.saga.StepNames;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;

@@ -57,7 +57,10 @@ record StepMoves<T>(
     private List<SagaInput> confirmations() {
         return answers.confirmations().stream()
                 .map(input -> input instanceof SagaInput.Received it
-                                && decisions.instance().decider.isShared(it.event().getClass())
+                                && decisions
+                                        .instance()
+                                        .decider
+                                        .isShared(it.event().getClass())
                         ? new SagaInput.CompensationSucceeded(key, step.name(), state().round())
                         : input)
                 .toList();

@@ -4,12 +4,12 @@ import static dev.warren.simulation.StepParticipant.Flag.COMPENSATION_SENT;
 import static dev.warren.simulation.StepParticipant.Flag.IN_EFFECT;
 import static dev.warren.simulation.StepParticipant.Flag.SUCCEEDED;
 
+import dev.warren.internal.saga.StepNames;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.SagaStatus;
 import dev.warren.saga.Step;
 import dev.warren.saga.StepFlow;
-import dev.warren.internal.saga.StepNames;
 import dev.warren.saga.StepState;
 import java.util.LinkedHashSet;
 import java.util.List;

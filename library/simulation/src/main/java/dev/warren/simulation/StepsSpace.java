@@ -1,12 +1,12 @@
 package dev.warren.simulation;
 
+import dev.warren.internal.saga.StepNames;
 import dev.warren.messaging.Decider;
 import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.SagaInput;
 import dev.warren.saga.SagaStatus;
 import dev.warren.saga.Step;
 import dev.warren.saga.StepFlow;
-import dev.warren.internal.saga.StepNames;
 import dev.warren.saga.StepState;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.warren.simulation;
 
+import dev.warren.internal.saga.StepNames;
 import dev.warren.saga.Each;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.Step;
-import dev.warren.internal.saga.StepNames;
 import dev.warren.saga.StepState;
 import java.util.HashSet;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.warren.simulation;
 
+import dev.warren.internal.saga.StepNames;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.Step;
 import dev.warren.saga.StepFlow.Trait;
-import dev.warren.internal.saga.StepNames;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package dev.warren.spring;
 
-import dev.warren.internal.handlers.CalledMethods;
 import dev.warren.internal.connections.TransactionState;
+import dev.warren.internal.handlers.CalledMethods;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;

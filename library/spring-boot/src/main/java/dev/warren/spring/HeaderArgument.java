@@ -24,7 +24,8 @@ final class HeaderArgument extends HeaderMethodArgumentResolver {
     /** @throws IllegalArgumentException if the header has no name, or a placeholder has no value */
     static Parameter of(ConfigurableBeanFactory beans, MethodParameter parameter, Header header) {
         parameter.initParameterNameDiscovery(new DefaultParameterNameDiscoverer());
-        Object name = header.name().isEmpty() ? parameter.getParameterName() : ListenerMethod.evaluate(beans, header.name());
+        Object name =
+                header.name().isEmpty() ? parameter.getParameterName() : ListenerMethod.evaluate(beans, header.name());
         if (name == null) {
             throw new IllegalArgumentException("@Header needs a name, or the compiler flag -parameters");
         }

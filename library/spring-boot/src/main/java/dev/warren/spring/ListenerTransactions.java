@@ -1,8 +1,8 @@
 package dev.warren.spring;
 
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.handlers.ListenerTransaction;
 import dev.warren.internal.handlers.ListenerTransaction.Signal;
-import dev.warren.internal.connections.Failures;
 import dev.warren.messaging.database.Transactions;
 import java.lang.reflect.Method;
 import java.sql.Connection;

@@ -1,7 +1,7 @@
 package dev.warren.spring;
 
-import dev.warren.internal.codec.EventClass;
 import dev.warren.internal.codec.Contract;
+import dev.warren.internal.codec.EventClass;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 

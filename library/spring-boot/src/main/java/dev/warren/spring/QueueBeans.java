@@ -21,7 +21,9 @@ record QueueBeans(ConfigurableListableBeanFactory beans) {
         if (declared.isEmpty()) {
             return ListenerAttributes.Queues.NONE;
         }
-        var names = declared.stream().flatMap(it -> names(it, ListenerMethod.evaluate(beans, it))).toList();
+        var names = declared.stream()
+                .flatMap(it -> names(it, ListenerMethod.evaluate(beans, it)))
+                .toList();
         var temporary = new HashMap<String, Routes.Temporary>();
         for (Queue queue : all(Queue.class)) {
             if (names.contains(queue.getName()) && isTemporary(queue)) {

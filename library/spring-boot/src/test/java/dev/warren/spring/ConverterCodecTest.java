@@ -90,7 +90,10 @@ class ConverterCodecTest {
     private Object readVisit(ApplicationJson setting, ForeignMessage message) {
         var service = Warren.service("meters").event(Visit.class, "meter.visited.v1");
         ApplicationJson.apply(setting, service.unwrap(FrameworkHooks.class), beans);
-        return service.publishes(Visit.class).unwrap(FrameworkHooks.class).contract().read("meter.visited.v1", message.body(), message);
+        return service.publishes(Visit.class)
+                .unwrap(FrameworkHooks.class)
+                .contract()
+                .read("meter.visited.v1", message.body(), message);
     }
 
     private static JsonMapper readingMilliseconds() {
@@ -282,7 +285,9 @@ class ConverterCodecTest {
     void several_converters_stop_the_start_unless_that_of_the_default_factory_is_primary() {
         addFactory("other", new SimpleMessageConverter());
         addFactory("rabbitListenerContainerFactory", kebab);
-        assertThatThrownBy(service(null).consumes(Reading.class, from -> from.queue("readings")).unwrap(FrameworkHooks.class)::checkEventClasses)
+        assertThatThrownBy(service(null)
+                        .consumes(Reading.class, from -> from.queue("readings"))
+                        .unwrap(FrameworkHooks.class)::checkEventClasses)
                 .hasMessageContaining("@Primary");
 
         var primary = new RootBeanDefinition(MessageConverter.class, () -> kebab);

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.WarrenBuilder;
 import dev.warren.internal.codec.ForeignMessage;
-import dev.warren.internal.codec.MessageBody;
 import dev.warren.internal.spi.FrameworkHooks;
 import java.time.Duration;
 import java.time.Month;
@@ -77,7 +76,8 @@ class ReleasedJsonTest {
         assertThat(read(service, "{'from':1803896130123,'stay':90.000000000,'month':3,'extras':[],'note':''}", false))
                 .isEqualTo(booked(third));
         assertThat(writer.frameworkHeaders() instanceof TemplateHeaders).isEqualTo(usesTypeIds);
-        assertThat(service.unwrap(FrameworkHooks.class).participant()
+        assertThat(service.unwrap(FrameworkHooks.class)
+                        .participant()
                         .routes()
                         .sources()
                         .getFirst()

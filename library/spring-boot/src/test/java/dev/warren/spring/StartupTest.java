@@ -82,7 +82,10 @@ class StartupTest {
     void the_property_lists_the_prefixes_that_are_published(String prefixes, String names) {
         var service = describe(withoutDatabase().withPropertyValues("warren.publishes=" + prefixes));
 
-        assertThat(service.unwrap(FrameworkHooks.class).contract().types().stream().sorted().toList()).hasToString(names);
+        assertThat(service.unwrap(FrameworkHooks.class).contract().types().stream()
+                        .sorted()
+                        .toList())
+                .hasToString(names);
     }
 
     @Test
@@ -99,7 +102,10 @@ class StartupTest {
     }
 
     private static byte[] json(ApplicationContextRunner application) {
-        return describe(application).unwrap(FrameworkHooks.class).contract().write("invoice.sent.v1", new InvoiceSent("Ada"));
+        return describe(application)
+                .unwrap(FrameworkHooks.class)
+                .contract()
+                .write("invoice.sent.v1", new InvoiceSent("Ada"));
     }
 
     private static WarrenBuilder describe(ApplicationContextRunner application) {

@@ -1,11 +1,11 @@
 package dev.warren.local;
 
-import dev.warren.local.errors.LocalException;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.rabbitmq.client.ConnectionFactory;
+import dev.warren.local.errors.LocalException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;

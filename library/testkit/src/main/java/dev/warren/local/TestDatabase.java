@@ -1,8 +1,8 @@
 package dev.warren.local;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.local.errors.LocalException;
 import dev.warren.local.internal.system.Secrets;
-import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;

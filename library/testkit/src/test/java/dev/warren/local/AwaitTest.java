@@ -1,9 +1,9 @@
 package dev.warren.local;
 
-import dev.warren.local.errors.LocalException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.local.errors.LocalException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;

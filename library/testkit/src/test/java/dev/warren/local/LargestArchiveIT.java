@@ -1,9 +1,9 @@
 package dev.warren.local;
 
-import dev.warren.local.internal.system.Command;
-import dev.warren.local.internal.system.Jvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.local.internal.system.Command;
+import dev.warren.local.internal.system.Jvm;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package dev.warren.local;
 
-import dev.warren.local.errors.LocalException;
-import dev.warren.local.internal.system.Ports;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

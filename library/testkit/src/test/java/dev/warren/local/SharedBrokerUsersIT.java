@@ -1,9 +1,9 @@
 package dev.warren.local;
 
-import dev.warren.local.internal.service.TestInfrastructure;
-import dev.warren.local.internal.system.Secrets;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.local.internal.service.TestInfrastructure;
+import dev.warren.local.internal.system.Secrets;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,8 @@
 package dev.warren.local;
 
-import dev.warren.local.internal.system.Command;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.local.internal.system.Command;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,7 +1,5 @@
 package dev.warren.notifications.mail;
 
-import dev.warren.internal.connections.Failures;
-import dev.warren.internal.support.UntrustedPeerException;
 import dev.warren.edge.support.Causes;
 import dev.warren.notifications.mail.SmtpLogin.MailServerException;
 import jakarta.mail.MessagingException;

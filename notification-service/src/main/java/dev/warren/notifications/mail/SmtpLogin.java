@@ -1,7 +1,5 @@
 package dev.warren.notifications.mail;
 
-import dev.warren.internal.connections.Failures;
-import dev.warren.internal.support.MonotonicClock;
 import dev.warren.edge.support.Causes;
 import dev.warren.notifications.domain.NotificationSettings.SmtpSettings;
 import jakarta.mail.AuthenticationFailedException;

@@ -1,6 +1,5 @@
 package dev.warren.notifications.mail;
 
-import dev.warren.internal.connections.Failures;
 import dev.warren.edge.support.Causes;
 import dev.warren.notifications.domain.NotificationSettings.SmtpSettings;
 import dev.warren.notifications.domain.NotificationSettings.SmtpSettings.Login;

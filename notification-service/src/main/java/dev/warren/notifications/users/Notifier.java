@@ -3,7 +3,6 @@ package dev.warren.notifications.users;
 import dev.warren.edge.support.Causes;
 import dev.warren.events.UserId;
 import dev.warren.events.UserLookup;
-import dev.warren.internal.connections.Failures;
 import dev.warren.messaging.Effects;
 import dev.warren.messaging.requests.RequestException;
 import dev.warren.messaging.requests.RequestException.Reason;

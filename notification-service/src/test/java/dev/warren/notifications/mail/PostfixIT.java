@@ -7,8 +7,8 @@ import static dev.warren.notifications.Fixtures.START;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.warren.local.internal.system.Certificates;
 import dev.warren.local.MailSink;
+import dev.warren.local.internal.system.Certificates;
 import dev.warren.notifications.Fixtures;
 import dev.warren.notifications.domain.NotificationInput;
 import dev.warren.notifications.domain.NotificationSettings.SmtpSettings;

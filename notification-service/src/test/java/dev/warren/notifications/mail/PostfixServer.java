@@ -3,12 +3,12 @@ package dev.warren.notifications.mail;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.warren.local.Await;
+import dev.warren.local.RunningProcess;
+import dev.warren.local.TestTool;
 import dev.warren.local.internal.system.Certificates;
 import dev.warren.local.internal.system.Command;
 import dev.warren.local.internal.system.Folders;
 import dev.warren.local.internal.system.Ports;
-import dev.warren.local.RunningProcess;
-import dev.warren.local.TestTool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -47,7 +47,9 @@ class ShutdownIT {
         try (var connection = factory.newConnection();
                 var channel = connection.createChannel()) {
             var stopped = CompletableFuture.runAsync(service::close);
-            await().until(() -> channel.consumerCount(NotificationService.DESCRIPTION.participant().queue()) == 0);
+            await().until(() -> channel.consumerCount(
+                            NotificationService.DESCRIPTION.participant().queue())
+                    == 0);
             server.answersKindly();
             server.hangUp();
             assertThat(stopped).succeedsWithin(Await.LIMIT);

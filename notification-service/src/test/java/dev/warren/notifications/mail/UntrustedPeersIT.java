@@ -4,11 +4,11 @@ import static dev.warren.notifications.Fixtures.MAIL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.warren.local.internal.system.Certificates;
 import dev.warren.local.MailSink;
-import dev.warren.local.internal.system.Ports;
 import dev.warren.local.SilentPeer;
 import dev.warren.local.TestClient;
+import dev.warren.local.internal.system.Certificates;
+import dev.warren.local.internal.system.Ports;
 import dev.warren.notifications.domain.NotificationSettings.SmtpSettings.Tls;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.runtime.server.EmbeddedServer;

@@ -9,9 +9,9 @@ import dev.warren.edge.paging.Page;
 import dev.warren.edge.paging.PageRequest;
 import dev.warren.edge.problem.Codes;
 import dev.warren.edge.problem.Ids;
-import dev.warren.edge.problem.ProblemMapper;
 import dev.warren.edge.problem.Problem;
 import dev.warren.edge.problem.ProblemException;
+import dev.warren.edge.problem.ProblemMapper;
 import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
 import dev.warren.events.InvalidFieldException;
@@ -127,7 +127,8 @@ class OrderController {
         Placed placed = placing.place(request, operator, caller.only().isPresent(), () -> IdempotencyKeys.of(http));
         Order latest = outcomes.await(placed.order(), wait.minusNanos(System.nanoTime() - began))
                 .join();
-        var answer = HttpResponse.accepted(URI.create("/orders/" + latest.id())).body(views.withoutHold(latest, caller));
+        var answer =
+                HttpResponse.accepted(URI.create("/orders/" + latest.id())).body(views.withoutHold(latest, caller));
         return placed.isReplay() ? answer.header("Idempotent-Replayed", "true") : answer;
     }
 

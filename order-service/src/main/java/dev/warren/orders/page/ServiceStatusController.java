@@ -6,7 +6,6 @@ import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Roles;
 import dev.warren.messaging.UnavailableException;
 import dev.warren.messaging.registry.Instance;
-import dev.warren.messaging.registry.Registry;
 import dev.warren.orders.support.Diagnosis;
 import io.micronaut.core.annotation.Introspected;
 import io.micronaut.http.HttpStatus;

@@ -1,6 +1,5 @@
 package dev.warren.orders.restore;
 
-import dev.warren.internal.connections.Failures;
 import dev.warren.edge.support.Causes;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.NonRetryableException;

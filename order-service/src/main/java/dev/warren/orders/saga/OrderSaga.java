@@ -127,9 +127,10 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                 };
             case AwaitingApproval it ->
                 switch (input) {
-                    case ApprovalGranted verdict when it.pending().contains(verdict.approver()) ->
-                        grant(it, verdict.approver(), now);
-                    case ApprovalRefused verdict when it.pending().contains(verdict.approver()) ->
+                    case ApprovalGranted verdict
+                    when it.pending().contains(verdict.approver()) -> grant(it, verdict.approver(), now);
+                    case ApprovalRefused verdict
+                    when it.pending().contains(verdict.approver()) ->
                         refuse(it, List.of(verdict.approver()), verdict.code(), now);
                     case DeadlinePassed due -> it.isOverdue(now) ? refuse(it, it.pending(), TIMEOUT, now) : ignore();
                     case CancelOrder command -> cancelByStaff(it, command, owedFor(it), now);

@@ -54,7 +54,8 @@ final class StripeWebhookController {
     private final Commands<PaymentInput, Payment> commands;
     private Instant swept;
 
-    StripeWebhookController(StripeEvents events, Payments payments, Restores restores, Commands<PaymentInput, Payment> commands) {
+    StripeWebhookController(
+            StripeEvents events, Payments payments, Restores restores, Commands<PaymentInput, Payment> commands) {
         this.events = events;
         this.payments = payments;
         this.restores = restores;

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.events.OrderId;
-import dev.warren.local.internal.service.RunningService;
 import dev.warren.local.TestClient;
 import dev.warren.local.TestClient.Answer;
+import dev.warren.local.internal.service.RunningService;
 import dev.warren.payments.Infrastructure;
 import java.time.Instant;
 import java.time.LocalDate;

@@ -1,7 +1,5 @@
 package dev.warren.local;
 
-import dev.warren.local.errors.LocalException;
-import dev.warren.local.internal.system.Ports;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
@@ -10,6 +8,8 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.MessageProperties;
+import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Ports;
 import dev.warren.system.rig.NeedsNoSystem;
 import java.io.IOException;
 import java.net.InetAddress;

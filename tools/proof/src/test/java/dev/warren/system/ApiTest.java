@@ -53,7 +53,8 @@ class ApiTest {
                 .map(JavaType::getAllInvolvedRawTypes)
                 .flatMap(it -> it.stream());
         Stream<JavaClass> inSignatures = type.getMembers().stream()
-                .filter(it -> it.getModifiers().contains(PUBLIC) || it.getModifiers().contains(PROTECTED))
+                .filter(it ->
+                        it.getModifiers().contains(PUBLIC) || it.getModifiers().contains(PROTECTED))
                 .flatMap(it -> it.getAllInvolvedRawTypes().stream());
         return Stream.concat(supertypes, inSignatures)
                 .filter(ApiTest::isInternal)

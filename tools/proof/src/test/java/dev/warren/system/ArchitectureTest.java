@@ -84,7 +84,8 @@ class ArchitectureTest {
             .that()
             .resideInAnyPackage(LIBRARY)
             .and()
-            .resideOutsideOfPackages("dev.warren.messaging.database", "dev.warren.internal.connections", "dev.warren.internal.jdbc")
+            .resideOutsideOfPackages(
+                    "dev.warren.messaging.database", "dev.warren.internal.connections", "dev.warren.internal.jdbc")
             .should()
             .accessTargetWhere(target(owner(assignableTo(DataSource.class))).and(target(name("getConnection"))))
             .orShould()

@@ -29,7 +29,8 @@ final class Assets {
         }
         var file = FILE.matcher(request.path().equals("/") ? "/index.html" : request.path());
         String type = file.matches() ? TYPES.get(file.group(2)) : null;
-        try (InputStream content = type == null ? null : Assets.class.getResourceAsStream("/dev/warren/console/page/" + file.group(1))) {
+        try (InputStream content =
+                type == null ? null : Assets.class.getResourceAsStream("/dev/warren/console/page/" + file.group(1))) {
             if (type == null || content == null) {
                 throw Problem.notFound("The console has no file " + request.path());
             }

@@ -1,7 +1,7 @@
 package dev.warren.console.internal;
 
-import dev.warren.internal.spi.Operations;
 import dev.warren.Warren;
+import dev.warren.internal.spi.Operations;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;

@@ -2,14 +2,14 @@ package dev.warren.console.internal;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.warren.HeldEvents;
-import dev.warren.internal.spi.OperatorLog;
-import dev.warren.internal.spi.ScheduledEvents;
-import dev.warren.internal.spi.ScheduledEvents.Position;
 import dev.warren.console.internal.Call.Route;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.deadletters.DisplayedBody;
 import dev.warren.internal.runtime.StoredMessages;
 import dev.warren.internal.runtime.WaitingMessage;
+import dev.warren.internal.spi.OperatorLog;
+import dev.warren.internal.spi.ScheduledEvents;
+import dev.warren.internal.spi.ScheduledEvents.Position;
 import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.time.Instant;

@@ -8,8 +8,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Adapts the console to the JDK's HTTP server. */
-record JdkHandler(Console console, Function<HttpExchange, ConsoleRequest.@Nullable User> users)
-        implements HttpHandler {
+record JdkHandler(Console console, Function<HttpExchange, ConsoleRequest.@Nullable User> users) implements HttpHandler {
 
     @Override
     public void handle(HttpExchange exchange) throws IOException {

@@ -1,7 +1,7 @@
 package dev.warren.console.internal;
 
-import dev.warren.internal.spi.Operations;
 import dev.warren.internal.saga.StepNames;
+import dev.warren.internal.spi.Operations;
 import dev.warren.saga.SagaInstance;
 import dev.warren.saga.Step;
 import dev.warren.saga.StepState;

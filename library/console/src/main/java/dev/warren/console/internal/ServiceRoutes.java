@@ -1,10 +1,10 @@
 package dev.warren.console.internal;
 
-import dev.warren.internal.spi.Operations;
-import dev.warren.internal.spi.Statistics;
 import dev.warren.Warren;
 import dev.warren.console.internal.Call.Route;
 import dev.warren.internal.consume.ServicePauses;
+import dev.warren.internal.spi.Operations;
+import dev.warren.internal.spi.Statistics;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -92,7 +92,8 @@ public final class Definitions {
                 .filter(it -> it.getValue().destination() != null)
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
-        var internal = published.stream().filter(type -> !external.contains(type)).collect(Collectors.toSet());
+        var internal =
+                published.stream().filter(type -> !external.contains(type)).collect(Collectors.toSet());
         exchanges(participants, internal).forEach(exchange -> exchange(exchange, "topic"));
         exchange(REGISTRY, "fanout");
         exchange(REQUESTS, "direct");

@@ -37,7 +37,8 @@ public interface Contract<E> {
 
     /** Like {@link #write}, with the headers that tell consumers how the body was written. */
     default MessageBody body(String type, E event) {
-        return new MessageBody(write(type, event), MessageBody.Mapper.UNMARKED, MessageSource.describing(true, Set.of()));
+        return new MessageBody(
+                write(type, event), MessageBody.Mapper.UNMARKED, MessageSource.describing(true, Set.of()));
     }
 
     /** Returns the headers that a framework adds to a message for an existing exchange. */

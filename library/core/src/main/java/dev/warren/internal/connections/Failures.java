@@ -64,7 +64,8 @@ public final class Failures {
 
     /** A pool that has no connection reports the SQLSTATE of its last attempt to connect, which is left out here. */
     private static Optional<String> stateOfStatement(Throwable e) {
-        return sqlException(e).filter(it -> !(it instanceof SQLTransientConnectionException))
+        return sqlException(e)
+                .filter(it -> !(it instanceof SQLTransientConnectionException))
                 .map(SQLException::getSQLState);
     }
 
@@ -86,7 +87,8 @@ public final class Failures {
      * Foreign keys do not count, because an event that was overtaken may still add or delete the other row.
      */
     public static boolean isAboutValues(Throwable e) {
-        return sqlException(e).map(SQLException::getSQLState)
+        return sqlException(e)
+                .map(SQLException::getSQLState)
                 .filter(state -> state.startsWith("22") || state.startsWith("23"))
                 .filter(state -> !FOREIGN_KEY_VIOLATIONS.contains(state))
                 .isPresent();

@@ -10,7 +10,6 @@ import dev.warren.internal.health.InstanceDeclarations;
 import dev.warren.internal.jdbc.MessagingConfiguration;
 import dev.warren.internal.journal.CatchUp;
 import dev.warren.internal.support.Participant;
-import dev.warren.messaging.deadletters.Forecast;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.trace.Span;
 import java.util.List;

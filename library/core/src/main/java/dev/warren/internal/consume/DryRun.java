@@ -13,7 +13,6 @@ import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.deadletters.DeadLetter;
-import dev.warren.messaging.deadletters.Forecast;
 import io.opentelemetry.api.trace.Span;
 import java.sql.SQLException;
 import java.util.ArrayDeque;

@@ -88,8 +88,7 @@ public final class FailedMessages {
      * @param attempt how often the message has failed by now
      * @param delay how long the copy must stay in the outbox; zero if it is parked
      */
-    public record Copy(Message message, long attempt, boolean parked, Duration delay) {
-    }
+    public record Copy(Message message, long attempt, boolean parked, Duration delay) {}
 
     /** Returns a copy that returns to the given queue unless it is parked. */
     public static Copy copy(Recipient recipient, String queue, Delivery delivery, Failure failure, Instant now) {

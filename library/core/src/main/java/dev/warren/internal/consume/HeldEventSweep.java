@@ -1,14 +1,14 @@
 package dev.warren.internal.consume;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.events.Machine;
 import dev.warren.internal.events.Message;
-import dev.warren.internal.connections.Failures;
 import dev.warren.internal.publish.Outbox;
 import dev.warren.internal.publish.Outgoing;
 import dev.warren.internal.publish.WireProperties;
-import dev.warren.internal.support.ProblemLog;
 import dev.warren.internal.support.Participant;
+import dev.warren.internal.support.ProblemLog;
 import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.time.Duration;

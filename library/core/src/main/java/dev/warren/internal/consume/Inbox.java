@@ -1,7 +1,7 @@
 package dev.warren.internal.consume;
 
-import dev.warren.internal.jdbc.InboxInsert;
 import dev.warren.internal.connections.TransactionLease;
+import dev.warren.internal.jdbc.InboxInsert;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;

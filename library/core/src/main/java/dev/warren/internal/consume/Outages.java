@@ -1,9 +1,9 @@
 package dev.warren.internal.consume;
 
 import dev.warren.internal.amqp.Delivery;
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.jdbc.Availability;
 import dev.warren.internal.jdbc.FailurePolicy.Verdict;
-import dev.warren.internal.connections.Failures;
 import dev.warren.internal.support.Backoff;
 import dev.warren.internal.support.ProblemLog;
 import dev.warren.messaging.database.Sql;

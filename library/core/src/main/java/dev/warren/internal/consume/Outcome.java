@@ -1,8 +1,8 @@
 package dev.warren.internal.consume;
 
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.consume.FailedMessages.Failure;
 import dev.warren.internal.events.UnreadableMessageException;
-import dev.warren.internal.connections.Failures;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.broker.MessageTooLargeException;

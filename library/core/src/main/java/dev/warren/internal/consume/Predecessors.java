@@ -2,9 +2,9 @@ package dev.warren.internal.consume;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.amqp.Headers;
+import dev.warren.internal.connections.TransactionLease;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.jdbc.AgedRows;
-import dev.warren.internal.connections.TransactionLease;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;

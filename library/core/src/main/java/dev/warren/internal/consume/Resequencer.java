@@ -3,12 +3,12 @@ package dev.warren.internal.consume;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.Headers;
+import dev.warren.internal.connections.Pipeline;
+import dev.warren.internal.connections.TransactionLease;
 import dev.warren.internal.consume.Predecessors.Predecessor;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.health.InstanceDeclarations;
 import dev.warren.internal.jdbc.Guests;
-import dev.warren.internal.connections.Pipeline;
-import dev.warren.internal.connections.TransactionLease;
 import dev.warren.internal.publish.Outbox;
 import dev.warren.internal.publish.WireProperties;
 import dev.warren.internal.support.Participant;
@@ -399,7 +399,8 @@ public record Resequencer(Participant participant, @Nullable String handler) {
     /** Otherwise the rest of an old line would take the released events for missing ones, and overtake them. */
     private static void restartWaitsBehind(Connection transaction, List<Released> released) throws SQLException {
         Instant now = released.getFirst().at();
-        for (var event : heldBehind(transaction, released.stream().map(Released::id).toList())) {
+        for (var event :
+                heldBehind(transaction, released.stream().map(Released::id).toList())) {
             replaceHeld(transaction, event.getKey(), withPredecessorSeen(event.getValue(), now));
         }
     }

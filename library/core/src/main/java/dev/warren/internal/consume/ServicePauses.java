@@ -1,8 +1,8 @@
 package dev.warren.internal.consume;
 
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.events.Machine;
 import dev.warren.internal.health.Unfinished;
-import dev.warren.internal.connections.Failures;
 import dev.warren.internal.support.ProblemLog;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;

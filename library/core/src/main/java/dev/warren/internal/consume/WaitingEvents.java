@@ -70,7 +70,8 @@ public record WaitingEvents(Recipient recipient) {
                     scope(successor.getValue()),
                     skipped)) {
                 var properties = Predecessors.replaceLast(successor.getValue(), earlier);
-                Resequencer.replaceHeld(transaction, successor.getKey(), Resequencer.withPredecessorSeen(properties, now));
+                Resequencer.replaceHeld(
+                        transaction, successor.getKey(), Resequencer.withPredecessorSeen(properties, now));
             }
         }
     }

@@ -142,8 +142,8 @@ public final class DeadLetterGroups {
     public int discard(List<UUID> ids, String reason, String actor) throws SQLException {
         int discarded = 0;
         for (int from = 0; from < ids.size(); from += DISCARDED_AT_ONCE) {
-            discarded += letters.discard(
-                    ids.subList(from, Math.min(ids.size(), from + DISCARDED_AT_ONCE)), reason, actor);
+            discarded +=
+                    letters.discard(ids.subList(from, Math.min(ids.size(), from + DISCARDED_AT_ONCE)), reason, actor);
         }
         return discarded;
     }

@@ -35,7 +35,8 @@ final class Edits {
 
     /** Returns the edited properties. Checks only what changes, so that a message can be repaired in several edits. */
     static BasicProperties apply(Edit edit, DeadLetter letter) {
-        edit.messageId().ifPresent(it -> require(Predecessors.isId(it), "messageId must be a lower-case UUID but was " + it));
+        edit.messageId()
+                .ifPresent(it -> require(Predecessors.isId(it), "messageId must be a lower-case UUID but was " + it));
         edit.type().ifPresent(it -> requireName("type", it));
         edit.contentType().ifPresent(it -> requireName("contentType", it));
         edit.headers().keySet().forEach(it -> requireName("a header's name", it));

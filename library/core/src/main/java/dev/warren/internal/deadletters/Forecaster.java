@@ -1,7 +1,7 @@
 package dev.warren.internal.deadletters;
 
-import dev.warren.internal.consume.Trial;
 import dev.warren.internal.connections.Failures;
+import dev.warren.internal.consume.Trial;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.Forecast;
 import java.sql.SQLException;

@@ -4,13 +4,13 @@ import com.fasterxml.uuid.Generators;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.amqp.MessageSize;
 import dev.warren.internal.amqp.ReconnectingConnection;
+import dev.warren.internal.connections.BorrowedConnection;
 import dev.warren.internal.consume.FailedMessages;
 import dev.warren.internal.consume.Recipient;
 import dev.warren.internal.consume.Resequencer;
 import dev.warren.internal.consume.Trial;
 import dev.warren.internal.events.ErasedLetters;
 import dev.warren.internal.events.Message;
-import dev.warren.internal.connections.BorrowedConnection;
 import dev.warren.internal.publish.Outbox;
 import dev.warren.internal.support.Participant;
 import dev.warren.internal.support.Privacy;
@@ -196,7 +196,8 @@ public final class JdbcDeadLetters implements DeadLetters, AutoCloseable {
             String messageId = edit.messageId().orElse(letter.messageId());
             String type = edit.type().orElse(letter.type());
             byte[] body = edit.body().orElse(letter.body());
-            requireUnique(rows.replace(transaction, letter, messageId, type, Edits.apply(edit, letter), body), messageId);
+            requireUnique(
+                    rows.replace(transaction, letter, messageId, type, Edits.apply(edit, letter), body), messageId);
         });
     }
 
@@ -243,7 +244,10 @@ public final class JdbcDeadLetters implements DeadLetters, AutoCloseable {
                                 .formatted(id, letter.status()));
             }
             rows.set(transaction, id, Status.PARKED);
-            rows.audit(transaction, letter, new Audit.Entry(Action.EDITED, actor, DeadLetterRows.RESTORE_NOTE, store.now()));
+            rows.audit(
+                    transaction,
+                    letter,
+                    new Audit.Entry(Action.EDITED, actor, DeadLetterRows.RESTORE_NOTE, store.now()));
             return letter;
         });
         store.settle();
@@ -272,7 +276,8 @@ public final class JdbcDeadLetters implements DeadLetters, AutoCloseable {
         return successors;
     }
 
-    private DeadLetter act(UUID id, Action action, String actor, @Nullable String note, Change change) throws SQLException {
+    private DeadLetter act(UUID id, Action action, String actor, @Nullable String note, Change change)
+            throws SQLException {
         store.settled(transaction -> {
             DeadLetter letter = rows.lock(transaction, id).orElseThrow(() -> DeadLetterStore.unknown(id));
             if (letter.status() != Status.PARKED) {

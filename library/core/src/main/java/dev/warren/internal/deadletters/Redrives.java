@@ -1,9 +1,9 @@
 package dev.warren.internal.deadletters;
 
 import com.fasterxml.uuid.Generators;
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.consume.RateLimit;
 import dev.warren.internal.consume.Recipient;
-import dev.warren.internal.connections.Failures;
 import dev.warren.internal.support.Supervisor;
 import dev.warren.internal.support.Waits;
 import dev.warren.messaging.database.Row;

@@ -1,5 +1,6 @@
 package dev.warren.internal.decider;
 
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.consume.Outcome;
 import dev.warren.internal.events.Machine;
 import dev.warren.internal.events.Tracing;
@@ -8,7 +9,6 @@ import dev.warren.internal.jdbc.FailurePolicy.Action;
 import dev.warren.internal.jdbc.FailurePolicy.Kind;
 import dev.warren.internal.jdbc.FailurePolicy.Verdict;
 import dev.warren.internal.jdbc.FailurePolicy.Work;
-import dev.warren.internal.connections.Failures;
 import dev.warren.internal.support.Backoff;
 import dev.warren.internal.support.ProblemLog;
 import dev.warren.messaging.Retries;
@@ -36,7 +36,10 @@ final class BatchExecution<I, S> {
     private final Backoff backoff = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(2));
 
     BatchExecution(
-            BatchTransaction<?, S, I, ?> transaction, InputQueue<I, S> inputQueue, int batchSize, CountDownLatch stopping) {
+            BatchTransaction<?, S, I, ?> transaction,
+            InputQueue<I, S> inputQueue,
+            int batchSize,
+            CountDownLatch stopping) {
         this.transaction = transaction;
         this.inputQueue = inputQueue;
         this.watch = transaction.watch();
@@ -181,7 +184,9 @@ final class BatchExecution<I, S> {
             case BatchInput.Command<I, S> command ->
                 outcomes.fail(
                         command,
-                        cause instanceof Exception e ? e : new IllegalStateException(Outcome.Failed.reasonOf(cause), cause));
+                        cause instanceof Exception e
+                                ? e
+                                : new IllegalStateException(Outcome.Failed.reasonOf(cause), cause));
             case BatchInput.Result<I, S> result -> report(result, cause);
             case BatchInput.Due<I, S> due -> {
                 report(due, cause);

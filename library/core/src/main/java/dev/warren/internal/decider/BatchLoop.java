@@ -10,8 +10,8 @@ import dev.warren.internal.jdbc.MessagingConfiguration;
 import dev.warren.internal.journal.CatchUp;
 import dev.warren.internal.publish.OutboxSweep;
 import dev.warren.internal.publish.Outgoing;
-import dev.warren.messaging.Commands;
 import dev.warren.internal.support.Participant;
+import dev.warren.messaging.Commands;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,7 +39,8 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
     private final Queue<Job> jobs = new ConcurrentLinkedQueue<>();
 
     /** @throws IllegalArgumentException if {@code messaging.versions} names what cannot be published */
-    public BatchLoop(DeciderService<E, K, S, I, F> service, MessagingConfiguration configuration, Infrastructure surroundings) {
+    public BatchLoop(
+            DeciderService<E, K, S, I, F> service, MessagingConfiguration configuration, Infrastructure surroundings) {
         Participant participant = service.participant();
         Database database = surroundings.database();
         queue = participant.queue();

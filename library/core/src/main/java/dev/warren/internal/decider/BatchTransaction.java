@@ -1,13 +1,13 @@
 package dev.warren.internal.decider;
 
+import dev.warren.internal.connections.Failures;
+import dev.warren.internal.connections.TransactionLease;
 import dev.warren.internal.consume.CrashCounters;
 import dev.warren.internal.consume.IncomingEvent;
 import dev.warren.internal.events.Erasures;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.Machine;
 import dev.warren.internal.events.Tracing;
-import dev.warren.internal.connections.Failures;
-import dev.warren.internal.connections.TransactionLease;
 import dev.warren.internal.publish.Outgoing;
 import dev.warren.internal.support.FailPoint;
 import io.opentelemetry.api.trace.Span;

@@ -1,16 +1,16 @@
 package dev.warren.internal.decider;
 
 import com.rabbitmq.client.ShutdownSignalException;
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.consume.Deliveries;
 import dev.warren.internal.consume.OpenDeliveries;
 import dev.warren.internal.consume.Route;
 import dev.warren.internal.health.Unfinished;
-import dev.warren.internal.connections.Failures;
 import dev.warren.internal.publish.Interval;
 import dev.warren.internal.support.Backoff;
+import dev.warren.internal.support.Participant;
 import dev.warren.internal.support.ProblemLog;
 import dev.warren.internal.support.Waits;
-import dev.warren.internal.support.Participant;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;

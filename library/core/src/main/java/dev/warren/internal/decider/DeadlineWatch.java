@@ -1,12 +1,12 @@
 package dev.warren.internal.decider;
 
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.health.Unfinished;
 import dev.warren.internal.health.Unfinished.Kind;
 import dev.warren.internal.jdbc.FailurePolicy;
 import dev.warren.internal.jdbc.FailurePolicy.Action;
 import dev.warren.internal.jdbc.FailurePolicy.Verdict;
 import dev.warren.internal.jdbc.FailurePolicy.Work;
-import dev.warren.internal.connections.Failures;
 import dev.warren.internal.publish.OutboxSweep;
 import dev.warren.internal.publish.Outgoing;
 import dev.warren.internal.publish.PollSchedule;

@@ -140,7 +140,8 @@ public final class DeciderLoop<K extends Comparable<K>, S, I, F> {
     /** Runs until it is stopped and has finished what it took. */
     public void run() throws InterruptedException {
         // Through the intake, so that a deadline does not overtake the results and commands that wait there.
-        barrier.ifPresent(it -> it.start((handler, time) -> inputQueue.addAction(() -> due.handledUntil(handler, time))));
+        barrier.ifPresent(
+                it -> it.start((handler, time) -> inputQueue.addAction(() -> due.handledUntil(handler, time))));
         try {
             giveBackUnfinished();
             while (stopping.getCount() > 0 || !inputQueue.isEmpty()) {

@@ -1,9 +1,9 @@
 package dev.warren.internal.decider;
 
 import dev.warren.internal.codec.Contract;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Effects;
-import dev.warren.internal.support.Participant;
 import dev.warren.messaging.States;
 import java.util.Optional;
 

@@ -54,7 +54,9 @@ final class Fold<K extends Comparable<K>, S, I, F> {
             List<Message> published) {
 
         List<String> publishedTypes() {
-            return published.stream().map(message -> message.properties().getType()).toList();
+            return published.stream()
+                    .map(message -> message.properties().getType())
+                    .toList();
         }
 
         /** The business process that the input or its outcome belongs to, or null. */
@@ -183,7 +185,14 @@ final class Fold<K extends Comparable<K>, S, I, F> {
             Message message = written.get(i);
             String type = message.properties().getType();
             occurrences.add(new Occurrence<>(
-                    key, Direction.SAID, message.id(), type, published.sequence(), published.at(), now, trace.getTraceId()));
+                    key,
+                    Direction.SAID,
+                    message.id(),
+                    type,
+                    published.sequence(),
+                    published.at(),
+                    now,
+                    trace.getTraceId()));
             messages.erasedIds(type, published.event()).forEach(it -> erased.put(it, now));
         }
         states.put(key, decided.state());
@@ -217,10 +226,19 @@ final class Fold<K extends Comparable<K>, S, I, F> {
             ReceivedEvent received = event.received();
             String trace = event.trace().getTraceId();
             occurrences.add(new Occurrence<>(
-                    key, Direction.RECEIVED, received.id(), received.type(), received.sequence(), received.at(), now, trace));
+                    key,
+                    Direction.RECEIVED,
+                    received.id(),
+                    received.type(),
+                    received.sequence(),
+                    received.at(),
+                    now,
+                    trace));
             messages.erasedIds(received.type(), received.event())
                     .forEach(it -> erased.merge(
-                            it, Objects.requireNonNullElse(received.at(), now), BinaryOperator.maxBy(Instant::compareTo)));
+                            it,
+                            Objects.requireNonNullElse(received.at(), now),
+                            BinaryOperator.maxBy(Instant::compareTo)));
         }
     }
 

@@ -168,9 +168,7 @@ final class InputQueue<I, S> implements Commands<I, S> {
     }
 
     static boolean isStale(BatchInput<?, ?> item) {
-        return item.delivered()
-                .filter(delivery -> !delivery.channel().isOpen())
-                .isPresent();
+        return item.delivered().filter(delivery -> !delivery.channel().isOpen()).isPresent();
     }
 
     /** Whether nothing waits but deliveries that are held back. */

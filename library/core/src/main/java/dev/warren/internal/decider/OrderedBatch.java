@@ -124,11 +124,13 @@ final class OrderedBatch<I, S> {
         if (orderedTypes == null) {
             orderedTypes = Resequencer.types(transaction);
         }
-        var resequencer = new Resequencer(recipient(event).service(), recipient(event).name());
+        var resequencer =
+                new Resequencer(recipient(event).service(), recipient(event).name());
         Predicate<UUID> isPending = id -> byInboxId.containsKey(id)
                 && !fold.isHandled(id)
                 && !predecessors(event).contains(id);
-        if (!resequencer.holdLocked(transaction, event.received().id(), incoming.delivery(), orderedTypes, isPending, now)) {
+        if (!resequencer.holdLocked(
+                transaction, event.received().id(), incoming.delivery(), orderedTypes, isPending, now)) {
             return false;
         }
         fold.addHeld(event);

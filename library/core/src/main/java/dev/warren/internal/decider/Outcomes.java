@@ -63,9 +63,7 @@ final class Outcomes<I, S> {
     private void log(Fold.Result<I, S> outcome) {
         var item = outcome.item();
         // The failure of an event is logged when it is settled.
-        if (outcome.failure() == null
-                ? !log.isInfoEnabled()
-                : item.delivered().isPresent()) {
+        if (outcome.failure() == null ? !log.isInfoEnabled() : item.delivered().isPresent()) {
             return;
         }
         if (outcome.failure() instanceof PostponedException && item instanceof BatchInput.Due) {
@@ -81,11 +79,7 @@ final class Outcomes<I, S> {
             if (outcome.failure() == null) {
                 log.info("{} handled, published {}", item.name(), outcome.publishedTypes());
             } else {
-                log.warn(
-                        "{} refused: {}. {}",
-                        item.name(),
-                        outcome.failure().getMessage(),
-                        consequenceOfFailure(item));
+                log.warn("{} refused: {}. {}", item.name(), outcome.failure().getMessage(), consequenceOfFailure(item));
             }
         } catch (RuntimeException e) {
             // A log that fails must not keep anybody from his answer.

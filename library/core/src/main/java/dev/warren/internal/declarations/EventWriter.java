@@ -27,7 +27,8 @@ public final class EventWriter {
      * @param plain the classes that go to an existing exchange
      * @param marksMapper whether their messages state that a mapper which the application has set wrote them
      */
-    public EventWriter(CheckedCodec codec, Set<Class<?>> plain, FrameworkHeaders frameworkHeaders, boolean marksMapper) {
+    public EventWriter(
+            CheckedCodec codec, Set<Class<?>> plain, FrameworkHeaders frameworkHeaders, boolean marksMapper) {
         this.codec = codec;
         this.plain = plain;
         this.frameworkHeaders = frameworkHeaders;

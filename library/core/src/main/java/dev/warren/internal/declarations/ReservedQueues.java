@@ -1,8 +1,8 @@
 package dev.warren.internal.declarations;
 
 import dev.warren.internal.handlers.HandlerDefinition;
-import dev.warren.internal.support.Routes;
 import dev.warren.internal.support.Participant;
+import dev.warren.internal.support.Routes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -53,7 +53,8 @@ public final class ReservedQueues {
      *
      * @param upcast the old versions of events
      */
-    public List<Routes.Source> sources(Events events, Set<Class<?>> upcast, List<Routes.Source> declared, TypeNames names) {
+    public List<Routes.Source> sources(
+            Events events, Set<Class<?>> upcast, List<Routes.Source> declared, TypeNames names) {
         var sources = new ArrayList<Routes.Source>();
         handlers.forEach((queue, handler) -> {
             var types = handler.stream().map(HandlerDefinition::type).toList();

@@ -1,7 +1,7 @@
 package dev.warren.internal.events;
 
-import dev.warren.internal.support.Privacy;
 import dev.warren.internal.connections.TransactionLease;
+import dev.warren.internal.support.Privacy;
 import dev.warren.internal.support.Versions;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;

@@ -2,8 +2,8 @@ package dev.warren.internal.events;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.warren.internal.support.Privacy;
 import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.internal.support.Privacy;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import java.io.ByteArrayInputStream;

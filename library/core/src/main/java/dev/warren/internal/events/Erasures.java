@@ -1,9 +1,9 @@
 package dev.warren.internal.events;
 
-import dev.warren.internal.support.Privacy;
 import com.fasterxml.uuid.Generators;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.codec.Encodings;
+import dev.warren.internal.support.Privacy;
 import dev.warren.messaging.database.Sql;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;

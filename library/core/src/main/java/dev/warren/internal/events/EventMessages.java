@@ -1,18 +1,18 @@
 package dev.warren.internal.events;
 
-import dev.warren.internal.codec.Contract;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.amqp.MessageSize;
 import dev.warren.internal.codec.ContentTypes;
+import dev.warren.internal.codec.Contract;
 import dev.warren.internal.codec.Encodings;
 import dev.warren.internal.codec.ForeignMessage;
 import dev.warren.internal.codec.MessageBody;
 import dev.warren.internal.codec.MessageSource;
 import dev.warren.internal.connections.Failures;
-import dev.warren.internal.support.Routes;
 import dev.warren.internal.support.Participant;
+import dev.warren.internal.support.Routes;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.messaging.encoding.Encoding;
 import io.cloudevents.CloudEvent;
@@ -108,8 +108,7 @@ public final class EventMessages<E> {
             return writePlain(id, published, type, destination, trace);
         }
         UUID subject = contract.subject(event);
-        String correlation =
-                contract.correlation(event).map(UUID::toString).orElse(null);
+        String correlation = contract.correlation(event).map(UUID::toString).orElse(null);
         var headers = new HashMap<String, Object>();
         headers.put(PREFIX + "specversion", "1.0");
         headers.put(PREFIX + "id", id.toString());
@@ -327,9 +326,7 @@ public final class EventMessages<E> {
 
     /** Whose personal data ends with an event, if it is one with which it does. */
     public Optional<UUID> erased(String type, Object event) {
-        return contract.privacy().endsWith(type)
-                ? Optional.of(contract.subject(ofContract(event)))
-                : Optional.empty();
+        return contract.privacy().endsWith(type) ? Optional.of(contract.subject(ofContract(event))) : Optional.empty();
     }
 
     /** Like {@link #erased}, with the ids that the subject has as another type. */

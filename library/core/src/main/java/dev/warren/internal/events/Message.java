@@ -36,6 +36,10 @@ public record Message(UUID id, String exchange, String routingKey, BasicProperti
     public Message withMessageId(UUID messageId) {
         var headers = new HashMap<>(Headers.of(properties));
         headers.replace(ReceivedEvents.PREFIX + "id", messageId.toString());
-        return with(properties.builder().messageId(messageId.toString()).headers(headers).build());
+        return with(properties
+                .builder()
+                .messageId(messageId.toString())
+                .headers(headers)
+                .build());
     }
 }

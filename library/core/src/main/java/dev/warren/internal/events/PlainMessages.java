@@ -46,7 +46,7 @@ public record PlainMessages(Routes routes, Map<String, String> aliases) {
 
     /** Records the source queue in a delivery, because it may return through the service's queue before it is read. */
     public static Delivery from(String queue, Delivery delivery) {
-        return delivery.with( Headers.with(delivery.properties(), QUEUE, queue));
+        return delivery.with(Headers.with(delivery.properties(), QUEUE, queue));
     }
 
     public static @Nullable String sourceQueue(BasicProperties properties) {
@@ -105,9 +105,9 @@ public record PlainMessages(Routes routes, Map<String, String> aliases) {
                     Headers.with(properties, ROUTING_KEY, delivery.envelope().getRoutingKey());
         }
         try {
-            return delivery.with( identify(properties, delivery.body()).orElse(properties));
+            return delivery.with(identify(properties, delivery.body()).orElse(properties));
         } catch (UnreadableMessageException reportedWhenRead) {
-            return delivery.with( properties);
+            return delivery.with(properties);
         }
     }
 

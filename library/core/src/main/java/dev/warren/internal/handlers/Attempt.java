@@ -1,6 +1,7 @@
 package dev.warren.internal.handlers;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.internal.connections.Eviction;
 import dev.warren.internal.consume.AcknowledgeException;
 import dev.warren.internal.consume.CommitAndFailException;
 import dev.warren.internal.consume.Inbox;
@@ -9,7 +10,6 @@ import dev.warren.internal.consume.Predecessors;
 import dev.warren.internal.consume.Resequencer;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.jdbc.Availability;
-import dev.warren.internal.connections.Eviction;
 import dev.warren.internal.jdbc.FailurePolicy.Stage;
 import dev.warren.internal.jdbc.Schema;
 import dev.warren.internal.support.FailPoint;
@@ -56,7 +56,11 @@ final class Attempt {
             implements Result {}
 
     /** @param called whether the attempt got as far as calling the handler */
-    record Failed(Throwable cause, Stage stage, boolean called, @Nullable InboxClaim claim) implements Result {}
+    record Failed(
+            Throwable cause,
+            Stage stage,
+            boolean called,
+            @Nullable InboxClaim claim) implements Result {}
 
     /** Carries any {@link Throwable} through a transaction manager, so that it rolls back. */
     private static final class RollbackException extends RuntimeException {
@@ -135,7 +139,9 @@ final class Attempt {
             FailPoint.AFTER_HANDLERS_COMMIT.reached();
             FailPoint.AFTER_COMMIT.reached();
         }
-        return result instanceof Committed it && it.failure() != null ? it.failure().getCause() : null;
+        return result instanceof Committed it && it.failure() != null
+                ? it.failure().getCause()
+                : null;
     }
 
     /** An expired lease looks like a handler that idled past the server's timeout, but is no fault of the handler. */

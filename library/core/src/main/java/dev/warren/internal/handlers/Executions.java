@@ -1,5 +1,6 @@
 package dev.warren.internal.handlers;
 
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.consume.CrashCounters;
 import dev.warren.internal.consume.MessageMeters;
 import dev.warren.internal.consume.Outages;
@@ -11,7 +12,6 @@ import dev.warren.internal.jdbc.FailurePolicy.Action;
 import dev.warren.internal.jdbc.FailurePolicy.Stage;
 import dev.warren.internal.jdbc.FailurePolicy.Verdict;
 import dev.warren.internal.jdbc.FailurePolicy.Work;
-import dev.warren.internal.connections.Failures;
 import dev.warren.messaging.NonRetryableException;
 import java.util.ArrayList;
 import java.util.List;

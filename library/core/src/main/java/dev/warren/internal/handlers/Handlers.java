@@ -16,9 +16,9 @@ import dev.warren.internal.jdbc.ChainedTransactions;
 import dev.warren.internal.journal.CatchUp;
 import dev.warren.internal.publish.CommitWatcher;
 import dev.warren.internal.publish.WaitingRetries;
+import dev.warren.internal.support.Participant;
 import dev.warren.internal.support.Waits;
 import dev.warren.messaging.ConsumeInterceptor;
-import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -120,7 +120,8 @@ public final class Handlers {
                 application.handlers(), ConnectionBudget.of(environment.database(), settings.connections()), shared);
         for (var handler : application.handlers()) {
             Route route = application.batched().contains(handler.name())
-                    ? sagas.orElseThrow().route(handler.recipient(service), handler.queue(service), orderedTypes(handler))
+                    ? sagas.orElseThrow()
+                            .route(handler.recipient(service), handler.queue(service), orderedTypes(handler))
                     : new HandlerRoute(environment, handler, workers.of(handler), invoker);
             deliveries.table.add(handler.type(), route);
         }

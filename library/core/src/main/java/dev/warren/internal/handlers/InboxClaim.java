@@ -1,11 +1,11 @@
 package dev.warren.internal.handlers;
 
-import dev.warren.internal.consume.Inbox;
 import dev.warren.internal.connections.BorrowedConnection;
-import dev.warren.internal.jdbc.InboxInsert;
 import dev.warren.internal.connections.TableMarkers;
 import dev.warren.internal.connections.TransactionLease;
 import dev.warren.internal.connections.TransactionState;
+import dev.warren.internal.consume.Inbox;
+import dev.warren.internal.jdbc.InboxInsert;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,9 +1,9 @@
 package dev.warren.internal.handlers;
 
-import dev.warren.internal.consume.StackTraces;
-import dev.warren.internal.events.Traces;
 import dev.warren.internal.connections.BorrowedConnection;
 import dev.warren.internal.connections.Failures;
+import dev.warren.internal.consume.StackTraces;
+import dev.warren.internal.events.Traces;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.MessageMetadata;
 import java.sql.Connection;

@@ -1,8 +1,8 @@
 package dev.warren.internal.handlers;
 
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.consume.AcknowledgeException;
 import dev.warren.internal.consume.CommitAndFailException;
-import dev.warren.internal.connections.Failures;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Transactions;

@@ -8,8 +8,8 @@ import dev.warren.internal.amqp.QueueReader;
 import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.consume.Deliveries;
 import dev.warren.internal.events.PlainMessages;
-import dev.warren.internal.support.Routes;
 import dev.warren.internal.support.Participant;
+import dev.warren.internal.support.Routes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -48,7 +48,8 @@ final class SourceQueue implements QueueReader.Upkeep {
 
     /** @param queue the service's queue, or that of the handler for which this one is reserved */
     QueueReader newReader(int prefetch, String queue) {
-        return new QueueReader(link, name, prefetch, this, it -> deliveries.receive(queue, PlainMessages.from(name, it)));
+        return new QueueReader(
+                link, name, prefetch, this, it -> deliveries.receive(queue, PlainMessages.from(name, it)));
     }
 
     @Override

@@ -1,10 +1,10 @@
 package dev.warren.internal.handlers;
 
+import dev.warren.internal.connections.BorrowedConnection;
+import dev.warren.internal.connections.TransactionState;
 import dev.warren.internal.consume.CrashCounters;
 import dev.warren.internal.consume.Predecessors;
-import dev.warren.internal.connections.BorrowedConnection;
 import dev.warren.internal.jdbc.ChainedTransactions;
-import dev.warren.internal.connections.TransactionState;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;

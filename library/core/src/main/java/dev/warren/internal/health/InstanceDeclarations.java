@@ -1,11 +1,11 @@
 package dev.warren.internal.health;
 
-import dev.warren.internal.jdbc.FailurePolicy;
 import dev.warren.internal.connections.Failures;
 import dev.warren.internal.connections.TransactionLease;
+import dev.warren.internal.jdbc.FailurePolicy;
+import dev.warren.internal.support.Participant;
 import dev.warren.internal.support.ProblemLog;
 import dev.warren.internal.support.Waits;
-import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;

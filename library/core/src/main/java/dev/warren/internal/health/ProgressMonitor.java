@@ -1,7 +1,7 @@
 package dev.warren.internal.health;
 
-import dev.warren.internal.health.Unfinished.Kind;
 import dev.warren.internal.connections.Failures;
+import dev.warren.internal.health.Unfinished.Kind;
 import dev.warren.internal.support.ProblemLog;
 import dev.warren.internal.support.Waits;
 import io.micrometer.core.instrument.Gauge;

@@ -34,7 +34,8 @@ final class Cursor implements AutoCloseable {
         this.channel = ReconnectingConnection.channel(connection);
         this.prefetch = prefetch;
         try {
-            subscription = new Subscription(channel, Definitions.JOURNAL, prefetch, Map.of(JournalScan.OFFSET, from), arrived::add);
+            subscription = new Subscription(
+                    channel, Definitions.JOURNAL, prefetch, Map.of(JournalScan.OFFSET, from), arrived::add);
         } catch (IOException | ShutdownSignalException e) {
             channel.abort();
             throw e;
@@ -99,7 +100,8 @@ final class Cursor implements AutoCloseable {
      */
     boolean isBehindEnd() throws IOException, InterruptedException {
         var given = new CompletableFuture<Delivery>();
-        var last = new Subscription(channel, Definitions.JOURNAL, 1, Map.of(JournalScan.OFFSET, "last"), given::complete);
+        var last =
+                new Subscription(channel, Definitions.JOURNAL, 1, Map.of(JournalScan.OFFSET, "last"), given::complete);
         Waits.until(CompletableFuture.anyOf(given, last.gone()));
         last.requireAlive();
         Waits.until(last.cancel());

@@ -1,7 +1,7 @@
 package dev.warren.internal.publish;
 
-import dev.warren.internal.events.Message;
 import dev.warren.internal.connections.Failures;
+import dev.warren.internal.events.Message;
 import dev.warren.internal.jdbc.Schema;
 import dev.warren.internal.jdbc.TableOwner;
 import dev.warren.messaging.database.Sql;

@@ -1,7 +1,7 @@
 package dev.warren.internal.publish;
 
-import dev.warren.internal.events.Message;
 import dev.warren.internal.connections.TransactionLease;
+import dev.warren.internal.events.Message;
 import dev.warren.internal.support.FailPoint;
 import dev.warren.internal.support.ProblemLog;
 import dev.warren.internal.support.Waits;
@@ -152,8 +152,8 @@ public final class CommitWatcher implements AutoCloseable {
                                 Sql.ids(old))));
             }
             if (open.stream()
-                    .anyMatch(
-                            it -> it.mayBeOpen() && committed.contains(it.message().id()))) {
+                    .anyMatch(it ->
+                            it.mayBeOpen() && committed.contains(it.message().id()))) {
                 FailPoint.AFTER_CALLERS_COMMIT.reached();
             }
             relay.send(open.stream()

@@ -42,7 +42,7 @@ public record OutboxDrain(OutboxSweep sweep, Machine machine) {
         do {
             Instant now = machine.now();
             sweep.transactions.collectConfirms();
-            sweep.refused.store( now);
+            sweep.refused.store(now);
             hasUnsent.set(false);
             if (now.isBefore(sendUntil)) {
                 sweep.transactions.attempt(() -> hasUnsent.set(sweep.claimIfUnsent(began, lastClaim, now)));

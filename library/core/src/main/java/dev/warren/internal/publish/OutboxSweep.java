@@ -85,7 +85,9 @@ public final class OutboxSweep {
         Gauge.builder("warren.outbox.capacity", this, OutboxSweep::capacity)
                 .description("Number of pending outbox messages at which the service starts to reject commands")
                 .register(meters);
-        Gauge.builder("warren.outbox.oldest.age", () -> backlog.age(clock.instant()).toMillis() / 1000.0)
+        Gauge.builder(
+                        "warren.outbox.oldest.age",
+                        () -> backlog.age(clock.instant()).toMillis() / 1000.0)
                 .description("Age of the oldest pending message in the outbox; 0 if there is none")
                 .baseUnit("seconds")
                 .register(meters);
@@ -142,7 +144,7 @@ public final class OutboxSweep {
         if (transactions.hasFailed() && !isPoll) {
             return;
         }
-        refused.store( now);
+        refused.store(now);
         boolean hasNewConfirms = transactions.collectConfirms();
         if (schedule.deletesNow(isPoll, hasNewConfirms, transactions.confirmed(), outgoing.isHalfEmpty())) {
             transactions.deleteConfirmed();

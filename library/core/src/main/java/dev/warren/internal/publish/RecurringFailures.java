@@ -1,7 +1,7 @@
 package dev.warren.internal.publish;
 
-import dev.warren.internal.health.Unfinished;
 import dev.warren.internal.connections.Failures;
+import dev.warren.internal.health.Unfinished;
 import dev.warren.internal.support.ProblemLog;
 import java.time.Duration;
 import java.util.List;

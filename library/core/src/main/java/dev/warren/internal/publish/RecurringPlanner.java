@@ -190,8 +190,7 @@ final class RecurringPlanner {
                                 it,
                                 plan,
                                 () -> at(
-                                        it,
-                                        events.get(it.position()).schedule().after(now))))
+                                        it, events.get(it.position()).schedule().after(now))))
                 .toList();
     }
 
@@ -202,8 +201,9 @@ final class RecurringPlanner {
             Instant due = recurring.schedule().after(now);
             Object event = recurring.event().apply(due);
             String type = types.apply(event);
-            String name =
-                    recurring.name() != null ? recurring.name() : type + GENERATED + unnamed.merge(type, 1, Integer::sum);
+            String name = recurring.name() != null
+                    ? recurring.name()
+                    : type + GENERATED + unnamed.merge(type, 1, Integer::sum);
             first.add(new Next(first.size(), name, due, type, event));
         }
         return first;

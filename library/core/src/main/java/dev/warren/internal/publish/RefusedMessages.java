@@ -1,7 +1,7 @@
 package dev.warren.internal.publish;
 
-import dev.warren.internal.jdbc.Availability;
 import dev.warren.internal.connections.Failures;
+import dev.warren.internal.jdbc.Availability;
 import dev.warren.internal.support.ProblemLog;
 import java.sql.SQLException;
 import java.time.Duration;

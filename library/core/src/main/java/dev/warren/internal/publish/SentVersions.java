@@ -61,7 +61,7 @@ final class SentVersions {
             }
         }
         sent.rows().add(message.id());
-        return message.withHeader(VersionsHeader.NAME,  sent.types());
+        return message.withHeader(VersionsHeader.NAME, sent.types());
     }
 
     private static void rewrite(Connection transaction, UUID id, List<String> types) throws SQLException {

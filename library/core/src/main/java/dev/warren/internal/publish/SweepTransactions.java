@@ -1,11 +1,11 @@
 package dev.warren.internal.publish;
 
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.jdbc.Availability;
 import dev.warren.internal.jdbc.FailurePolicy;
 import dev.warren.internal.jdbc.FailurePolicy.Action;
 import dev.warren.internal.jdbc.FailurePolicy.Verdict;
 import dev.warren.internal.jdbc.FailurePolicy.Work;
-import dev.warren.internal.connections.Failures;
 import dev.warren.internal.support.ProblemLog;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Transactions;

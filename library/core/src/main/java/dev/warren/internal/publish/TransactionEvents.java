@@ -55,7 +55,7 @@ public final class TransactionEvents implements AutoCloseable {
     }
 
     /** Stores a message in the outbox, and keeps it for {@link #relay}. */
-    void insert( Message message, Instant now) throws SQLException {
+    void insert(Message message, Instant now) throws SQLException {
         firstAt = messages.isEmpty() ? System.nanoTime() : firstAt;
         intact &= hasMarker(messages.isEmpty() ? "off" : "on");
         intact &= publisher.checks.insert(connection, message, now, RETURNING);

@@ -2,8 +2,8 @@ package dev.warren.internal.publish;
 
 import dev.warren.internal.amqp.QueueDepths;
 import dev.warren.internal.connections.Failures;
-import dev.warren.internal.support.Waits;
 import dev.warren.internal.support.Participant;
+import dev.warren.internal.support.Waits;
 import dev.warren.messaging.database.Sql;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.SQLException;

@@ -1,8 +1,8 @@
 package dev.warren.internal.recovery;
 
 import dev.warren.internal.amqp.BrokerFailures;
-import dev.warren.internal.decider.RestoreStatus;
 import dev.warren.internal.connections.Failures;
+import dev.warren.internal.decider.RestoreStatus;
 import dev.warren.internal.jdbc.Schema;
 import dev.warren.internal.support.Backoff;
 import dev.warren.internal.support.Waits;
@@ -219,7 +219,8 @@ public final class GapWatch implements RestoreStatus {
                 database in development, run: update /*warren.*/warren_markers set ignored_until = now()""");
     }
 
-    @Nullable Marker marker() {
+    @Nullable
+    Marker marker() {
         MarkerExchange markers = exchange;
         return markers == null ? null : markers.latest();
     }

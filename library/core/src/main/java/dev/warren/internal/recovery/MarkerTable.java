@@ -110,8 +110,8 @@ record MarkerTable(String service) {
     }
 
     /** Stores and returns the state that follows that of the locked row. */
-    @Nullable OpenGap apply(Connection transaction, @Nullable OpenGap before, GapRules.Input input)
-            throws SQLException {
+    @Nullable
+    OpenGap apply(Connection transaction, @Nullable OpenGap before, GapRules.Input input) throws SQLException {
         OpenGap gap = GapRules.next(before, input);
         if (gap == null) {
             set(transaction, "gap_id = ?::uuid", null);

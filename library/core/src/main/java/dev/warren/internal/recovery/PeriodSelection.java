@@ -16,12 +16,11 @@ import java.util.TreeSet;
  * @param types the selected event types, or empty for all
  * @param snapshot the period's end if that is taken for the time of the backup, and otherwise the epoch
  */
-record PeriodSelection(RecoveryPeriod period, Set<String> types, Instant snapshot, Scope scope)
-        implements Selection {
+record PeriodSelection(RecoveryPeriod period, Set<String> types, Instant snapshot, Scope scope) implements Selection {
 
     /** @throws IllegalArgumentException if it begins in the future, or names a handler or a type that is not running */
-    static PeriodSelection of(
-            RecoveryContext context, RecoveryPeriod period, Set<String> types, Instant startedAt) throws SQLException {
+    static PeriodSelection of(RecoveryContext context, RecoveryPeriod period, Set<String> types, Instant startedAt)
+            throws SQLException {
         Instant now = context.clock().instant();
         if (period.from().isAfter(now)) {
             throw new IllegalArgumentException(

@@ -13,8 +13,8 @@ import dev.warren.internal.events.UnreadableMessageException;
 import dev.warren.internal.jdbc.MessagingConfiguration.RegistryConfiguration;
 import dev.warren.internal.requests.RegistryEvent.Heartbeat;
 import dev.warren.internal.requests.RegistryEvent.Left;
-import dev.warren.internal.support.Waits;
 import dev.warren.internal.support.Participant;
+import dev.warren.internal.support.Waits;
 import dev.warren.messaging.registry.Instance;
 import dev.warren.messaging.registry.Profile;
 import dev.warren.messaging.registry.Registry;
@@ -91,7 +91,8 @@ public final class HeartbeatRegistry implements Registry, AutoCloseable {
                 Definitions.REGISTRY,
                 name -> "",
                 Map.of("x-message-ttl", configuration.expiry().toMillis(), "x-max-length", LONGEST_QUEUE));
-        this.reader = new QueueReader(links.consuming(), "registry." + service, 0, new HeartbeatSubscription(), this::hear);
+        this.reader =
+                new QueueReader(links.consuming(), "registry." + service, 0, new HeartbeatSubscription(), this::hear);
         this.gauges = new InstanceGauges(meters);
         count(meters, "said", beats, HeartbeatSender::said);
         count(meters, "heard", heard, LongAdder::sum);

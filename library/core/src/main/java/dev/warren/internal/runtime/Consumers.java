@@ -71,8 +71,8 @@ public final class Consumers {
                 resources.machine().clock());
         catchUp = Optional.of(participant)
                 .filter(it -> it.catchesUp() && !onlyPublishes())
-                .map(it -> new CatchUp(
-                        it, journal, handlers.map(Handlers::journal).orElseGet(deliveries::journal)));
+                .map(it ->
+                        new CatchUp(it, journal, handlers.map(Handlers::journal).orElseGet(deliveries::journal)));
         depths = new QueueDepths(
                 consuming,
                 Stream.concat(resources.bindings().queues().stream(), participant.routes().queues().stream())

@@ -1,7 +1,7 @@
 package dev.warren.internal.runtime;
 
-import dev.warren.internal.handlers.HandlerDefinition;
 import dev.warren.internal.connections.BorrowedConnection;
+import dev.warren.internal.handlers.HandlerDefinition;
 import dev.warren.internal.jdbc.PoolSize;
 import dev.warren.internal.jdbc.Pooler;
 import dev.warren.internal.jdbc.Schema;

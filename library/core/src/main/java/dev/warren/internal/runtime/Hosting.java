@@ -1,10 +1,10 @@
 package dev.warren.internal.runtime;
 
+import dev.warren.internal.codec.Contract;
 import dev.warren.internal.jdbc.AgedRows;
 import dev.warren.internal.jdbc.DatabaseClock;
-import dev.warren.internal.support.Settings;
-import dev.warren.internal.codec.Contract;
 import dev.warren.internal.support.Participant;
+import dev.warren.internal.support.Settings;
 import dev.warren.messaging.requests.Formats;
 import java.util.List;
 import java.util.function.Consumer;

@@ -2,26 +2,26 @@ package dev.warren.internal.runtime;
 
 import dev.warren.internal.amqp.BrokerConnections;
 import dev.warren.internal.amqp.ConsumerGate;
+import dev.warren.internal.codec.Contract;
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.consume.Background;
 import dev.warren.internal.consume.Deliveries;
 import dev.warren.internal.consume.Recipient;
 import dev.warren.internal.consume.Route;
 import dev.warren.internal.consume.Trial;
-import dev.warren.internal.consume.UnknownTypes;
 import dev.warren.internal.deadletters.DeadLetterStore;
 import dev.warren.internal.decider.BatchLoop;
 import dev.warren.internal.decider.Database;
 import dev.warren.internal.decider.DeciderLoop;
+import dev.warren.internal.decider.DeciderService;
 import dev.warren.internal.decider.Dependency;
 import dev.warren.internal.decider.EffectRunner;
 import dev.warren.internal.decider.Resources;
 import dev.warren.internal.decider.RestoreStatus;
-import dev.warren.internal.decider.DeciderService;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.Machine;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.jdbc.Availability;
-import dev.warren.internal.connections.Failures;
 import dev.warren.internal.jdbc.MessagingConfiguration;
 import dev.warren.internal.jdbc.Migrations;
 import dev.warren.internal.jdbc.TableOwner;
@@ -31,11 +31,10 @@ import dev.warren.internal.publish.OutboxSweep;
 import dev.warren.internal.publish.Relay;
 import dev.warren.internal.publish.SweptOutbox;
 import dev.warren.internal.publish.WaitingRetries;
+import dev.warren.internal.support.Participant;
 import dev.warren.internal.support.Supervisor;
 import dev.warren.internal.support.Waits;
 import dev.warren.messaging.Commands;
-import dev.warren.internal.codec.Contract;
-import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Transactions;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -100,7 +99,8 @@ public final class MessagePath {
                         && participant.isJournalled(message.routingKey(), contract.privacy()),
                 configuration.outbox(),
                 machine.tracing());
-        commits = new CommitWatcher(resources.database(), relay, configuration.outbox().claimAge());
+        commits = new CommitWatcher(
+                resources.database(), relay, configuration.outbox().claimAge());
         sweep = new OutboxSweep(
                 database.transactions(),
                 new SweptOutbox(machine.clock(), configuration.outbox().claimAge(), () -> restore.holdsDelayedEvents()),
@@ -136,7 +136,7 @@ public final class MessagePath {
                 .register(meters);
         relay.measure(meters);
         resources.bindings().measure(meters);
-        sweep.measure( meters, resources.machine().clock());
+        sweep.measure(meters, resources.machine().clock());
         waitingRetries.measure(meters);
         Gauge.builder(
                         "warren.deadlines.overdue",

@@ -4,6 +4,7 @@ import dev.warren.internal.amqp.Bindings;
 import dev.warren.internal.amqp.BrokerConnections;
 import dev.warren.internal.amqp.Declaration;
 import dev.warren.internal.amqp.JournalBindings;
+import dev.warren.internal.codec.Contract;
 import dev.warren.internal.consume.OpenDeliveries;
 import dev.warren.internal.consume.RetryQueueMigration;
 import dev.warren.internal.deadletters.JdbcDeadLetters;
@@ -33,7 +34,6 @@ import dev.warren.internal.recovery.RecoveryContext;
 import dev.warren.internal.recovery.Subscriber;
 import dev.warren.internal.requests.HeartbeatRegistry;
 import dev.warren.internal.requests.RequestClient;
-import dev.warren.internal.codec.Contract;
 import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetters;
@@ -51,7 +51,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -140,7 +139,8 @@ public final class RunningService {
         path = new MessagePath(participant, definition.contract(), definition.decider(), resources);
         retryQueues = path.deliveries.retryQueueMigration(links.consuming());
         handlers = Optional.ofNullable(definition.handlers())
-                .map(it -> new Handlers(it, resources, settings.handlers(), path.deliveries, path.commits, path.decider));
+                .map(it ->
+                        new Handlers(it, resources, settings.handlers(), path.deliveries, path.commits, path.decider));
         consumers = new Consumers(path, handlers);
         deadLetters = new JdbcDeadLetters(
                 participant,

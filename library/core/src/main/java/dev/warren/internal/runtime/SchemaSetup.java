@@ -1,7 +1,7 @@
 package dev.warren.internal.runtime;
 
-import dev.warren.internal.jdbc.FailurePolicy;
 import dev.warren.internal.connections.Failures;
+import dev.warren.internal.jdbc.FailurePolicy;
 import dev.warren.internal.jdbc.Migrations;
 import dev.warren.internal.jdbc.MigrationsDelayed;
 import dev.warren.internal.jdbc.NameClashException;

@@ -1,8 +1,8 @@
 package dev.warren.internal.runtime;
 
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.deadletters.CauseGroup;
 import dev.warren.internal.jdbc.BackgroundIndex;
-import dev.warren.internal.connections.Failures;
 import dev.warren.internal.jdbc.MessagingConfiguration.MigrationsConfiguration;
 import dev.warren.internal.support.ProblemLog;
 import dev.warren.internal.support.Waits;

@@ -1,9 +1,9 @@
 package dev.warren.internal.runtime;
 
+import dev.warren.internal.codec.Contract;
 import dev.warren.internal.decider.DeciderService;
 import dev.warren.internal.handlers.Handlers;
 import dev.warren.internal.recovery.Subscriber;
-import dev.warren.internal.codec.Contract;
 import dev.warren.internal.support.Participant;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,5 @@
 package dev.warren.internal.runtime;
 
-import dev.warren.internal.runtime.Consumers;
-import dev.warren.internal.runtime.KeepAlive;
-import dev.warren.internal.runtime.PendingWork;
 import dev.warren.internal.saga.PendingCalls;
 import java.time.Duration;
 

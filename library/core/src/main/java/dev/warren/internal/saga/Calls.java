@@ -79,7 +79,8 @@ public final class Calls {
     }
 
     /** Returns null for an effect without limits. */
-    @Nullable Guard guard(String effect) {
+    @Nullable
+    Guard guard(String effect) {
         return guards.get(effect);
     }
 

@@ -49,12 +49,17 @@ record LateMessages<T>(SagaModel<T> model, WorkingInstance<T> saga) {
         if (isFull()) {
             throw new Transition.RejectedException("keeps no further event until its sleep has ended");
         }
-        keep(from(StepState.PENDING).withReply(event).withProblem(publishedAt + " " + isOrdered).build());
+        keep(from(StepState.PENDING)
+                .withReply(event)
+                .withProblem(publishedAt + " " + isOrdered)
+                .build());
     }
 
     /** Only the earliest cancellation can have an effect. */
     void keepCancellation(String reason, Instant publishedAt, boolean isOrdered) {
-        var cancellation = from(StepState.PENDING).withProblem(publishedAt + " " + isOrdered + " " + reason).build();
+        var cancellation = from(StepState.PENDING)
+                .withProblem(publishedAt + " " + isOrdered + " " + reason)
+                .build();
         String other = kept().stream()
                 .filter(it -> saga.get(it).reply() == null)
                 .findFirst()

@@ -68,7 +68,9 @@ final class Occurrences<T> {
 
     /** Returns whether an instance has sent its pivot, so that its steps are retried without limit. */
     boolean isCommitted(SagaState<?> state) {
-        return pivot != null && state.reason() == null && state.step(pivot.name()).isBeyondReturn();
+        return pivot != null
+                && state.reason() == null
+                && state.step(pivot.name()).isBeyondReturn();
     }
 
     /** Returns null if the definition has no such step. */

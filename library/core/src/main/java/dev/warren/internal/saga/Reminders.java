@@ -15,7 +15,8 @@ record Reminders<T>(WorkingInstance<T> saga) {
         for (int i = 0; i < reminders.size(); i++) {
             saga.set(
                     StepNames.reminder(step.name(), i),
-                    from(StepState.PENDING).attemptAt(saga.now.plus(reminders.get(i).after())));
+                    from(StepState.PENDING)
+                            .attemptAt(saga.now.plus(reminders.get(i).after())));
         }
     }
 

@@ -74,7 +74,8 @@ final class SagaChange {
                         effect -> withEffects && calls.of(effect).admits());
         boolean isDequeued = input instanceof StepsInput.FreePlace || input instanceof StepsInput.RetryDue;
         return switch (decide(run, input)) {
-            case Decision.Ignored<Object, Object> it when run != null && input instanceof StepsInput.Delivered -> {
+            case Decision.Ignored<Object, Object> it
+            when run != null && input instanceof StepsInput.Delivered -> {
                 if (run.notes.isEmpty()) {
                     run.ignored("no step waits for it, or it leaves the data as it is");
                 }

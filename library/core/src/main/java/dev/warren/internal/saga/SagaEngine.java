@@ -93,7 +93,8 @@ public record SagaEngine(Programs programs, Clock clock, SagaServices services)
     }
 
     private SagaKey key(String saga, Object input) {
-        return new SagaKey(saga, SagaModel.keyText(saga, programs.get(saga).decider().key(input)));
+        return new SagaKey(
+                saga, SagaModel.keyText(saga, programs.get(saga).decider().key(input)));
     }
 
     @Override

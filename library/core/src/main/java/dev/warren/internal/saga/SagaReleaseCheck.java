@@ -1,9 +1,9 @@
 package dev.warren.internal.saga;
 
+import dev.warren.internal.connections.Failures;
 import dev.warren.internal.health.Declared;
 import dev.warren.internal.health.InstanceDeclarations;
 import dev.warren.internal.health.Peers;
-import dev.warren.internal.connections.Failures;
 import dev.warren.internal.support.Waits;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;

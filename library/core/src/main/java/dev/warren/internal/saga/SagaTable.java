@@ -1,9 +1,9 @@
 package dev.warren.internal.saga;
 
+import dev.warren.internal.connections.TransactionLease;
 import dev.warren.internal.decider.BatchTooLargeException;
 import dev.warren.internal.decider.RoutedDeadlines;
 import dev.warren.internal.jdbc.StorableText;
-import dev.warren.internal.connections.TransactionLease;
 import dev.warren.messaging.States;
 import dev.warren.messaging.database.Sql;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -27,7 +27,8 @@ final class Timers {
     static @Nullable Instant first(SagaState<?> state, Predicate<StepState> which) {
         Instant first = null;
         for (StepState step : state.steps().values()) {
-            if (which.test(step) && step.due() != null
+            if (which.test(step)
+                    && step.due() != null
                     && (first == null || step.due().isBefore(first))) {
                 first = step.due();
             }

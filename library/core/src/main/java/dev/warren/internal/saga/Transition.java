@@ -203,7 +203,8 @@ record Transition<T>(
         } else {
             saga.set(
                     step,
-                    from(state).withProblem(Objects.requireNonNullElse(state.problem(), RETRY_INTERRUPTED))
+                    from(state)
+                            .withProblem(Objects.requireNonNullElse(state.problem(), RETRY_INTERRUPTED))
                             .unsent());
         }
     }
@@ -225,7 +226,8 @@ record Transition<T>(
         } else {
             saga.set(
                     step,
-                    from(state).withProblem(Objects.requireNonNullElse(state.problem(), LOST))
+                    from(state)
+                            .withProblem(Objects.requireNonNullElse(state.problem(), LOST))
                             .in(state.status()));
         }
     }
@@ -266,8 +268,7 @@ record Transition<T>(
     private void retryOrGiveUp(Step<T> step, String reason, boolean isTimeout) {
         StepState state = saga.get(step);
         Optional<Duration> delay = step.retries()
-                .delayAfter(
-                        Math.max(1, state.attempts() - (FIRST_INTERRUPTED.equals(state.problem()) ? 1 : 0)));
+                .delayAfter(Math.max(1, state.attempts() - (FIRST_INTERRUPTED.equals(state.problem()) ? 1 : 0)));
         if (saga.isCommitted() && !mayContinue(step, isTimeout)) {
             saga.set(
                     step,

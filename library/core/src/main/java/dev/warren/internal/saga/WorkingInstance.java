@@ -113,7 +113,10 @@ final class WorkingInstance<T> {
     void parkAtEnd(String problem) {
         status = SagaStatus.PARKED;
         // The first stack trace stays, so that a later input that changes nothing is still ignored.
-        var parked = from(StepState.PENDING).withProblem(problem).in(StepState.Status.PARKED).build();
+        var parked = from(StepState.PENDING)
+                .withProblem(problem)
+                .in(StepState.Status.PARKED)
+                .build();
         steps.put(
                 SagaState.END,
                 Objects.equals(reason, before.reason()) ? before.steps().getOrDefault(SagaState.END, parked) : parked);
@@ -244,7 +247,8 @@ final class WorkingInstance<T> {
         }
         Instant timeout = now.plus(Objects.requireNonNullElse(step.timeout(), Duration.ZERO))
                 .plus(action instanceof Step.Call<T> ? execution.callMargin() : Duration.ZERO);
-        StepState sent = change(step).sentUntil(step.timeout() == null ? null : timeout).build();
+        StepState sent =
+                change(step).sentUntil(step.timeout() == null ? null : timeout).build();
         T basis = new DataChanges<>(this).dataForRequest(sent);
         switch (action) {
             case null -> {}

@@ -1,11 +1,11 @@
 package dev.warren.internal.spi;
 
-import dev.warren.internal.runtime.Hosting;
-import dev.warren.internal.runtime.DeclaredEvents;
 import dev.warren.internal.codec.CheckedCodec;
+import dev.warren.internal.codec.Contract;
 import dev.warren.internal.codec.FrameworkHeaders;
 import dev.warren.internal.handlers.ListenerDeclaration;
-import dev.warren.internal.codec.Contract;
+import dev.warren.internal.runtime.DeclaredEvents;
+import dev.warren.internal.runtime.Hosting;
 import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Sql;
 import java.util.List;

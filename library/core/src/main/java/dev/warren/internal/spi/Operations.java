@@ -1,6 +1,7 @@
 package dev.warren.internal.spi;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.internal.codec.Contract;
 import dev.warren.internal.codec.Encodings;
 import dev.warren.internal.codec.ForeignMessage;
 import dev.warren.internal.consume.ServicePauses;
@@ -22,7 +23,6 @@ import dev.warren.internal.runtime.Search;
 import dev.warren.internal.runtime.SearchIndex;
 import dev.warren.internal.runtime.StoredMessages;
 import dev.warren.internal.saga.Programs;
-import dev.warren.internal.codec.Contract;
 import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Sql;
 import dev.warren.saga.SagaModel;

@@ -107,7 +107,8 @@ public abstract class AbstractRecordingBackend implements TemplateBackend {
             Object copy = transmit(event).event();
             ConsumeInterceptor.Next call = () -> listener.call(copy, () -> message);
             boolean isTransactional = listener.options().transactional();
-            unchecked(intercepted(message, isTransactional ? () -> inListenerTransaction(() -> unchecked(call)) : call));
+            unchecked(
+                    intercepted(message, isTransactional ? () -> inListenerTransaction(() -> unchecked(call)) : call));
         }
     }
 

@@ -2,12 +2,12 @@ package dev.warren.internal.starter;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.WarrenBuilder;
+import dev.warren.internal.codec.Contract;
 import dev.warren.internal.codec.ForeignMessage;
 import dev.warren.internal.codec.MessageBody;
 import dev.warren.internal.codec.MessageSource;
 import dev.warren.internal.spi.FrameworkHooks;
 import dev.warren.internal.support.Routes;
-import dev.warren.internal.codec.Contract;
 import java.sql.SQLException;
 import java.util.List;
 import javax.sql.DataSource;

@@ -34,7 +34,8 @@ public record Format8Check(FrameworkHooks service) {
                        else service not in (select name from /*warren.*/warren_services where name <> ?) end""";
 
     /** Only tables that are older than the registrations keep the row '*' after their migrations. */
-    private static final String REGISTRATIONS = "select name, id from /*warren.*/warren_services where name in (?, '*')";
+    private static final String REGISTRATIONS =
+            "select name, id from /*warren.*/warren_services where name in (?, '*')";
 
     /** For an application without {@code warren.json}. It advises the value that keeps the JSON. */
     public void requireProperty(String value) {
@@ -45,7 +46,8 @@ public record Format8Check(FrameworkHooks service) {
     public void requireNoMark() {
         service.checkTables(it -> {
             Routes routes = service.participant().routes();
-            boolean usesExisting = !routes.sources().isEmpty() || !routes.destinations().isEmpty();
+            boolean usesExisting =
+                    !routes.sources().isEmpty() || !routes.destinations().isEmpty();
             return usesExisting && instances(it).contains(true) ? List.of(MARKED.formatted(name())) : List.of();
         });
     }

@@ -233,9 +233,11 @@ public final class Sql {
                 case Instant time -> statement.setObject(first + i, time.atOffset(ZoneOffset.UTC));
                 case Text text -> statement.setString(first + i, text.value());
                 case Enum<?> constant -> statement.setString(first + i, constant.name());
-                case byte[] bytes -> statement.setBinaryStream(first + i, new ByteArrayInputStream(bytes), bytes.length);
+                case byte[] bytes ->
+                    statement.setBinaryStream(first + i, new ByteArrayInputStream(bytes), bytes.length);
                 case Values array ->
-                    statement.setArray(first + i, statement.getConnection().createArrayOf(array.type(), array.elements()));
+                    statement.setArray(
+                            first + i, statement.getConnection().createArrayOf(array.type(), array.elements()));
                 case null, default -> statement.setObject(first + i, values[i]);
             }
         }

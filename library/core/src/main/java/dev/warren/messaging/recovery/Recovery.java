@@ -47,8 +47,7 @@ public interface Recovery {
     Forecast forecast(RecoveryPeriod period) throws SQLException, IOException, InterruptedException;
 
     /** Like {@link #forecast(RecoveryPeriod)}, for what {@link #recover(RecoveryPeriod, Set, String)} would deliver. */
-    Forecast forecast(RecoveryPeriod period, Set<String> types)
-            throws SQLException, IOException, InterruptedException;
+    Forecast forecast(RecoveryPeriod period, Set<String> types) throws SQLException, IOException, InterruptedException;
 
     /**
      * Delivers the events of a period that are not handled, waiting, parked or erased, and blocks until they are in the

@@ -7,8 +7,8 @@ import com.rabbitmq.client.Envelope;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.consume.FailedMessages.Failure;
 import dev.warren.internal.events.UnreadableMessageException;
-import dev.warren.messaging.NonRetryableException;
 import dev.warren.internal.support.Participant;
+import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.Retries;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -94,17 +94,24 @@ class FailedMessagesTest {
 
     @Test
     void whether_trying_again_may_help_is_told_by_the_type() {
-        assertThat(Outcome.Failed.thrown(new UnreadableMessageException("no JSON"), Retries.DEFAULT).isCausedByMessage())
+        assertThat(Outcome.Failed.thrown(new UnreadableMessageException("no JSON"), Retries.DEFAULT)
+                        .isCausedByMessage())
                 .isTrue();
-        assertThat(Outcome.Failed.thrown(new NonRetryableException("no"), Retries.DEFAULT).isCausedByMessage()).isTrue();
-        assertThat(Outcome.Failed.thrown(new IllegalStateException("a defect"), Retries.DEFAULT).isCausedByMessage())
+        assertThat(Outcome.Failed.thrown(new NonRetryableException("no"), Retries.DEFAULT)
+                        .isCausedByMessage())
+                .isTrue();
+        assertThat(Outcome.Failed.thrown(new IllegalStateException("a defect"), Retries.DEFAULT)
+                        .isCausedByMessage())
                 .isFalse();
-        assertThat(Outcome.Failed.thrown(new StackOverflowError(), Retries.DEFAULT).isCausedByMessage()).isFalse();
+        assertThat(Outcome.Failed.thrown(new StackOverflowError(), Retries.DEFAULT)
+                        .isCausedByMessage())
+                .isFalse();
     }
 
     @Test
     void a_message_from_the_dead_letters_that_fails_again_goes_back_at_once() {
-        var copy = copy(with(Map.of("warren-redriven", true, "warren-attempts", 3L)), new Failure("still", Retries.DEFAULT));
+        var copy = copy(
+                with(Map.of("warren-redriven", true, "warren-attempts", 3L)), new Failure("still", Retries.DEFAULT));
         assertThat(copy.parked()).isTrue();
         assertThat(copy.attempt()).isEqualTo(4);
     }
@@ -112,7 +119,9 @@ class FailedMessagesTest {
     @ParameterizedTest
     @ValueSource(longs = {-1_000_000, Long.MIN_VALUE, Long.MAX_VALUE})
     void forged_attempts_neither_retry_for_ever_nor_overflow(long forged) {
-        var copy = copy(with(Map.of("warren-attempts", forged, "warren-history", "forged")), new Failure("no", Retries.DEFAULT));
+        var copy = copy(
+                with(Map.of("warren-attempts", forged, "warren-history", "forged")),
+                new Failure("no", Retries.DEFAULT));
         assertThat(copy.attempt()).isPositive();
         assertThat((List<?>) headersOf(copy).get("warren-history")).hasSize(1);
         assertThat(copy(with(Map.of("warren-attempts", "many")), new Failure("no", Retries.DEFAULT))

@@ -203,7 +203,8 @@ class FailurePolicyTest {
                 return "outage " + call;
             }
             if (verdict.action() == Action.FAIL) {
-                String alone = Outcome.Failed.thrown(verdict.cause(), RETRIES).isCausedByMessage() ? "dead " : "attempt ";
+                String alone =
+                        Outcome.Failed.thrown(verdict.cause(), RETRIES).isCausedByMessage() ? "dead " : "attempt ";
                 return (isBatch ? "split " : alone) + call;
             }
         }

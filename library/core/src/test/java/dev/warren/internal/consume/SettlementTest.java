@@ -8,14 +8,14 @@ import com.rabbitmq.client.Envelope;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.amqp.MessageSize;
+import dev.warren.internal.connections.Forwarding;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.events.ReceivedEvent;
 import dev.warren.internal.events.Replays;
-import dev.warren.internal.connections.Forwarding;
 import dev.warren.internal.publish.Outbox;
 import dev.warren.internal.publish.Outgoing;
-import dev.warren.messaging.NonRetryableException;
 import dev.warren.internal.support.Participant;
+import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.Retries;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -183,13 +183,7 @@ class SettlementTest implements Route {
     private IncomingEvent event(int bytes, @Nullable Instant at, Map<String, Object> headers) {
         if (settlement == null || acknowledgements == null) {
             var context = new ServiceContext(
-                    ECHO,
-                    work -> work.in(CONNECTION),
-                    new Inbox(),
-                    outbox,
-                    new CrashCounters(),
-                    time,
-                    relay);
+                    ECHO, work -> work.in(CONNECTION), new Inbox(), outbox, new CrashCounters(), time, relay);
             var copies = new MessageCopies(context, new Outages(context), time, Duration.ofSeconds(5));
             acknowledgements = new Acknowledgements(time, prefetch);
             settlement = new Settlement(context, time, acknowledgements, copies, new MessageMeters(registry, ECHO));

@@ -52,7 +52,6 @@ class UnknownTypesTest {
 
     @Test
     void a_type_that_came_under_another_routing_key_does_not_wait() {
-        assertThat(postponedFor(published("order.events", "order.placed.v1")))
-                .isZero();
+        assertThat(postponedFor(published("order.events", "order.placed.v1"))).isZero();
     }
 }

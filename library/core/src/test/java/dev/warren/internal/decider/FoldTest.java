@@ -6,6 +6,7 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Envelope;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.MessageSize;
+import dev.warren.internal.codec.Contract;
 import dev.warren.internal.consume.FailedMessages.Failure;
 import dev.warren.internal.consume.IncomingEvent;
 import dev.warren.internal.consume.Outcome;
@@ -16,10 +17,9 @@ import dev.warren.internal.events.ReceivedEvent;
 import dev.warren.internal.events.Replays;
 import dev.warren.internal.events.TestContract;
 import dev.warren.internal.events.Traces;
-import dev.warren.internal.codec.Contract;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
-import dev.warren.internal.support.Participant;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.States.Change;
 import dev.warren.messaging.broker.MessageTooLargeException;
@@ -133,7 +133,8 @@ class FoldTest {
         var told = (BatchInput.Event<Append, String>) event(key, word);
         var delivery = told.incoming().delivery();
         var properties = Replays.marked(delivery.properties(), "a run");
-        return event(new Delivery(null, delivery.envelope(), properties, delivery.body()), told.received(), told.input());
+        return event(
+                new Delivery(null, delivery.envelope(), properties, delivery.body()), told.received(), told.input());
     }
 
     private static BatchInput<Append, String> command(String key, String word) {

@@ -3,8 +3,8 @@ package dev.warren.internal.events;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.warren.internal.support.Privacy;
 import dev.warren.internal.jdbc.RuntimeTables;
+import dev.warren.internal.support.Privacy;
 import dev.warren.messaging.database.Sql;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;

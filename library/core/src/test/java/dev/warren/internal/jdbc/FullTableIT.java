@@ -189,7 +189,8 @@ class FullTableIT {
         execute("alter role %s set %s = '20s'".formatted(fresh.owner(), limit));
 
         try (var patient = MigrationConnections.ownPool(
-                                ordinary, new MigrationsConfiguration(fresh.owner(), fresh.password(), true, false, true, null))
+                                ordinary,
+                                new MigrationsConfiguration(fresh.owner(), fresh.password(), true, false, true, null))
                         .orElseThrow();
                 var connection = MigrationSessions.of(patient).getConnection();
                 var statement = connection.createStatement();

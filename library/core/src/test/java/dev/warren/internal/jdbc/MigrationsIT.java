@@ -39,7 +39,9 @@ class MigrationsIT {
         new Migrations(applications, byOwner()).run();
         asOwner("revoke insert, update, delete on messaging_schema_history from " + fresh.user());
 
-        assertThatCode(() -> new Migrations(applications, new MigrationsConfiguration(null, null, true, false, true, null)).run())
+        assertThatCode(() -> new Migrations(
+                                applications, new MigrationsConfiguration(null, null, true, false, true, null))
+                        .run())
                 .doesNotThrowAnyException();
     }
 
@@ -59,7 +61,8 @@ class MigrationsIT {
     void one_role_for_everything_is_enough_until_only_the_owner_may() throws SQLException {
         new Migrations(owners, MigrationsConfiguration.BY_APPLICATION).run();
 
-        assertThatThrownBy(() -> new Migrations(owners, new MigrationsConfiguration(null, null, true, false, true, null)).run())
+        assertThatThrownBy(() ->
+                        new Migrations(owners, new MigrationsConfiguration(null, null, true, false, true, null)).run())
                 .isInstanceOf(MigrationsRefused.class)
                 .hasMessageStartingWith("MORE_THAN_DML")
                 .hasMessageContaining("but role " + fresh.owner() + " can");

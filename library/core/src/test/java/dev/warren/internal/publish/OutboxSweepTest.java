@@ -3,8 +3,8 @@ package dev.warren.internal.publish;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.internal.events.Message;
 import dev.warren.internal.connections.Forwarding;
+import dev.warren.internal.events.Message;
 import dev.warren.internal.jdbc.MessagingConfiguration.OutboxConfiguration;
 import dev.warren.internal.support.Settings;
 import java.sql.Connection;

@@ -2,8 +2,8 @@ package dev.warren.internal.publish;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.internal.health.Unfinished;
 import dev.warren.internal.connections.Forwarding;
+import dev.warren.internal.health.Unfinished;
 import dev.warren.internal.jdbc.RuntimeTables;
 import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Sql;

@@ -75,7 +75,9 @@ class AnyBeatsTest {
                 "1",
                 START.plusSeconds(life).plus(skew),
                 interval,
-                List.of(), Profile.UNKNOWN, -1);
+                List.of(),
+                Profile.UNKNOWN,
+                -1);
     }
 
     @Property

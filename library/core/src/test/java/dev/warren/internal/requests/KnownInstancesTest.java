@@ -28,7 +28,16 @@ class KnownInstancesTest {
 
     private static Heartbeat beat(String service, long id, int port, Instant startedAt, Duration interval) {
         return new Heartbeat(
-                new UUID(0, id), service, "127.0.0.1", port, "1", startedAt, interval, List.of("/" + service), Profile.UNKNOWN, -1);
+                new UUID(0, id),
+                service,
+                "127.0.0.1",
+                port,
+                "1",
+                startedAt,
+                interval,
+                List.of("/" + service),
+                Profile.UNKNOWN,
+                -1);
     }
 
     private static Instant after(int seconds) {

@@ -104,7 +104,9 @@ class RegistryCostIT {
                         "1",
                         Instant.now(),
                         INTERVAL,
-                        List.of("/crowd/{id}", "/crowd"), Profile.UNKNOWN, -1);
+                        List.of("/crowd/{id}", "/crowd"),
+                        Profile.UNKNOWN,
+                        -1);
                 var member = new HeartbeatSender(link, messages, Clock.systemUTC(), () -> {});
                 member.start(() -> heartbeat);
                 members.add(member);
@@ -145,8 +147,8 @@ class RegistryCostIT {
                 all.consuming().start();
                 made.complete(all);
                 var configuration = new RegistryConfiguration(INTERVAL, INTERVAL.multipliedBy(3));
-                var listening =
-                        new HeartbeatRegistry("listener", all, configuration, new SimpleMeterRegistry(), Clock.systemUTC());
+                var listening = new HeartbeatRegistry(
+                        "listener", all, configuration, new SimpleMeterRegistry(), Clock.systemUTC());
                 listening.start();
                 listening.announce("127.0.0.1", 9999, "1", List.of());
                 started.complete(listening);

@@ -11,9 +11,9 @@ import dev.warren.internal.amqp.Connections;
 import dev.warren.internal.amqp.Definitions;
 import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.events.Tracing;
+import dev.warren.internal.support.Participant;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestVhost;
-import dev.warren.internal.support.Participant;
 import dev.warren.messaging.requests.Answer;
 import dev.warren.messaging.requests.Formats;
 import dev.warren.messaging.requests.Handler;
@@ -69,7 +69,8 @@ public final class RequestsWorld implements AutoCloseable {
         return with(new Asker(requests, links, meters));
     }
 
-    public record Asker(RequestClient requests, BrokerConnections links, MeterRegistry meters) implements AutoCloseable {
+    public record Asker(RequestClient requests, BrokerConnections links, MeterRegistry meters)
+            implements AutoCloseable {
 
         /** How many requests have ended so. */
         public long ended(String outcome) {

@@ -6,7 +6,6 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.saga.Trips.*;
 import dev.warren.messaging.Retries;
 import dev.warren.saga.ReplyMatching;
 import dev.warren.saga.SagaCall;
@@ -14,6 +13,7 @@ import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.SagaInput;
 import dev.warren.saga.SagaStatus;
 import dev.warren.saga.StepBuilder;
+import dev.warren.saga.Trips.*;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -257,7 +257,8 @@ class SagaRulesTest {
         var saga = saga().step("approval", s -> s.completesOn(Approved.class).timeout(ofMinutes(1)))
                 .correlate(Approved.class, Approved::trip);
 
-        assertThat(SagaRun.decider(saga).toInput(new Approved("A-1", ID), 1).key()).isEqualTo(KEY);
+        assertThat(SagaRun.decider(saga).toInput(new Approved("A-1", ID), 1).key())
+                .isEqualTo(KEY);
     }
 
     @Test

@@ -7,8 +7,8 @@ import dev.warren.Event;
 import dev.warren.Warren;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.spi.FrameworkHooks;
-import dev.warren.local.Await;
 import dev.warren.internal.support.Participant;
+import dev.warren.local.Await;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.saga.Trips.*;
 import io.opentelemetry.api.trace.SpanContext;
@@ -40,11 +40,14 @@ final class Partners implements AutoCloseable {
         var service = Warren.service("partners")
                 .publishes(TripRequested.class, RoomReserved.class, FlightBooked.class)
                 .consumes(ReserveRoom.class, BookFlight.class, TripBooked.class);
-        messages = new EventMessages<>(service.unwrap(FrameworkHooks.class).participant(), service.unwrap(FrameworkHooks.class).contract());
+        messages = new EventMessages<>(
+                service.unwrap(FrameworkHooks.class).participant(),
+                service.unwrap(FrameworkHooks.class).contract());
         requests = connection.createChannel();
         replies = connection.createChannel();
         String queue = replies.queueDeclare().getQueue();
-        for (Participant.Binding binding : service.unwrap(FrameworkHooks.class).participant().bindings()) {
+        for (Participant.Binding binding :
+                service.unwrap(FrameworkHooks.class).participant().bindings()) {
             replies.queueBind(queue, binding.exchange(), binding.routingKey());
         }
         replies.basicConsume(queue, true, (tag, delivery) -> answer(delivery), tag -> {});

@@ -1,5 +1,6 @@
 package dev.warren.simulation.internal;
 
+import dev.warren.internal.codec.Contract;
 import dev.warren.internal.decider.BatchLoop;
 import dev.warren.internal.decider.BatchLoop.Infrastructure;
 import dev.warren.internal.decider.Database;
@@ -7,11 +8,10 @@ import dev.warren.internal.decider.DeciderService;
 import dev.warren.internal.events.Machine;
 import dev.warren.internal.requests.KnownInstances;
 import dev.warren.internal.requests.RegistryEvent.Heartbeat;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.Commands;
-import dev.warren.internal.codec.Contract;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Effects;
-import dev.warren.internal.support.Participant;
 import dev.warren.messaging.States;
 import dev.warren.messaging.registry.Profile;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -303,7 +303,16 @@ public final class Process<K extends Comparable<K>, S, I, F> implements Machine 
         consumer = world.broker.consume(kind.participant());
         var id = world.newId();
         heartbeat = new Heartbeat(
-                id, kind.participant().name(), "127.0.0.1", world.newPort(), "0", now(), BEATS_EVERY, List.of(), Profile.UNKNOWN, -1);
+                id,
+                kind.participant().name(),
+                "127.0.0.1",
+                world.newPort(),
+                "0",
+                now(),
+                BEATS_EVERY,
+                List.of(),
+                Profile.UNKNOWN,
+                -1);
         view = new KnownInstances(id, EXPIRY);
         waiting = 0;
         core = new BatchLoop<>(

@@ -71,7 +71,8 @@ class ConsoleAutoConfiguration {
             ConsoleProperties properties, WarrenTemplate template, ObjectProvider<SpanSource> spans)
             throws IOException {
         Integer port = properties.port();
-        return new ConsoleServer(properties.console(template, spans).localHandler(), port == null ? DEFAULT_PORT : port);
+        return new ConsoleServer(
+                properties.console(template, spans).localHandler(), port == null ? DEFAULT_PORT : port);
     }
 
     static class NeedsOwnServer implements Condition {

@@ -2,8 +2,6 @@ package dev.warren.payments.provider.simulated;
 
 import com.fasterxml.uuid.Generators;
 import com.fasterxml.uuid.impl.TimeBasedEpochGenerator;
-import dev.warren.internal.jdbc.AgedRows;
-import dev.warren.internal.connections.Failures;
 import dev.warren.edge.support.Causes;
 import dev.warren.edge.support.ExpiringRows;
 import dev.warren.messaging.database.Sql;

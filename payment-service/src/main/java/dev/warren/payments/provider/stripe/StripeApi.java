@@ -9,7 +9,6 @@ import com.stripe.net.RequestOptions;
 import com.stripe.net.StripeRequest;
 import com.stripe.net.StripeResponse;
 import com.stripe.service.V1Services;
-import dev.warren.internal.connections.Failures;
 import dev.warren.edge.support.Causes;
 import dev.warren.payments.provider.OutcomeUnknownException;
 import io.github.bucket4j.Bucket;

@@ -24,9 +24,8 @@ final class MessagingHealth implements HealthIndicator {
 
     @Override
     public Publisher<HealthResult> getResult() {
-        return Publishers.just(
-                HealthResult.builder("messaging", warren.isReady() ? HealthStatus.UP : HealthStatus.DOWN)
-                        .details(warren.health())
-                        .build());
+        return Publishers.just(HealthResult.builder("messaging", warren.isReady() ? HealthStatus.UP : HealthStatus.DOWN)
+                .details(warren.health())
+                .build());
     }
 }

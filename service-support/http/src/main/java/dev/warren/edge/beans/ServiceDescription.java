@@ -1,6 +1,5 @@
 package dev.warren.edge.beans;
 
-import dev.warren.internal.spi.FrameworkHooks;
 import dev.warren.WarrenBuilder;
 import dev.warren.events.Catalogue;
 import dev.warren.events.EventType;
@@ -8,6 +7,7 @@ import dev.warren.events.RequestType;
 import dev.warren.events.ShopEvents;
 import dev.warren.events.UserEvent.UserErased;
 import dev.warren.internal.runtime.DeclaredEvents;
+import dev.warren.internal.spi.FrameworkHooks;
 import dev.warren.internal.support.Participant;
 import java.util.HashSet;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.warren.edge.beans;
 
-import dev.warren.internal.spi.FrameworkHooks;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
@@ -10,17 +9,16 @@ import dev.warren.edge.support.ExpiringRows;
 import dev.warren.events.ContractModule;
 import dev.warren.internal.amqp.Connections;
 import dev.warren.internal.amqp.ReconnectingConnection;
+import dev.warren.internal.codec.Contract;
 import dev.warren.internal.jdbc.DatabaseClock;
 import dev.warren.internal.journal.JournalListener;
 import dev.warren.internal.journal.JournalReader;
 import dev.warren.internal.journal.StartPosition;
-import dev.warren.internal.requests.RegistryEvent;
 import dev.warren.internal.runtime.Hosting;
 import dev.warren.internal.runtime.RunningService;
-import dev.warren.internal.support.Settings;
-import dev.warren.internal.codec.Contract;
+import dev.warren.internal.spi.FrameworkHooks;
 import dev.warren.internal.support.Participant;
-import dev.warren.messaging.registry.Instance;
+import dev.warren.internal.support.Settings;
 import dev.warren.messaging.requests.Formats;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micronaut.context.annotation.Requires;
@@ -90,14 +88,15 @@ public final class ServiceHost {
         if (telemetry != null) {
             builder.tracing(telemetry);
         }
-        builder.unwrap(FrameworkHooks.class).host(new Hosting(
-                readsJournal ? description.participant().readingJournal() : description.participant(),
-                description.contract(),
-                new Formats(ContractModule.forEvents()),
-                settings,
-                clock,
-                expiring.stream().map(ExpiringRows::rows).toList(),
-                parts -> service = parts));
+        builder.unwrap(FrameworkHooks.class)
+                .host(new Hosting(
+                        readsJournal ? description.participant().readingJournal() : description.participant(),
+                        description.contract(),
+                        new Formats(ContractModule.forEvents()),
+                        settings,
+                        clock,
+                        expiring.stream().map(ExpiringRows::rows).toList(),
+                        parts -> service = parts));
         return builder;
     }
 
@@ -128,7 +127,8 @@ public final class ServiceHost {
 
     /** Opens a connection for one task. The caller closes it. */
     public Connection connect(String task) throws IOException, TimeoutException {
-        return Connections.open(broker.factory(), null, broker.nodes(), participant().name() + " " + task);
+        return Connections.open(
+                broker.factory(), null, broker.nodes(), participant().name() + " " + task);
     }
 
     /** Sends a message to the service's own queue, and blocks until the broker has confirmed it. */

@@ -73,7 +73,8 @@ public final class Misspellings {
     Optional<String> intended(String written, String value) {
         String name = SettingNames.LIST_INDEX.matcher(variable(written)).replaceFirst("");
         if (settingsByVariable.containsKey(name)
-                || (name.endsWith("_PORT") && SettingNames.SERVICE_LINK.matcher(value).matches())) {
+                || (name.endsWith("_PORT")
+                        && SettingNames.SERVICE_LINK.matcher(value).matches())) {
             return Optional.empty();
         }
         return settingsByVariable.entrySet().stream()

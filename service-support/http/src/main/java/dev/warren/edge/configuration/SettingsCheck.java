@@ -3,10 +3,10 @@ package dev.warren.edge.configuration;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import dev.warren.internal.connections.Failures;
+import dev.warren.internal.runtime.EngineSettings;
 import dev.warren.internal.support.Settings;
 import dev.warren.internal.support.Settings.Bounds;
 import io.micronaut.configuration.jdbc.hikari.DatasourceConfiguration;
-import dev.warren.internal.runtime.EngineSettings;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.context.annotation.Context;
 import io.micronaut.context.annotation.Property;
@@ -74,7 +74,8 @@ final class SettingsCheck {
         List<BeanDefinition<?>> rules = ours(it -> it.getAnnotationMetadata().hasAnnotation(SettingsRule.class));
         for (Bounds checked : Settings.collectChecks(() -> {
             // Beans can inject them, like the service's own settings.
-            EngineSettings.GROUPS.forEach(it -> collectFault(() -> context.registerSingleton(Settings.read(it, source))));
+            EngineSettings.GROUPS.forEach(
+                    it -> collectFault(() -> context.registerSingleton(Settings.read(it, source))));
             Stream.concat(records.stream(), rules.stream())
                     .filter(it -> it.isEnabled(context))
                     .forEach(it -> collectFault(() -> context.getBean(it)));

@@ -1,8 +1,8 @@
 package dev.warren.edge.deadletters;
 
-import dev.warren.internal.codec.Encodings;
 import dev.warren.Warren;
 import dev.warren.edge.beans.ServiceHost;
+import dev.warren.internal.codec.Encodings;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.deadletters.Filter;
@@ -97,7 +97,10 @@ final class RedriveAfterUpgrade {
             return false;
         }
         try {
-            host.contract().read(type, Encodings.asJson(letter.properties(), letter.body()).orElse(letter.body()));
+            host.contract()
+                    .read(
+                            type,
+                            Encodings.asJson(letter.properties(), letter.body()).orElse(letter.body()));
             return true;
         } catch (RuntimeException stillInvalid) {
             return false;

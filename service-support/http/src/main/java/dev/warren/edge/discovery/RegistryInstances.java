@@ -24,11 +24,8 @@ final class RegistryInstances implements LiveInstances {
 
     @Override
     public List<Instance> all() {
-        List<Instance> heard = warren
-                .find(null)
-                .map(Warren::registry)
-                .map(Registry::instances)
-                .orElse(List.of());
+        List<Instance> heard =
+                warren.find(null).map(Warren::registry).map(Registry::instances).orElse(List.of());
         if (sources.isEmpty()) {
             return heard;
         }

@@ -76,8 +76,7 @@ final class JournalExcerpt {
     /** Returns whether the whole period was read. */
     private boolean read(Period period, long deadline) throws InterruptedException {
         var reading = new Reading(period.to());
-        try (var journal = host
-                .journal(new StartPosition.Since(period.from()), PREFETCH, reading)
+        try (var journal = host.journal(new StartPosition.Since(period.from()), PREFETCH, reading)
                 .start()) {
             try {
                 return reading.done.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);

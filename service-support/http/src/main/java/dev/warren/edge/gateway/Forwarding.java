@@ -163,7 +163,8 @@ final class Forwarding {
         // A caller with a short timeout must not make every instance look dead.
         boolean isImpatient = failure == Failure.TIMEOUT && attempt.timeout().compareTo(tryTimeout) < 0;
         if (failure != Failure.ABORTED && !isImpatient) {
-            gateway.ejections().failed(instance, UntrustedPeerException.wrong(thrown).orElse(failure.description));
+            gateway.ejections()
+                    .failed(instance, UntrustedPeerException.wrong(thrown).orElse(failure.description));
         }
         if (failure == Failure.BROKEN) {
             // The pooled connection may only have been idle for too long.

@@ -39,7 +39,8 @@ final class PendingCall {
     void abandon() {
         // Read first: a call that has failed without a connection will not get one.
         boolean isOver = hasFailed;
-        Optional<Channel> connection = Optional.ofNullable(request).flatMap(it -> it.getAttribute(CHANNEL, Channel.class));
+        Optional<Channel> connection =
+                Optional.ofNullable(request).flatMap(it -> it.getAttribute(CHANNEL, Channel.class));
         if (connection.isPresent()) {
             connection.get().eventLoop().execute(() -> closeUnlessResponded(connection.get()));
         } else if (!isOver) {

@@ -72,7 +72,8 @@ final class Rule {
             if (parts.length < 2 || !parts[1].matches(option.pattern())) {
                 throw refused(
                         text,
-                        "has the invalid entry %s; a valid example is %s=%s".formatted(pair, parts[0], option.example()));
+                        "has the invalid entry %s; a valid example is %s=%s"
+                                .formatted(pair, parts[0], option.example()));
             }
             if (options.put(parts[0], parts[1]) != null) {
                 throw refused(text, "has the key %s twice; separate rules with a comma".formatted(parts[0]));

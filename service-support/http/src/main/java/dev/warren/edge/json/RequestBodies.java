@@ -104,7 +104,8 @@ final class RequestBodies<T> implements MessageBodyReader<T> {
                     new ProblemException(
                             HttpStatus.UNSUPPORTED_MEDIA_TYPE,
                             Codes.UNSUPPORTED_MEDIA_TYPE,
-                            "Content-Encoding must be gzip or deflate, or left out, but was " + SafeValues.cut(encoding)));
+                            "Content-Encoding must be gzip or deflate, or left out, but was "
+                                    + SafeValues.cut(encoding)));
         }
     }
 

@@ -12,8 +12,8 @@ import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.warren.edge.problem.Codes;
 import dev.warren.edge.problem.Expected;
-import dev.warren.edge.problem.ProblemMapper;
 import dev.warren.edge.problem.ProblemException;
+import dev.warren.edge.problem.ProblemMapper;
 import dev.warren.edge.problem.SafeValues;
 import io.micronaut.http.HttpStatus;
 import jakarta.inject.Singleton;
@@ -134,7 +134,8 @@ final class UnreadableBodies {
     }
 
     private static ProblemException violated(Place place, String message) {
-        boolean isOurs = message.length() <= LONGEST_RULE && !CLASS_NAME.matcher(message).find();
+        boolean isOurs =
+                message.length() <= LONGEST_RULE && !CLASS_NAME.matcher(message).find();
         String rule = isOurs ? TOKEN.matcher(message).replaceFirst(" but was " + place.kind()) : "is not valid";
         if (rule.startsWith("must be present")) {
             return problem(place, Codes.MISSING_FIELD, rule);

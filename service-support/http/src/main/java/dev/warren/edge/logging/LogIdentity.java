@@ -27,8 +27,7 @@ final class LogIdentity implements ApplicationEventListener<ServerStartupEvent> 
 
     @Override
     public void onApplicationEvent(ServerStartupEvent event) {
-        warren
-                .find(null)
+        warren.find(null)
                 .map(Warren::registry)
                 .ifPresent(registry -> tell("instance", registry.id().toString()));
     }

@@ -47,8 +47,8 @@ public record Days(@Nullable UUID first, @Nullable UUID end) {
     }
 
     private static LocalDate parse(String name, String text) {
-        var refusal =
-                ProblemException.invalid(name, text, "must be a date such as 2026-12-24" + SafeValues.butWas(name, text));
+        var refusal = ProblemException.invalid(
+                name, text, "must be a date such as 2026-12-24" + SafeValues.butWas(name, text));
         if (!text.matches("\\d{4}-\\d\\d-\\d\\d")) {
             throw refusal;
         }

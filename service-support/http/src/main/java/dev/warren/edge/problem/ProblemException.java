@@ -53,7 +53,9 @@ public final class ProblemException extends RuntimeException {
      */
     public static ProblemException notFound(String what, Object id) {
         return new ProblemException(
-                HttpStatus.NOT_FOUND, Codes.NOT_FOUND, "There is no " + what + " " + SafeValues.cut(String.valueOf(id)));
+                HttpStatus.NOT_FOUND,
+                Codes.NOT_FOUND,
+                "There is no " + what + " " + SafeValues.cut(String.valueOf(id)));
     }
 
     /**

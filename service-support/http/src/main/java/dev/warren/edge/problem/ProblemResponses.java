@@ -124,7 +124,8 @@ final class ProblemResponses implements ErrorResponseProcessor<Problem> {
 
         @ResponseFilter
         void explain(HttpRequest<?> request, MutableHttpResponse<?> response) {
-            if (response.code() >= HttpStatus.BAD_REQUEST.getCode() && response.getBody().isEmpty()) {
+            if (response.code() >= HttpStatus.BAD_REQUEST.getCode()
+                    && response.getBody().isEmpty()) {
                 answer(request, response, problems.ofStatus(request, response.status()), null);
             }
         }

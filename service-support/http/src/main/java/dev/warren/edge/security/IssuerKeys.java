@@ -69,7 +69,10 @@ final class IssuerKeys implements JWKSource<SecurityContext> {
      * @param fetchedAt null if no fetch has succeeded yet
      * @param failure why the latest fetch failed; null if it succeeded
      */
-    record State(JWKSet keys, @Nullable Instant fetchedAt, @Nullable String failure) {}
+    record State(
+            JWKSet keys,
+            @Nullable Instant fetchedAt,
+            @Nullable String failure) {}
 
     /** Keeps forged tokens from flooding the issuer. It uses nanoTime, because the clock can be set back. */
     private final Bucket fetches = Bucket.builder()

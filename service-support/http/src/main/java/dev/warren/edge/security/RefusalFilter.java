@@ -1,8 +1,8 @@
 package dev.warren.edge.security;
 
-import dev.warren.edge.problem.ProblemMapper;
 import dev.warren.edge.problem.Problem;
 import dev.warren.edge.problem.ProblemException;
+import dev.warren.edge.problem.ProblemMapper;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micronaut.core.order.Ordered;

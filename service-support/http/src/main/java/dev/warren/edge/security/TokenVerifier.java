@@ -80,7 +80,8 @@ final class TokenVerifier {
                         ? processor.getJWSKeySelector()
                         : new JWSVerificationKeySelector<>(
                                 BY_PUBLIC_KEY,
-                                (wanted, context) -> wanted.select(issuer.state().keys())));
+                                (wanted, context) ->
+                                        wanted.select(issuer.state().keys())));
         var claims =
                 new DefaultJWTClaimsVerifier<>(
                         new JWTClaimsSet.Builder().issuer(settings.issuer()).build(), Set.of("sub", "exp", "iat")) {

@@ -49,11 +49,7 @@ final class TracesController {
             throw ProblemException.invalid(
                     "traceId", traceId, "must be 32 lower-case hexadecimal digits, not all zero");
         }
-        UUID self = warren
-                .find(null)
-                .map(Warren::registry)
-                .map(Registry::id)
-                .orElse(null);
+        UUID self = warren.find(null).map(Warren::registry).map(Registry::id).orElse(null);
         var own = new Trace(traceId, kept.find(traceId, self), List.of());
         return local ? CompletableFuture.completedFuture(own.inOrder()) : neighbours.complete(own, self, authorization);
     }

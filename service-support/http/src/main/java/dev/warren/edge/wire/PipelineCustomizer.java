@@ -19,7 +19,8 @@ public abstract class PipelineCustomizer implements BeanCreatedEventListener<Net
         return event.getBean();
     }
 
-    private record ForChannel(PipelineCustomizer bean, @Nullable Channel channel) implements NettyServerCustomizer {
+    private record ForChannel(
+            PipelineCustomizer bean, @Nullable Channel channel) implements NettyServerCustomizer {
 
         @Override
         public NettyServerCustomizer specializeForChannel(Channel child, ChannelRole role) {

@@ -45,14 +45,16 @@ class ServiceDescriptionTest {
     @Test
     void what_the_shop_cannot_run_is_refused() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new ServiceDescription(() -> Warren.service("a").consumes(String.class)))
+                .isThrownBy(
+                        () -> new ServiceDescription(() -> Warren.service("a").consumes(String.class)))
                 .withMessageContaining("java.lang.String is not an event of the shop");
         assertThatIllegalArgumentException()
                 .isThrownBy(() ->
                         new ServiceDescription(() -> Warren.service("a").publishes(UserEvent.class, OrderEvent.class)))
                 .withMessageContaining("[order, user]");
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new ServiceDescription(() -> Warren.service("a").erasesSubjectOn(UserUpdated.class)))
+                .isThrownBy(
+                        () -> new ServiceDescription(() -> Warren.service("a").erasesSubjectOn(UserUpdated.class)))
                 .withMessageContaining("only UserErased");
     }
 }

@@ -42,8 +42,7 @@ class EntityTagsTest {
     void a_change_may_be_made_by_whoever_read_the_version_through_a_proxy_that_compresses() {
         new IfMatch(of("W/\"1\"")).require("1");
 
-        assertThatThrownBy(() -> new IfMatch(of("W/\"1\"")).require("2"))
-                .isInstanceOf(ProblemException.class);
+        assertThatThrownBy(() -> new IfMatch(of("W/\"1\"")).require("2")).isInstanceOf(ProblemException.class);
     }
 
     @ParameterizedTest

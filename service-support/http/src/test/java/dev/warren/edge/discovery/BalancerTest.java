@@ -52,8 +52,8 @@ class BalancerTest {
 
     private Map<Instance, Long> chosen(Strategy strategy, int times, List<Instance> instances) {
         var balancer = new Balancer(settings(strategy), ejections);
-        return Stream.generate(() -> balancer.next(instances, () -> "caller " + callers++)
-                        .orElseThrow())
+        return Stream.generate(() ->
+                        balancer.next(instances, () -> "caller " + callers++).orElseThrow())
                 .limit(times)
                 .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
     }

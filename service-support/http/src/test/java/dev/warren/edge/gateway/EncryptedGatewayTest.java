@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.warren.edge.testing.Announced;
 import dev.warren.local.Await;
-import dev.warren.local.internal.system.Certificates;
 import dev.warren.local.SilentPeer;
+import dev.warren.local.internal.system.Certificates;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.runtime.server.EmbeddedServer;
 import io.micronaut.test.extensions.junit5.annotation.MicronautTest;

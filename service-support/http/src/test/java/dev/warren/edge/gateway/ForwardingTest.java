@@ -118,7 +118,8 @@ class ForwardingTest {
         assertThat(RetryPolicy.allowsRetry(failure, repeatable, 1, SECOND)).isEqualTo(again);
         assertThat(RetryPolicy.allowsRetry(failure, repeatable, RetryPolicy.MAX_TRIES, SECOND))
                 .isFalse();
-        assertThat(RetryPolicy.allowsRetry(failure, repeatable, 1, Duration.ZERO)).isFalse();
+        assertThat(RetryPolicy.allowsRetry(failure, repeatable, 1, Duration.ZERO))
+                .isFalse();
     }
 
     @Test
@@ -159,7 +160,8 @@ class ForwardingTest {
         "warren, false"
     })
     void what_was_passed_on_is_known_by_its_via(String via, boolean passedOn) {
-        assertThat(ProxyHeaders.isForwarded(HttpRequest.GET("/").header("Via", via).getHeaders()))
+        assertThat(ProxyHeaders.isForwarded(
+                        HttpRequest.GET("/").header("Via", via).getHeaders()))
                 .isEqualTo(passedOn);
     }
 }

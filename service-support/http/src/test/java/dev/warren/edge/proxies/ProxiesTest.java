@@ -121,7 +121,8 @@ class ProxiesTest {
                 ""
             })
     void what_nobody_can_read_says_nothing(String forwarded) {
-        assertThat(asked(PROXY, "Forwarded", forwarded)).isEqualTo(new OriginalRequest(PROXY, "http", "inside:8080", ""));
+        assertThat(asked(PROXY, "Forwarded", forwarded))
+                .isEqualTo(new OriginalRequest(PROXY, "http", "inside:8080", ""));
     }
 
     @ParameterizedTest

@@ -1,8 +1,8 @@
 package dev.warren.edge.testing;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.warren.edge.problem.ProblemMapper;
 import dev.warren.edge.problem.ProblemException;
+import dev.warren.edge.problem.ProblemMapper;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.UnavailableException;
 import io.micronaut.context.annotation.Bean;

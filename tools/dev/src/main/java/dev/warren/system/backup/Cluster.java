@@ -1,8 +1,8 @@
 package dev.warren.system.backup;
 
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.internal.system.Command;
 import dev.warren.local.internal.system.Command.Outcome;
-import dev.warren.local.errors.LocalException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.warren.system.backup;
 
-import dev.warren.local.internal.system.Folders;
 import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Folders;
 import dev.warren.system.backup.Series.Backup;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

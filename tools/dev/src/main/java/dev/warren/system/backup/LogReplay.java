@@ -1,9 +1,9 @@
 package dev.warren.system.backup;
 
 import dev.warren.local.Await;
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.internal.system.Command;
 import dev.warren.local.internal.system.Folders;
-import dev.warren.local.errors.LocalException;
 import dev.warren.system.backup.Series.Backup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

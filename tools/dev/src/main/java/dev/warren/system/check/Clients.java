@@ -1,6 +1,5 @@
 package dev.warren.system.check;
 
-import dev.warren.system.check.Ledger.Order;
 import dev.warren.system.check.Call.Cancel;
 import dev.warren.system.check.Call.Fail;
 import dev.warren.system.check.Call.Look;
@@ -8,6 +7,7 @@ import dev.warren.system.check.Call.Ok;
 import dev.warren.system.check.Call.Place;
 import dev.warren.system.check.Call.Resend;
 import dev.warren.system.check.Call.Unknown;
+import dev.warren.system.check.Ledger.Order;
 import dev.warren.system.check.Violation.Findings;
 import java.util.ArrayList;
 import java.util.HashMap;

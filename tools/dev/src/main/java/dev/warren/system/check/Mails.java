@@ -1,10 +1,10 @@
 package dev.warren.system.check;
 
+import dev.warren.system.check.Evidence.Mailroom;
+import dev.warren.system.check.Evidence.Mailroom.Mail;
 import dev.warren.system.check.Ledger.Notification;
 import dev.warren.system.check.Ledger.Order;
 import dev.warren.system.check.Ledger.Recipient;
-import dev.warren.system.check.Evidence.Mailroom;
-import dev.warren.system.check.Evidence.Mailroom.Mail;
 import dev.warren.system.check.Traffic.Event;
 import dev.warren.system.check.Violation.Findings;
 import java.util.ArrayList;

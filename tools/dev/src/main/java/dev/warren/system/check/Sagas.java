@@ -1,7 +1,7 @@
 package dev.warren.system.check;
 
-import dev.warren.system.check.Ledger.Order;
 import dev.warren.system.check.Facts.Aggregate;
+import dev.warren.system.check.Ledger.Order;
 import dev.warren.system.check.Traffic.Event;
 import dev.warren.system.check.Violation.Findings;
 import java.util.HashSet;

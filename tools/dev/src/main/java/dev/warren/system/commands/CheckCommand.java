@@ -1,6 +1,5 @@
 package dev.warren.system.commands;
 
-import dev.warren.local.errors.LocalException;
 import dev.warren.system.check.Limits;
 import dev.warren.system.check.Violation;
 import dev.warren.system.check.collect.Quiescence;

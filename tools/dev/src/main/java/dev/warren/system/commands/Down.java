@@ -1,7 +1,7 @@
 package dev.warren.system.commands;
 
-import dev.warren.local.internal.system.Folders;
 import dev.warren.local.Together;
+import dev.warren.local.internal.system.Folders;
 import dev.warren.system.launcher.CacheWriter;
 import dev.warren.system.launcher.ContainerBroker;
 import dev.warren.system.launcher.Handover;

@@ -4,7 +4,6 @@ import static dev.warren.system.launcher.Asking.done;
 import static dev.warren.system.launcher.Asking.parameter;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.warren.local.errors.LocalException;
 import dev.warren.system.launcher.Service;
 import dev.warren.system.load.Edge;
 import java.io.IOException;

@@ -1,7 +1,6 @@
 package dev.warren.system.commands;
 
 import dev.warren.local.errors.LocalException;
-import dev.warren.local.Together;
 import dev.warren.system.launcher.Debugger;
 import dev.warren.system.launcher.Handover;
 import dev.warren.system.launcher.Home;

@@ -1,8 +1,8 @@
 package dev.warren.system.commands;
 
-import dev.warren.local.internal.system.Certificates;
-import dev.warren.local.errors.LocalException;
 import dev.warren.local.RabbitAdmin;
+import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Certificates;
 import dev.warren.system.launcher.ForeignBroker;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.Running;

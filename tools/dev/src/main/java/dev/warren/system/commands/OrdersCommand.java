@@ -21,9 +21,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Support's questions, from the command line. */
-@Command(
-        name = "orders",
-        description = "Find orders, list delayed orders, or repeat the request that they wait for.")
+@Command(name = "orders", description = "Find orders, list delayed orders, or repeat the request that they wait for.")
 public final class OrdersCommand extends CommandGroup {
 
     private static final Duration PATIENCE = Duration.ofSeconds(3);

@@ -3,8 +3,8 @@ package dev.warren.system.commands;
 import dev.warren.extras.settings.Change;
 import dev.warren.extras.settings.Changeable;
 import dev.warren.extras.settings.Changes;
-import dev.warren.local.errors.LocalException;
 import dev.warren.internal.support.Participant;
+import dev.warren.local.errors.LocalException;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.ToolsContainer;
 import dev.warren.system.topology.SystemTopology;
@@ -23,9 +23,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 
 /** Writes and reads the file of changes that the services follow; none of them has to run. */
-@Command(
-        name = "settings",
-        description = "View and change service settings at runtime, without a restart.")
+@Command(name = "settings", description = "View and change service settings at runtime, without a restart.")
 public final class SettingsCommand extends CommandGroup {
 
     @Option(

@@ -1,8 +1,8 @@
 package dev.warren.system.commands;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.warren.local.errors.LocalException;
 import dev.warren.local.RabbitAdmin;
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.internal.files.TextFile;
 import dev.warren.system.launcher.Definitions;
 import dev.warren.system.launcher.Guests;

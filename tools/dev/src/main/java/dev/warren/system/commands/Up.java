@@ -1,8 +1,8 @@
 package dev.warren.system.commands;
 
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.internal.system.Certificates;
 import dev.warren.local.internal.system.Folders;
-import dev.warren.local.errors.LocalException;
 import dev.warren.local.internal.system.PrivateFile;
 import dev.warren.system.launcher.AddedServices;
 import dev.warren.system.launcher.Approvers;

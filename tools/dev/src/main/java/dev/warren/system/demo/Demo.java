@@ -159,7 +159,9 @@ public final class Demo {
                 reason,
                 String.join(
                         ", ",
-                        ofOrder(id, "payment").stream().map(p -> p.get("status").asText()).toList()),
+                        ofOrder(id, "payment").stream()
+                                .map(p -> p.get("status").asText())
+                                .toList()),
                 String.join(
                         ", ",
                         ofOrder(id, "notification").stream()

@@ -1,12 +1,12 @@
 package dev.warren.system.launcher;
 
 import dev.warren.local.BuiltJar;
+import dev.warren.local.RunningProcess;
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.internal.system.Command;
 import dev.warren.local.internal.system.Folders;
 import dev.warren.local.internal.system.Jvm;
-import dev.warren.local.errors.LocalException;
 import dev.warren.local.internal.system.PrivateFile;
-import dev.warren.local.RunningProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -1,12 +1,12 @@
 package dev.warren.system.launcher;
 
 import dev.warren.local.EarlyStart;
-import dev.warren.local.errors.LocalException;
-import dev.warren.local.internal.system.Ports;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RabbitAdmin.QueueView;
 import dev.warren.local.RabbitCluster;
 import dev.warren.local.RabbitNode;
+import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Ports;
 import dev.warren.system.launcher.BrokerSearch.TakenBroker;
 import dev.warren.system.launcher.State.Broker;
 import dev.warren.system.topology.FreeOrderBindings;

@@ -1,10 +1,10 @@
 package dev.warren.system.launcher;
 
 import dev.warren.local.Await;
-import dev.warren.local.internal.system.Jvm;
-import dev.warren.local.internal.system.PrivateFile;
 import dev.warren.local.RunningProcess;
 import dev.warren.local.Together;
+import dev.warren.local.internal.system.Jvm;
+import dev.warren.local.internal.system.PrivateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.warren.system.launcher;
 
-import dev.warren.local.internal.system.Command;
 import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Command;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

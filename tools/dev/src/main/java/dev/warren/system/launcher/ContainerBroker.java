@@ -1,15 +1,15 @@
 package dev.warren.system.launcher;
 
+import dev.warren.local.DockerCommand;
+import dev.warren.local.RabbitAdmin;
+import dev.warren.local.StartupWait;
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.internal.system.Command;
 import dev.warren.local.internal.system.Docker;
-import dev.warren.local.DockerCommand;
 import dev.warren.local.internal.system.Folders;
-import dev.warren.local.errors.LocalException;
 import dev.warren.local.internal.system.Ports;
 import dev.warren.local.internal.system.PrivateFile;
-import dev.warren.local.RabbitAdmin;
 import dev.warren.local.internal.system.RabbitAdministrator;
-import dev.warren.local.StartupWait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

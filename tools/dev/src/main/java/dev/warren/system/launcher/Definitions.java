@@ -7,10 +7,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.warren.local.errors.LocalException;
 import dev.warren.local.RabbitAdmin;
-import dev.warren.local.internal.system.Secrets;
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.internal.files.TextFile;
+import dev.warren.local.internal.system.Secrets;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
 

@@ -1,9 +1,9 @@
 package dev.warren.system.launcher;
 
-import dev.warren.local.errors.LocalException;
-import dev.warren.local.internal.system.Ports;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RabbitAdminException;
+import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Ports;
 import dev.warren.system.launcher.State.Broker;
 import dev.warren.system.launcher.State.BrokerKind;
 import dev.warren.system.topology.Listeners;

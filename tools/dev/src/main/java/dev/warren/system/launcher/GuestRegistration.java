@@ -1,8 +1,8 @@
 package dev.warren.system.launcher;
 
+import dev.warren.internal.support.Participant;
 import dev.warren.local.Await;
 import dev.warren.local.errors.LocalException;
-import dev.warren.internal.support.Participant;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package dev.warren.system.launcher;
 
-import dev.warren.local.errors.LocalException;
 import dev.warren.internal.support.Participant;
+import dev.warren.local.errors.LocalException;
 import dev.warren.system.topology.DescribedService;
 import dev.warren.system.topology.SystemTopology;
 import java.io.IOException;

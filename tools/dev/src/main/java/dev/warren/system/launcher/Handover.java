@@ -1,7 +1,7 @@
 package dev.warren.system.launcher;
 
-import dev.warren.local.internal.system.Folders;
 import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Folders;
 import dev.warren.local.internal.system.Ports;
 import dev.warren.local.internal.system.PrivateFile;
 import java.io.IOException;

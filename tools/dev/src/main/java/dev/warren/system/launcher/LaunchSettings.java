@@ -1,8 +1,8 @@
 package dev.warren.system.launcher;
 
 import dev.warren.edge.configuration.Misspellings;
-import dev.warren.local.internal.system.Folders;
 import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Folders;
 import dev.warren.local.internal.system.PrivateFile;
 import java.nio.file.Path;
 import java.util.HashMap;

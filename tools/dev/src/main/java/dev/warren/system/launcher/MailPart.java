@@ -1,11 +1,11 @@
 package dev.warren.system.launcher;
 
 import dev.warren.local.BuiltJar;
-import dev.warren.local.internal.system.Certificates;
-import dev.warren.local.internal.system.Jvm;
 import dev.warren.local.MailSink;
 import dev.warren.local.RunningProcess;
 import dev.warren.local.StartupArchive;
+import dev.warren.local.internal.system.Certificates;
+import dev.warren.local.internal.system.Jvm;
 import dev.warren.system.launcher.State.Mail;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package dev.warren.system.launcher;
 
-import dev.warren.local.internal.system.Command;
-import dev.warren.local.internal.system.Docker;
 import dev.warren.local.DockerCommand;
 import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Command;
+import dev.warren.local.internal.system.Docker;
 import dev.warren.local.internal.system.Ports;
 import java.io.IOException;
 import java.nio.file.Files;

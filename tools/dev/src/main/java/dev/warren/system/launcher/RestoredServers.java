@@ -2,8 +2,8 @@ package dev.warren.system.launcher;
 
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.internal.connections.Failures;
-import dev.warren.local.errors.LocalException;
 import dev.warren.local.RabbitAdmin;
+import dev.warren.local.errors.LocalException;
 import dev.warren.messaging.database.Sql;
 import dev.warren.system.restore.RestoredShop;
 import dev.warren.system.restore.RestoredShop.Database;

@@ -1,11 +1,11 @@
 package dev.warren.system.launcher;
 
 import com.rabbitmq.client.ConnectionFactory;
+import dev.warren.internal.support.Participant;
 import dev.warren.local.EventSource;
-import dev.warren.local.errors.LocalException;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RabbitAdmin.QueueView;
-import dev.warren.internal.support.Participant;
+import dev.warren.local.errors.LocalException;
 import dev.warren.system.check.collect.LiveSystem;
 import dev.warren.system.check.collect.SinkMails;
 import dev.warren.system.load.Edge;

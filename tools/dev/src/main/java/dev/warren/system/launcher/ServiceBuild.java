@@ -1,8 +1,8 @@
 package dev.warren.system.launcher;
 
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.internal.system.Command;
 import dev.warren.local.internal.system.Jvm;
-import dev.warren.local.errors.LocalException;
 import dev.warren.local.internal.system.PrivateFile;
 import dev.warren.system.topology.DescribedService;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package dev.warren.system.launcher;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.warren.local.internal.system.Folders;
 import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Folders;
 import dev.warren.local.internal.system.PrivateFile;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package dev.warren.system.launcher;
 
-import dev.warren.local.internal.system.Jvm;
+import dev.warren.local.RunningProcess;
 import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Jvm;
 import dev.warren.local.internal.system.Ports;
 import dev.warren.local.internal.system.PrivateFile;
-import dev.warren.local.RunningProcess;
 import dev.warren.local.stripe.StripeStandIn;
 import java.net.URI;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package dev.warren.system.launcher;
 
 import dev.warren.edge.security.SigningSecret;
 import dev.warren.edge.security.TokenSigner;
-import dev.warren.local.errors.LocalException;
 import dev.warren.local.RabbitAdmin.QueueView;
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.internal.files.TextFile;
 import dev.warren.system.topology.SavedListeners;
 import dev.warren.system.topology.SystemTopology;

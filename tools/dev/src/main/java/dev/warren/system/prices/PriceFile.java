@@ -48,7 +48,9 @@ public record PriceFile(
             return new PriceRows(table(file), this, chosenCurrency()).read();
         } catch (IOException | UncheckedIOException e) {
             throw new LocalException(
-                    "PRICES_UNREADABLE", "nothing was imported from %s:%n  %s".formatted(file, Failures.describe(e)), e);
+                    "PRICES_UNREADABLE",
+                    "nothing was imported from %s:%n  %s".formatted(file, Failures.describe(e)),
+                    e);
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.warren.system.production;
 
-import dev.warren.local.errors.LocalException;
 import dev.warren.local.RabbitAdmin;
+import dev.warren.local.errors.LocalException;
 import dev.warren.system.backup.Cluster;
 import dev.warren.system.backup.ContinuousBackup;
 import dev.warren.system.backup.Destination;

@@ -2,10 +2,10 @@ package dev.warren.system.topology;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.warren.local.errors.LocalException;
+import dev.warren.internal.support.Participant;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RabbitAdmin.BindingView;
-import dev.warren.internal.support.Participant;
+import dev.warren.local.errors.LocalException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

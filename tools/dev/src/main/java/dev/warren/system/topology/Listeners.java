@@ -2,12 +2,12 @@ package dev.warren.system.topology;
 
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.events.ShopEvents;
-import dev.warren.local.errors.LocalException;
+import dev.warren.internal.support.Participant;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RabbitAdmin.BindingView;
 import dev.warren.local.RabbitAdmin.QueueView;
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.internal.system.Secrets;
-import dev.warren.internal.support.Participant;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;

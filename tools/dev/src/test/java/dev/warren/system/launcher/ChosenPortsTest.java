@@ -3,9 +3,9 @@ package dev.warren.system.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.local.internal.system.Ports;
-import dev.warren.local.RunningProcess;
 import dev.warren.internal.support.Participant;
+import dev.warren.local.RunningProcess;
+import dev.warren.local.internal.system.Ports;
 import dev.warren.system.topology.DescribedService;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.local.RabbitAdmin;
-import dev.warren.local.internal.service.TestInfrastructure;
 import dev.warren.local.TestVhost;
 import dev.warren.local.WithBrokerAndDatabase;
+import dev.warren.local.internal.service.TestInfrastructure;
 import dev.warren.system.topology.SystemTopology;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

@@ -3,8 +3,8 @@ package dev.warren.system.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
-import dev.warren.local.internal.system.PrivateFile;
 import dev.warren.local.RunningProcess;
+import dev.warren.local.internal.system.PrivateFile;
 import dev.warren.system.topology.DescribedService;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package dev.warren.system.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.local.errors.LocalException;
 import dev.warren.local.RunningProcess;
+import dev.warren.local.errors.LocalException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,10 +3,10 @@ package dev.warren.system.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.local.DatabaseRole;
-import dev.warren.local.errors.LocalException;
-import dev.warren.local.RunningProcess;
 import dev.warren.internal.support.Participant;
+import dev.warren.local.DatabaseRole;
+import dev.warren.local.RunningProcess;
+import dev.warren.local.errors.LocalException;
 import dev.warren.system.topology.DescribedService;
 import java.io.IOException;
 import java.nio.file.Files;

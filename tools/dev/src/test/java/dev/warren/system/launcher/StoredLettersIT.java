@@ -40,9 +40,13 @@ class StoredLettersIT {
                         throw new NonRetryableException("none left");
                     }
                 });
-        assertThat(StoredLetters.in(database, service.unwrap(FrameworkHooks.class).participant())).isEmpty();
+        assertThat(StoredLetters.in(
+                        database, service.unwrap(FrameworkHooks.class).participant()))
+                .isEmpty();
         try (var warren = service.start()) {
-            var letters = StoredLetters.in(database, service.unwrap(FrameworkHooks.class).participant()).orElseThrow();
+            var letters = StoredLetters.in(
+                            database, service.unwrap(FrameworkHooks.class).participant())
+                    .orElseThrow();
             Sql.transact(database, transaction -> warren.publishAt(Instant.now(), transaction, new Ordered("pen")));
             assertThat(Await.until(
                             Duration.ofMinutes(1),

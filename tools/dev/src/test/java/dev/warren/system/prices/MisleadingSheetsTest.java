@@ -167,7 +167,8 @@ class MisleadingSheetsTest extends PriceFileFixture {
             workbook.newWorksheet("Pots").value(0, 0, "'007");
         }
 
-        assertThatThrownBy(() -> new PriceFile(ZoneOffset.UTC, List.of(), named, null, "EUR", UTF_8, notes::add).read(file))
+        assertThatThrownBy(() ->
+                        new PriceFile(ZoneOffset.UTC, List.of(), named, null, "EUR", UTF_8, notes::add).read(file))
                 .hasMessageContaining("the name of the sheet says \"CHF\"");
         assertThat(new PriceFile(ZoneOffset.UTC, List.of(), named, "Export CHF", "CHF", UTF_8, notes::add)
                         .read(file)

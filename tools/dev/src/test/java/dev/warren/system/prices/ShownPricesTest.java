@@ -91,7 +91,10 @@ class ShownPricesTest {
     /** Reads one row alone, because any error refuses a whole file. */
     private static Optional<BigDecimal> price(Table table, List<String> notes) {
         try {
-            var rows = new PriceRows(table, new PriceFile(ZoneOffset.UTC, List.of(), NamedColumns.NONE, null, null, UTF_8, notes::add), null);
+            var rows = new PriceRows(
+                    table,
+                    new PriceFile(ZoneOffset.UTC, List.of(), NamedColumns.NONE, null, null, UTF_8, notes::add),
+                    null);
             return Optional.of(rows.read().prices().getFirst().price().getAmount());
         } catch (IOException refusal) {
             notes.add(refusal.getMessage());

@@ -204,11 +204,8 @@ class XlsxFileTest {
                 },
                 "[Prices, Shop] all contain prices. Choose one with --sheet");
 
-        assertThat(readSheet(file, "Shop"))
-                .extracting(Price::sku)
-                .contains("PIE");
-        assertThatThrownBy(() -> readSheet(file, "shops"))
-                .hasMessageContaining("The sheets are [Cover, Prices, Shop]");
+        assertThat(readSheet(file, "Shop")).extracting(Price::sku).contains("PIE");
+        assertThatThrownBy(() -> readSheet(file, "shops")).hasMessageContaining("The sheets are [Cover, Prices, Shop]");
     }
 
     @Test

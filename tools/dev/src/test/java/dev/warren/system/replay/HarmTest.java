@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.local.errors.LocalException;
 import dev.warren.internal.support.Participant;
+import dev.warren.local.errors.LocalException;
 import dev.warren.system.replay.Harm.Circumstances;
 import dev.warren.system.replay.Replay.Outcome;
 import java.time.Duration;

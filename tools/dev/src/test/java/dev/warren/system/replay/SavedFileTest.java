@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.local.errors.LocalException;
 import dev.warren.local.TestSeed;
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.fixtures.Flow;
 import java.io.IOException;
 import java.nio.charset.Charset;

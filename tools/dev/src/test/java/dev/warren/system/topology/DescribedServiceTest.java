@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.warren.local.errors.LocalException;
 import dev.warren.Warren;
 import dev.warren.edge.beans.ServiceDescription;
 import dev.warren.events.OrderEvent.OrderConfirmed;
 import dev.warren.internal.support.Participant;
+import dev.warren.local.errors.LocalException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,8 +78,8 @@ class DescribedServiceTest {
         Files.createDirectories(folder.resolve("target/classes"));
 
         var described = DescribedService.in(folder);
-        assertThat(described.participant()).isEqualTo(
-                new Participant("points-service", "points", Set.of("order.confirmed.v1")).catchingUp());
+        assertThat(described.participant())
+                .isEqualTo(new Participant("points-service", "points", Set.of("order.confirmed.v1")).catchingUp());
         assertThat(described.database()).isEqualTo("points");
         assertThat(described.isOfEngine()).isTrue();
 

@@ -3,9 +3,9 @@ package dev.warren.system.topology;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.internal.support.Participant;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestVhost;
-import dev.warren.internal.support.Participant;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

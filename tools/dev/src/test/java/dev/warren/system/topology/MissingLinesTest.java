@@ -49,7 +49,9 @@ class MissingLinesTest {
 
     private MissingLines compare(String file, WarrenBuilder code) throws IOException {
         Files.writeString(folder.resolve("service.yml"), file);
-        return new MissingLines(DescribedService.in(folder), ServiceNeeds.of(code.unwrap(FrameworkHooks.class).participant()));
+        return new MissingLines(
+                DescribedService.in(folder),
+                ServiceNeeds.of(code.unwrap(FrameworkHooks.class).participant()));
     }
 
     @Test

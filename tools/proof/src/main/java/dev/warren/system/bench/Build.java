@@ -1,8 +1,8 @@
 package dev.warren.system.bench;
 
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.internal.system.Command;
 import dev.warren.local.internal.system.Folders;
-import dev.warren.local.errors.LocalException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.warren.system.bench;
 
 import dev.warren.local.Await;
-import dev.warren.local.internal.system.Jvm;
 import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Jvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;

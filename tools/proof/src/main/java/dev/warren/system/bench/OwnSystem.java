@@ -1,12 +1,12 @@
 package dev.warren.system.bench;
 
+import dev.warren.internal.support.Participant;
 import dev.warren.local.Await;
+import dev.warren.local.RabbitAdmin;
+import dev.warren.local.RunningProcess;
 import dev.warren.local.errors.LocalException;
 import dev.warren.local.internal.system.Ports;
 import dev.warren.local.internal.system.PrivateFile;
-import dev.warren.local.RabbitAdmin;
-import dev.warren.local.RunningProcess;
-import dev.warren.internal.support.Participant;
 import dev.warren.system.check.collect.LiveSystem;
 import dev.warren.system.launcher.MailPart;
 import dev.warren.system.load.Edge;

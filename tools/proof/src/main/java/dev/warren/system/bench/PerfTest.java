@@ -1,10 +1,10 @@
 package dev.warren.system.bench;
 
 import com.rabbitmq.client.ConnectionFactory;
+import dev.warren.local.RabbitAdmin;
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.internal.system.Certificates;
 import dev.warren.local.internal.system.Jvm;
-import dev.warren.local.errors.LocalException;
-import dev.warren.local.RabbitAdmin;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

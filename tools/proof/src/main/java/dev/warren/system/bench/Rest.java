@@ -1,7 +1,7 @@
 package dev.warren.system.bench;
 
-import dev.warren.local.internal.system.Command;
 import dev.warren.local.RabbitAdmin;
+import dev.warren.local.internal.system.Command;
 import dev.warren.system.topology.SystemTopology;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package dev.warren.system.bench;
 
-import dev.warren.local.errors.LocalException;
 import dev.warren.local.RabbitAdmin;
+import dev.warren.local.errors.LocalException;
 import dev.warren.system.load.Edge;
 import dev.warren.system.topology.SystemTopology;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package dev.warren.system.rig;
 
+import dev.warren.internal.support.Participant;
 import dev.warren.local.DatabaseRole;
-import dev.warren.local.internal.system.Folders;
-import dev.warren.local.errors.LocalException;
 import dev.warren.local.LocalPostgres;
+import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Folders;
 import dev.warren.local.internal.system.Ports;
 import dev.warren.local.internal.system.Secrets;
-import dev.warren.internal.support.Participant;
 import dev.warren.system.launcher.DatabasePart;
 import dev.warren.system.topology.DescribedService;
 import java.nio.file.Path;

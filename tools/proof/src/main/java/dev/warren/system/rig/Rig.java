@@ -1,14 +1,14 @@
 package dev.warren.system.rig;
 
+import dev.warren.internal.support.Participant;
 import dev.warren.local.Await;
 import dev.warren.local.BuiltJar;
-import dev.warren.local.internal.system.Folders;
-import dev.warren.local.errors.LocalException;
 import dev.warren.local.MailSink;
-import dev.warren.local.internal.system.PrivateFile;
 import dev.warren.local.Together;
+import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Folders;
+import dev.warren.local.internal.system.PrivateFile;
 import dev.warren.local.stripe.StripeStandIn;
-import dev.warren.internal.support.Participant;
 import dev.warren.system.check.collect.LiveSystem;
 import dev.warren.system.check.collect.SinkMails;
 import dev.warren.system.launcher.ConsoleToken;

@@ -1,8 +1,8 @@
 package dev.warren.system.rig;
 
 import dev.warren.local.Await;
-import dev.warren.local.internal.system.Jvm;
 import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Jvm;
 import dev.warren.local.internal.system.Ports;
 import dev.warren.system.load.Edge;
 import dev.warren.system.rig.Site.Extras;

@@ -1,7 +1,7 @@
 package dev.warren.system.rig;
 
-import dev.warren.local.internal.system.Command;
 import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Command;
 
 /** What one process may tell another on POSIX systems, besides ending it. */
 enum Signal {

@@ -134,7 +134,8 @@ public final class TcpProxy implements AutoCloseable {
                 for (int read = from.getInputStream().read(buffer);
                         read >= 0;
                         read = from.getInputStream().read(buffer)) {
-                    var fate = dark ? Disruption.Fate.GOES_DARK : trouble.befalls(direction, Arrays.copyOf(buffer, read));
+                    var fate =
+                            dark ? Disruption.Fate.GOES_DARK : trouble.befalls(direction, Arrays.copyOf(buffer, read));
                     switch (fate) {
                         case PASSES -> {
                             trackRoundTrip(direction);

@@ -2,10 +2,10 @@ package dev.warren.system.simulation;
 
 import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.Effects;
-import dev.warren.internal.support.Participant;
 import dev.warren.messaging.States;
 import dev.warren.notifications.NotificationService;
 import dev.warren.orders.OrderService;

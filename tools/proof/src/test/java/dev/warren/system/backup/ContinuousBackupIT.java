@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.local.Await;
-import dev.warren.local.internal.system.Folders;
 import dev.warren.local.TestTool;
+import dev.warren.local.internal.system.Folders;
 import dev.warren.system.rig.NeedsNoSystem;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,9 +3,9 @@ package dev.warren.system.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.local.Await;
+import dev.warren.local.TestTool;
 import dev.warren.local.internal.system.Command;
 import dev.warren.local.internal.system.Command.Outcome;
-import dev.warren.local.TestTool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.warren.system.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.local.internal.system.Command;
 import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

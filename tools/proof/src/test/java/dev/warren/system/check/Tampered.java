@@ -1,5 +1,10 @@
 package dev.warren.system.check;
 
+import dev.warren.system.check.Evidence.Broker;
+import dev.warren.system.check.Evidence.Instances;
+import dev.warren.system.check.Evidence.Mailroom;
+import dev.warren.system.check.Evidence.Mailroom.Mail;
+import dev.warren.system.check.Evidence.Resource;
 import dev.warren.system.check.Ledger.Account;
 import dev.warren.system.check.Ledger.Entry;
 import dev.warren.system.check.Ledger.Line;
@@ -8,11 +13,6 @@ import dev.warren.system.check.Ledger.Order;
 import dev.warren.system.check.Ledger.Payment;
 import dev.warren.system.check.Ledger.Recipient;
 import dev.warren.system.check.Ledger.Reservation;
-import dev.warren.system.check.Evidence.Broker;
-import dev.warren.system.check.Evidence.Instances;
-import dev.warren.system.check.Evidence.Mailroom;
-import dev.warren.system.check.Evidence.Mailroom.Mail;
-import dev.warren.system.check.Evidence.Resource;
 import dev.warren.system.check.Traffic.Event;
 import dev.warren.system.check.Traffic.Parked;
 import dev.warren.system.check.Traffic.Poison;

@@ -3,12 +3,12 @@ package dev.warren.system.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.warren.local.RabbitInstallation;
+import dev.warren.local.TestDatabase;
 import dev.warren.local.internal.system.Folders;
 import dev.warren.local.internal.system.Jvm;
 import dev.warren.local.internal.system.Ports;
 import dev.warren.local.internal.system.PrivateFile;
-import dev.warren.local.RabbitInstallation;
-import dev.warren.local.TestDatabase;
 import dev.warren.system.launcher.Service;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

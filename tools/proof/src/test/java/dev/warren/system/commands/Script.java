@@ -1,8 +1,8 @@
 package dev.warren.system.commands;
 
 import dev.warren.local.BuiltJar;
-import dev.warren.local.internal.system.Jvm;
 import dev.warren.local.StartupArchive;
+import dev.warren.local.internal.system.Jvm;
 import java.nio.file.Path;
 import java.util.List;
 

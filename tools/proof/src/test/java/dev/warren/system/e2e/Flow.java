@@ -37,7 +37,8 @@ final class Flow {
         for (String line : Files.readAllLines(FIXTURES.resolve(name + ".jsonl"))) {
             JsonNode event = JSON.readTree(line);
             String type = event.get("type").asText();
-            String newest = ShopEvents.newest(Catalogue.find(type).orElseThrow()).name();
+            String newest =
+                    ShopEvents.newest(Catalogue.find(type).orElseThrow()).name();
             byte[] data = ShopEvents.write(newest, Catalogue.read(type, JSON.writeValueAsBytes(event.get("data"))));
             shapes.add(shape(newest, JSON.readTree(data)));
         }

@@ -90,8 +90,9 @@ class ReplayIT {
             channel.queueUnbind(PaymentService.DESCRIPTION.participant().queue(), "order.events", REQUESTED);
             order = load.place();
             await().untilAsserted(() -> assertThat(status(order)).isEqualTo("CREDIT_RESERVED"));
-            await().untilAsserted(() -> assertThat(
-                            replay(PaymentService.DESCRIPTION.participant(), true).survey().heard())
+            await().untilAsserted(() -> assertThat(replay(PaymentService.DESCRIPTION.participant(), true)
+                            .survey()
+                            .heard())
                     .containsKey(REQUESTED));
             channel.queueBind(PaymentService.DESCRIPTION.participant().queue(), "order.events", REQUESTED);
         }

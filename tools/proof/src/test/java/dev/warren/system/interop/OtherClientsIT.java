@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.local.Await;
-import dev.warren.local.internal.system.Jvm;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
 import dev.warren.local.WithBrokerAndDatabase;
+import dev.warren.local.internal.system.Jvm;
 import dev.warren.messaging.database.Sql;
 import dev.warren.system.node.NodePrograms;
 import dev.warren.system.rig.NeedsNoSystem;

@@ -1,9 +1,9 @@
 package dev.warren.system.kubernetes;
 
+import dev.warren.local.TestTool;
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.internal.system.Command;
 import dev.warren.local.internal.system.Command.Outcome;
-import dev.warren.local.errors.LocalException;
-import dev.warren.local.TestTool;
 import java.nio.file.Path;
 
 /** What everybody deploys to Kubernetes with; here it needs no cluster. Without it a test is left out. */

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.edge.configuration.Misspellings;
+import dev.warren.internal.support.Participant;
 import dev.warren.local.BuiltJar;
+import dev.warren.local.TestDatabase;
 import dev.warren.local.internal.system.Command;
 import dev.warren.local.internal.system.Jvm;
-import dev.warren.local.TestDatabase;
-import dev.warren.internal.support.Participant;
 import dev.warren.system.kubernetes.Operators.PostgresCluster;
 import dev.warren.system.kubernetes.Operators.RabbitmqCluster;
 import dev.warren.system.rig.NeedsNoSystem;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.warren.local.internal.system.Folders;
-import dev.warren.local.internal.system.Jvm;
 import dev.warren.local.MailSink;
-import dev.warren.local.internal.system.Ports;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RabbitNode;
 import dev.warren.local.TestBroker;
+import dev.warren.local.internal.system.Folders;
+import dev.warren.local.internal.system.Jvm;
+import dev.warren.local.internal.system.Ports;
 import dev.warren.system.load.Edge;
 import dev.warren.system.topology.SystemTopology;
 import java.io.File;

@@ -1,8 +1,8 @@
 package dev.warren.system.monitoring;
 
+import dev.warren.local.TestTool;
 import dev.warren.local.internal.system.Command;
 import dev.warren.local.internal.system.Command.Outcome;
-import dev.warren.local.TestTool;
 import java.nio.file.Path;
 
 /** Prometheus' own tool, which knows what is right in its files. Without it a test is left out. */

@@ -1,9 +1,9 @@
 package dev.warren.system.node;
 
+import dev.warren.local.TestTool;
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.internal.system.Command;
 import dev.warren.local.internal.system.Command.Outcome;
-import dev.warren.local.errors.LocalException;
-import dev.warren.local.TestTool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

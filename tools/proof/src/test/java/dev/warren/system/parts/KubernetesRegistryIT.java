@@ -3,11 +3,11 @@ package dev.warren.system.parts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.warren.local.TestTool;
 import dev.warren.local.internal.system.Certificates;
 import dev.warren.local.internal.system.Command;
 import dev.warren.local.internal.system.Ports;
 import dev.warren.local.internal.system.Secrets;
-import dev.warren.local.TestTool;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.ServiceProcess;
 import dev.warren.system.rig.SharedRig;

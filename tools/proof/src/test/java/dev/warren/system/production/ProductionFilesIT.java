@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.warren.local.internal.system.Command;
 import dev.warren.local.TestTool;
+import dev.warren.local.internal.system.Command;
 import dev.warren.system.rig.NeedsNoSystem;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package dev.warren.system.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.warren.local.internal.system.Ports;
 import dev.warren.local.TestTool;
+import dev.warren.local.internal.system.Ports;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

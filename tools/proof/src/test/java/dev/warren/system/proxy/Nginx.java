@@ -1,9 +1,9 @@
 package dev.warren.system.proxy;
 
 import dev.warren.local.Await;
+import dev.warren.local.TestTool;
 import dev.warren.local.errors.LocalException;
 import dev.warren.local.internal.system.Ports;
-import dev.warren.local.TestTool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -2,8 +2,8 @@ package dev.warren.system.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.local.internal.system.Command;
 import dev.warren.local.TestTool;
+import dev.warren.local.internal.system.Command;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -192,9 +192,11 @@ class ReleaseIT {
                     .filter(it -> it.getName().matches(".*/\\w+\\.java"))
                     .toList()) {
                 String page = source.getName().replaceFirst("java$", "html");
-                if (!page.contains("/internal/") && PUBLIC_TYPE
-                        .matcher(new String(sources.getInputStream(source).readAllBytes(), StandardCharsets.UTF_8))
-                        .find()) {
+                if (!page.contains("/internal/")
+                        && PUBLIC_TYPE
+                                .matcher(new String(
+                                        sources.getInputStream(source).readAllBytes(), StandardCharsets.UTF_8))
+                                .find()) {
                     api.add(page);
                 }
             }

@@ -1,8 +1,8 @@
 package dev.warren.system.rig;
 
 import dev.warren.local.TestBroker;
-import dev.warren.local.internal.service.TestInfrastructure;
 import dev.warren.local.TestVhost;
+import dev.warren.local.internal.service.TestInfrastructure;
 import dev.warren.system.launcher.BrokerPart;
 import dev.warren.system.topology.SystemTopology;
 import java.util.Map;

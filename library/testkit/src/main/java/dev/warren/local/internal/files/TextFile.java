@@ -1,8 +1,6 @@
 package dev.warren.local.internal.files;
 
 import static java.nio.charset.CodingErrorAction.REPLACE;
-import static java.nio.charset.StandardCharsets.UTF_16BE;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.warren.local.errors.LocalException;

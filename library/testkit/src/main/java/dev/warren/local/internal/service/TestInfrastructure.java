@@ -1,9 +1,5 @@
 package dev.warren.local.internal.service;
 
-import dev.warren.local.Await;
-import dev.warren.local.TestBroker;
-import dev.warren.local.TestDatabase;
-import dev.warren.local.TestVhost;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -12,6 +8,10 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.GetResponse;
+import dev.warren.local.Await;
+import dev.warren.local.TestBroker;
+import dev.warren.local.TestDatabase;
+import dev.warren.local.TestVhost;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.sql.DriverManager;

@@ -1,8 +1,8 @@
 package dev.warren.local.internal.system;
 
-import dev.warren.local.errors.LocalException;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.warren.local.errors.LocalException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

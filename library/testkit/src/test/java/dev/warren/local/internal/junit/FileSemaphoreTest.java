@@ -1,8 +1,8 @@
 package dev.warren.local.internal.junit;
 
-import dev.warren.local.internal.system.Jvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.local.internal.system.Jvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

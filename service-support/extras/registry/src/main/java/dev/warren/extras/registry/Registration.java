@@ -83,7 +83,8 @@ record Registration(
                 startedAt,
                 Duration.ofSeconds(renewSeconds == null ? 5 : renewSeconds),
                 InstanceSource.routesOf(service),
-                profile, -1);
+                profile,
+                -1);
     }
 
     private static List<String> types(String field, @Nullable List<String> types) {

@@ -29,7 +29,8 @@ record FeedQuery(Map<String, String> parameters) {
                 throw new ProblemException(
                         HttpStatus.BAD_REQUEST,
                         Codes.UNKNOWN_FIELD,
-                        SafeValues.cut(name) + " is not a known field. The known fields are " + String.join(", ", KNOWN));
+                        SafeValues.cut(name) + " is not a known field. The known fields are "
+                                + String.join(", ", KNOWN));
             }
         }
     }

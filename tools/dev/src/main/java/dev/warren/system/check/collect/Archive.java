@@ -1,9 +1,9 @@
 package dev.warren.system.check.collect;
 
+import dev.warren.system.check.Evidence;
 import dev.warren.system.check.Ledger.Payment;
 import dev.warren.system.check.Ledger.Recipient;
 import dev.warren.system.check.Ledger.Reservation;
-import dev.warren.system.check.Evidence;
 import dev.warren.system.check.Traffic.Event;
 import dev.warren.system.check.Traffic.Parked;
 import java.time.Instant;

@@ -1,13 +1,13 @@
 package dev.warren.system.check.collect;
 
-import dev.warren.system.check.Ledger;
-import dev.warren.system.check.Ledger.Account;
 import dev.warren.system.check.Call;
 import dev.warren.system.check.Evidence;
 import dev.warren.system.check.Evidence.Instances;
 import dev.warren.system.check.Evidence.Mailroom;
 import dev.warren.system.check.Evidence.Mailroom.Mail;
 import dev.warren.system.check.Evidence.Resource;
+import dev.warren.system.check.Ledger;
+import dev.warren.system.check.Ledger.Account;
 import dev.warren.system.check.Limits;
 import dev.warren.system.check.Traffic;
 import dev.warren.system.check.Traffic.Event;

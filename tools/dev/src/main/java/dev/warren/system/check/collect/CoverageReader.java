@@ -84,9 +84,7 @@ record CoverageReader(Map<String, Snapshot> databases) {
     private static Inbox inbox(String service, Snapshot database) {
         // A dismissed gap gives up the service's earlier events.
         Instant since = times(database, "warren_markers", "ignored_until")
-                .reduce(
-                        database.time(OLDEST_ROW.formatted("inbox")),
-                        (one, other) -> one.isAfter(other) ? one : other);
+                .reduce(database.time(OLDEST_ROW.formatted("inbox")), (one, other) -> one.isAfter(other) ? one : other);
         return new Inbox(since, subscriptions(database, "service", service));
     }
 

@@ -4,7 +4,6 @@ import dev.warren.events.ApprovalEvent;
 import dev.warren.internal.amqp.ServiceNeeds;
 import dev.warren.internal.consume.Recipient;
 import dev.warren.internal.support.Participant;
-import dev.warren.messaging.database.Sql;
 import dev.warren.system.check.Traffic.Event;
 import java.time.Instant;
 import java.util.HashMap;
@@ -55,7 +54,8 @@ record HandlerInboxes(Participant service, Snapshot database) {
                 byInboxId.put(recipient.inboxId(event.id()), event.id());
             }
         }
-        database.rows(UUID.class, "select message_id from inbox where message_id = any(?)", (Object) byInboxId.keySet().toArray(UUID[]::new))
+        database.rows(UUID.class, "select message_id from inbox where message_id = any(?)", (Object)
+                        byInboxId.keySet().toArray(UUID[]::new))
                 .forEach(byInboxId::remove);
         return Set.copyOf(byInboxId.values());
     }

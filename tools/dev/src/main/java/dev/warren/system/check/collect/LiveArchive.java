@@ -1,9 +1,12 @@
 package dev.warren.system.check.collect;
 
 import dev.warren.internal.amqp.Definitions;
-import dev.warren.local.errors.LocalException;
-import dev.warren.local.RabbitAdmin;
 import dev.warren.internal.support.Participant;
+import dev.warren.local.RabbitAdmin;
+import dev.warren.local.errors.LocalException;
+import dev.warren.system.check.Evidence;
+import dev.warren.system.check.Evidence.Broker;
+import dev.warren.system.check.Evidence.Instances;
 import dev.warren.system.check.Ledger;
 import dev.warren.system.check.Ledger.Account;
 import dev.warren.system.check.Ledger.Entry;
@@ -13,18 +16,6 @@ import dev.warren.system.check.Ledger.Order;
 import dev.warren.system.check.Ledger.Payment;
 import dev.warren.system.check.Ledger.Recipient;
 import dev.warren.system.check.Ledger.Reservation;
-import dev.warren.messaging.database.Sql;
-import dev.warren.system.check.Ledger.Account;
-import dev.warren.system.check.Ledger.Entry;
-import dev.warren.system.check.Ledger.Line;
-import dev.warren.system.check.Ledger.Notification;
-import dev.warren.system.check.Ledger.Order;
-import dev.warren.system.check.Ledger.Payment;
-import dev.warren.system.check.Ledger.Recipient;
-import dev.warren.system.check.Ledger.Reservation;
-import dev.warren.system.check.Evidence;
-import dev.warren.system.check.Evidence.Broker;
-import dev.warren.system.check.Evidence.Instances;
 import dev.warren.system.check.Limits;
 import dev.warren.system.check.Traffic;
 import dev.warren.system.check.Traffic.Event;
@@ -326,8 +317,9 @@ final class LiveArchive implements Archive {
 
     @Override
     public Set<UUID> handled(String service, Set<UUID> messages) {
-        return new HashSet<>(database(service)
-                .rows(UUID.class, "select message_id from inbox where message_id = any(?)", (Object) messages.toArray(UUID[]::new)));
+        return new HashSet<>(
+                database(service).rows(UUID.class, "select message_id from inbox where message_id = any(?)", (Object)
+                        messages.toArray(UUID[]::new)));
     }
 
     @Override

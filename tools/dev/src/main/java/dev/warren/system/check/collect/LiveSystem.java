@@ -1,10 +1,10 @@
 package dev.warren.system.check.collect;
 
 import com.rabbitmq.client.ConnectionFactory;
-import dev.warren.local.errors.LocalException;
-import dev.warren.local.RabbitAdmin;
-import dev.warren.local.stripe.StripeBooks;
 import dev.warren.internal.support.Participant;
+import dev.warren.local.RabbitAdmin;
+import dev.warren.local.errors.LocalException;
+import dev.warren.local.stripe.StripeBooks;
 import dev.warren.system.check.Evidence.Mailroom.Mail;
 import dev.warren.system.load.Edge;
 import dev.warren.system.topology.SystemTopology;

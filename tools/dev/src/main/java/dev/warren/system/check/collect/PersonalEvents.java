@@ -1,6 +1,5 @@
 package dev.warren.system.check.collect;
 
-import dev.warren.system.check.Ledger.Account;
 import static dev.warren.system.check.collect.Coverage.timeOf;
 
 import dev.warren.system.check.Ledger.Account;

@@ -1,8 +1,8 @@
 package dev.warren.system.check.collect;
 
+import dev.warren.internal.support.Participant;
 import dev.warren.local.Await;
 import dev.warren.local.errors.LocalException;
-import dev.warren.internal.support.Participant;
 import dev.warren.system.check.Invariant;
 import dev.warren.system.check.Violation;
 import java.time.Duration;

@@ -2,6 +2,10 @@ package dev.warren.system.check.collect;
 
 import static dev.warren.system.check.collect.Coverage.timeOf;
 
+import dev.warren.system.check.Checker;
+import dev.warren.system.check.Checker.Scope;
+import dev.warren.system.check.Evidence;
+import dev.warren.system.check.Invariant;
 import dev.warren.system.check.Ledger;
 import dev.warren.system.check.Ledger.Account;
 import dev.warren.system.check.Ledger.Entry;
@@ -10,10 +14,6 @@ import dev.warren.system.check.Ledger.Notification;
 import dev.warren.system.check.Ledger.Order;
 import dev.warren.system.check.Ledger.Payment;
 import dev.warren.system.check.Ledger.Reservation;
-import dev.warren.system.check.Checker;
-import dev.warren.system.check.Checker.Scope;
-import dev.warren.system.check.Evidence;
-import dev.warren.system.check.Invariant;
 import dev.warren.system.check.Limits;
 import dev.warren.system.check.Traffic;
 import dev.warren.system.check.Traffic.Event;

@@ -1,9 +1,9 @@
 package dev.warren.system.check.collect;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.warren.internal.support.Participant;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RunningProcess;
-import dev.warren.internal.support.Participant;
 import dev.warren.system.check.Evidence.Resource;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,12 +33,16 @@ public record Usage(Map<String, Long> held) {
     public static Usage of(LiveSystem system) {
         var held = new TreeMap<String, Long>();
         String vhost = RabbitAdmin.encoded(system.vhost());
-        List<JsonNode> channels =  lastingChannels(system, vhost);
+        List<JsonNode> channels = lastingChannels(system, vhost);
         for (Participant participant : system.participants()) {
             String service = participant.name();
             held.put(
                     "connections of " + service,
-                    usedBy(service, system.admin().get("vhosts/" + vhost + "/connections").valueStream()));
+                    usedBy(
+                            service,
+                            system.admin()
+                                    .get("vhosts/" + vhost + "/connections")
+                                    .valueStream()));
             held.put("channels of " + service, usedBy(service, channels.stream()));
             // Between two statements every transaction is idle for a moment.
             held.put("idle transactions of " + service, system.count(service, """

@@ -14,14 +14,14 @@ import dev.warren.events.ShopEvents;
 import dev.warren.internal.amqp.Definitions;
 import dev.warren.internal.consume.Recipient;
 import dev.warren.internal.spi.FrameworkHooks;
+import dev.warren.internal.support.Participant;
 import dev.warren.local.Await;
-import dev.warren.local.internal.service.TestInfrastructure;
 import dev.warren.local.TestVhost;
 import dev.warren.local.WithBrokerAndDatabase;
-import dev.warren.internal.support.Participant;
+import dev.warren.local.internal.service.TestInfrastructure;
 import dev.warren.messaging.database.Sql;
-import dev.warren.system.check.Ledger;
 import dev.warren.system.check.Evidence;
+import dev.warren.system.check.Ledger;
 import dev.warren.system.check.Limits;
 import dev.warren.system.check.Traffic;
 import dev.warren.system.demo.EventTap;
@@ -126,7 +126,8 @@ class ApprovalEvidenceIT {
         assertThat(system.foreignQueues()).noneMatch(it -> it.startsWith("stock."));
 
         run("delete from inbox where message_id = '%s'"
-                .formatted(new Recipient(stock.unwrap(FrameworkHooks.class).participant(), "audit").inboxId(handled.id())));
+                .formatted(new Recipient(stock.unwrap(FrameworkHooks.class).participant(), "audit")
+                        .inboxId(handled.id())));
         try (var archive = new LiveArchive(system, Limits.DEFAULT)) {
             assertThat(archive.completedByHandlers("stock", events)).containsOnly(earlier.id());
         }

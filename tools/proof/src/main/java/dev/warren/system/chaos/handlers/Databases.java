@@ -1,10 +1,10 @@
 package dev.warren.system.chaos.handlers;
 
 import dev.warren.local.DatabaseRole;
-import dev.warren.local.internal.system.Folders;
 import dev.warren.local.LocalPgBouncer;
 import dev.warren.local.LocalPostgres;
 import dev.warren.local.LocalStandby;
+import dev.warren.local.internal.system.Folders;
 import dev.warren.local.internal.system.Ports;
 import dev.warren.local.internal.system.Secrets;
 import dev.warren.messaging.database.Sql;

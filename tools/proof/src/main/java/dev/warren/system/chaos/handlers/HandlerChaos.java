@@ -1,11 +1,11 @@
 package dev.warren.system.chaos.handlers;
 
 import dev.warren.local.DebianPackage;
-import dev.warren.local.internal.system.Folders;
-import dev.warren.local.errors.LocalException;
-import dev.warren.local.internal.system.PrivateFile;
 import dev.warren.local.RabbitNode;
 import dev.warren.local.TestTool;
+import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Folders;
+import dev.warren.local.internal.system.PrivateFile;
 import dev.warren.system.launcher.Home;
 import java.io.IOException;
 import java.io.PrintWriter;

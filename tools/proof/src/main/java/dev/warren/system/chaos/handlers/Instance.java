@@ -1,9 +1,9 @@
 package dev.warren.system.chaos.handlers;
 
 import dev.warren.local.Await;
+import dev.warren.local.errors.LocalException;
 import dev.warren.local.internal.system.Command;
 import dev.warren.local.internal.system.Jvm;
-import dev.warren.local.errors.LocalException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

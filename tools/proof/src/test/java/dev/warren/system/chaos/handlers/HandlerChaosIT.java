@@ -2,13 +2,13 @@ package dev.warren.system.chaos.handlers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.local.internal.system.Folders;
 import dev.warren.local.NeedsLocalNode;
-import dev.warren.local.internal.system.PrivateFile;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestSeed;
 import dev.warren.local.TestTool;
+import dev.warren.local.internal.system.Folders;
+import dev.warren.local.internal.system.PrivateFile;
 import dev.warren.system.rig.BesideTheSharedRig;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Order;

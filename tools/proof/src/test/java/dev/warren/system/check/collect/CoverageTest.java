@@ -10,8 +10,8 @@ import static dev.warren.system.check.Invariant.I7;
 import static dev.warren.system.check.Tampered.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.system.check.Ledger.Payment;
 import dev.warren.system.check.Invariant;
+import dev.warren.system.check.Ledger.Payment;
 import dev.warren.system.check.SmallRun;
 import dev.warren.system.check.Tampered;
 import dev.warren.system.check.Traffic.Event;

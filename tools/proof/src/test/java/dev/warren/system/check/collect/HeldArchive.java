@@ -1,6 +1,7 @@
 package dev.warren.system.check.collect;
 
 import dev.warren.system.check.Amount;
+import dev.warren.system.check.Evidence;
 import dev.warren.system.check.Ledger;
 import dev.warren.system.check.Ledger.Account;
 import dev.warren.system.check.Ledger.Entry;
@@ -10,7 +11,6 @@ import dev.warren.system.check.Ledger.Order;
 import dev.warren.system.check.Ledger.Payment;
 import dev.warren.system.check.Ledger.Recipient;
 import dev.warren.system.check.Ledger.Reservation;
-import dev.warren.system.check.Evidence;
 import dev.warren.system.check.Traffic;
 import dev.warren.system.check.Traffic.Event;
 import dev.warren.system.check.Traffic.Parked;

@@ -1,5 +1,7 @@
 package dev.warren.system.check.collect;
 
+import dev.warren.system.check.Evidence;
+import dev.warren.system.check.Evidence.Mailroom.Mail;
 import dev.warren.system.check.Ledger;
 import dev.warren.system.check.Ledger.Account;
 import dev.warren.system.check.Ledger.Entry;
@@ -8,8 +10,6 @@ import dev.warren.system.check.Ledger.Notification;
 import dev.warren.system.check.Ledger.Order;
 import dev.warren.system.check.Ledger.Payment;
 import dev.warren.system.check.Ledger.Reservation;
-import dev.warren.system.check.Evidence;
-import dev.warren.system.check.Evidence.Mailroom.Mail;
 import dev.warren.system.check.Traffic;
 import dev.warren.system.check.Traffic.Event;
 import java.time.Instant;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.warren.local.TestSeed;
-import dev.warren.system.check.Ledger.Order;
 import dev.warren.system.check.Break;
 import dev.warren.system.check.Checker;
 import dev.warren.system.check.Evidence;
+import dev.warren.system.check.Ledger.Order;
 import dev.warren.system.check.SmallRun;
 import dev.warren.system.check.Violation;
 import java.time.Instant;
