@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -112,7 +113,7 @@ final class Snapshot implements AutoCloseable {
                 throw new NoSuchElementException();
             }
             try {
-                T row = type.isRecord() ? row() : type.cast(value(type, 1));
+                T row = type.isRecord() ? row() : type.cast(Objects.requireNonNull(value(type, 1)));
                 advance();
                 return row;
             } catch (SQLException e) {
