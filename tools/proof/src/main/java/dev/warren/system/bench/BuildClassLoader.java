@@ -1,8 +1,6 @@
 package dev.warren.system.bench;
 
 import dev.warren.local.errors.LocalException;
-import java.io.IOException;
-import java.io.InputStream;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.net.MalformedURLException;
@@ -10,11 +8,10 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.Objects;
 
 /**
- * Links this build's {@link LocalDeployment} against the classes of another build. That build's launcher then decides on
- * JVM flags, broker definitions and server settings, as it does in its own {@code ./warren up}.
+ * Runs another build's {@link LocalDeployment}, with only the interface {@link Deployment} in common. That build's
+ * launcher then decides on JVM flags, broker definitions and server settings, as in its own {@code ./warren up}.
  */
 final class BuildClassLoader extends URLClassLoader {
     private static final String HOME = "warren.home";
@@ -38,18 +35,7 @@ final class BuildClassLoader extends URLClassLoader {
 
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
-        if (name.startsWith(Deployment.class.getName())) {
-            return OURS.loadClass(name);
-        }
-        if (!name.startsWith(LocalDeployment.class.getName())) {
-            return super.findClass(name);
-        }
-        try (InputStream file = OURS.getResourceAsStream(name.replace('.', '/') + ".class")) {
-            byte[] code = Objects.requireNonNull(file, name).readAllBytes();
-            return defineClass(name, code, 0, code.length);
-        } catch (IOException e) {
-            throw new ClassNotFoundException(name, e);
-        }
+        return name.startsWith(Deployment.class.getName()) ? OURS.loadClass(name) : super.findClass(name);
     }
 
     Deployment deployment(Path folder, Path programs) {
@@ -95,11 +81,11 @@ final class BuildClassLoader extends URLClassLoader {
     }
 
     private LocalException failed(Throwable cause) {
-        boolean isIncompatible = cause instanceof LinkageError || cause.getCause() instanceof LinkageError;
+        boolean isIncompatible = cause instanceof ClassNotFoundException || cause instanceof LinkageError;
         return isIncompatible
                 ? new LocalException(
                         "BUILD_INCOMPATIBLE",
-                        "The launcher of %s lacks code that the benchmark calls (%s). Compare with a release or a later"
+                        "The launcher of %s lacks code that the benchmark calls (%s). Compare with the latest release or a later"
                                         .formatted(build.name(), cause)
                                 + " revision",
                         cause)

@@ -29,10 +29,7 @@ import org.postgresql.Driver;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Sets a system up with the launcher's own JVM flags, broker definitions and server settings. This class is also linked
- * against older builds, so it may call only methods that the latest release has.
- */
+/** Sets a system up with the launcher's own JVM flags, broker definitions and server settings. */
 public final class LocalDeployment implements Deployment {
     private static final Logger log = LoggerFactory.getLogger(LocalDeployment.class);
 
