@@ -261,6 +261,10 @@ final class Tunnel extends ChannelDuplexHandler {
             } else if (isRequestComplete || !(message instanceof HttpContent part)) {
                 // A further request would bypass the routing rules and the admission.
                 ReferenceCountUtil.release(message);
+            } else if (part.decoderResult().isFailure()) {
+                // Netty reports a malformed chunk as the last one, so the instance would accept a truncated body.
+                part.release();
+                fail(new EOFException());
             } else if ((uploaded += part.content().readableBytes()) > maxUpload) {
                 part.release();
                 fail(GatewayProblems.tooLarge(maxUpload));

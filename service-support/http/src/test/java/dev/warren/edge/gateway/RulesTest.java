@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Routes from the setting, and what passes on a connection of its own. */
 @MicronautTest(transactional = false)
@@ -196,6 +197,32 @@ class RulesTest {
             }
         }
         assertThat(storage.asked()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2\r\nab\r\nzz\r\ncd\r\n0\r\n\r\n", "2\r\nabcd\r\n0\r\n\r\n"})
+    void an_upload_with_a_malformed_chunk_is_not_forwarded_as_a_shorter_one(String chunks) throws IOException {
+        Owner storage = storage();
+        try (var connection = begin("PUT /notes HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n" + chunks)) {
+            assertThat(new String(connection.getInputStream().readAllBytes()))
+                    .startsWith("HTTP/1.1 400")
+                    .contains("MALFORMED_REQUEST");
+        }
+        assertThat(storage.asked()).isEmpty();
+    }
+
+    @Test
+    void a_malformed_chunk_in_an_ordinary_request_is_not_blamed_on_the_instance() throws Exception {
+        var forwarded = new CompletableFuture<Void>();
+        storage(connection -> {
+            forwarded.complete(null);
+            connection.getInputStream().readAllBytes();
+        });
+        try (var connection = begin("PUT /chat HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nab\r\n")) {
+            forwarded.get();
+            Posed.says("zz\r\n").meet(connection);
+            assertThat(Wire.head(connection.getInputStream())).startsWith("HTTP/1.1 400");
+        }
     }
 
     @Test
