@@ -59,6 +59,12 @@ class SettingsTest {
     }
 
     @Test
+    void micronauts_header_for_the_client_address_is_refused_instead_of_ignored() {
+        assertThat(refusal(Map.of("MICRONAUT_SERVER_CLIENT_ADDRESS_HEADER", "X-Real-IP")))
+                .contains("TRUSTED_PROXIES", "micronaut.server.client-address-header", "edge.proxies.trusted");
+    }
+
+    @Test
     void all_that_is_wrong_is_said_at_once() {
         var wrong = new HashMap<String, Object>(Map.of(
                 "MICRONAUT_SECURITY_ENABLED", "true",
