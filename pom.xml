@@ -113,7 +113,7 @@
         <test.classes>concurrent</test.classes>
         <!-- How many classes of integration tests run at once, including those that wait for a lock or a permit. -->
         <test.threads>6</test.threads>
-        <!-- See AwaitilityDefaults and DatabaseCleanup in the test kit. -->
+        <!-- See AwaitilityDefaults and DatabaseCleanup in tools/fixtures. -->
         <test.extensions>-Djunit.jupiter.extensions.autodetection.enabled=true -Djunit.jupiter.extensions.autodetection.include=dev.warren.local.* -Dwarren.test.drop-databases=true</test.extensions>
         <!-- The JUnit tags that the profile oldest-broker runs. -->
         <test.on-oldest-broker>broker-version</test.on-oldest-broker>
@@ -165,6 +165,7 @@
             <!-- Each version fixes the version of Stripe's API that it calls. -->
             <dependency><groupId>com.stripe</groupId><artifactId>stripe-java</artifactId><version>33.2.0</version></dependency>
             <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>1.5.1</version></dependency>
+            <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>2.22.0</version></dependency>
             <dependency><groupId>de.erichseifert.vectorgraphics2d</groupId><artifactId>VectorGraphics2D</artifactId><version>0.13</version></dependency>
             <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>4.7.7</version></dependency>
             <dependency><groupId>io.cloudevents</groupId><artifactId>cloudevents-core</artifactId><version>${cloudevents.version}</version></dependency>
@@ -192,7 +193,6 @@
             <!-- PerfTest does not start without it. This version also links against the newer Micrometer. -->
             <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-datadog</artifactId><version>1.16.6</version></dependency>
             <!-- Converts domain names by UTS 46. The JDK's java.net.IDN turns some of them into other domains. -->
-            <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>2.22.0</version></dependency>
             <dependency><groupId>com.ibm.icu</groupId><artifactId>icu4j</artifactId><version>78.3</version></dependency>
 
             <!-- A later patch of Micronaut's core than the platform selects. -->

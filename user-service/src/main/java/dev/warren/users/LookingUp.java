@@ -10,7 +10,7 @@ import jakarta.inject.Singleton;
 import java.sql.SQLException;
 import java.util.Optional;
 
-/** Tells other services who a user is. Reads without a lock: the answer is as old as its way back anyhow. */
+/** Answers other services' requests for users. It takes no lock, because a reply may be outdated on arrival anyway. */
 @Singleton
 final class LookingUp {
 
@@ -30,7 +30,7 @@ final class LookingUp {
                 .orElseThrow(() -> new RequestException(Reason.NOT_FOUND, "there is no user " + question.userId()));
     }
 
-    /** Nobody who is erased. */
+    /** Returns nothing for an erased user. */
     private static Optional<UserLookup.Found> found(User user) {
         var credit = user.credit();
         return Optional.ofNullable(user.profile())

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 public final class Registering {
 
     /**
-     * The account of somebody who has registered, and may be erased by now.
+     * The account of a registered user, who may have been erased since.
      *
      * @param isReplay whether before, under the same idempotency key
      */
@@ -30,10 +30,11 @@ public final class Registering {
     }
 
     /**
-     * Registers somebody, or finds whom the same caller has registered under the same key, and who may be erased by now. Never blocks. Thread-safe.
+     * Registers a user, or finds the one that the same caller has registered under the same key, who may have been
+     * erased since. Never blocks. Thread-safe.
      *
-     * @return completes once the account is committed together with what is said about it. Fails as {@link Commands#submit} does, and
-     *     with a {@link ProblemException} when the key was used for somebody else
+     * @return completes once the account is committed together with its event. Fails as {@link Commands#submit} does,
+     *     and with a {@link ProblemException} when the key was used for another user
      */
     public CompletableFuture<Registered> register(RegisterUser command) {
         return submit(command).thenApply(account -> {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Whether the mail server takes mails, and if not, what somebody has to mend. Says each change once. Thread-safe. */
+/** Whether the mail server accepts mails, or what an operator must fix. Logs each change once. Thread-safe. */
 final class ServerCondition {
 
     private static final Logger log = LoggerFactory.getLogger(ServerCondition.class);
@@ -30,7 +30,7 @@ final class ServerCondition {
         return trouble;
     }
 
-    /** It has taken a mail, or said something about one. */
+    /** The server has accepted or refused a mail. */
     synchronized void answered() {
         if (down) {
             log.info("The mail server is available again");

@@ -150,7 +150,7 @@ final class SmtpConnections implements AutoCloseable {
         pool.close();
     }
 
-    /** SMTP as the library speaks it, with a fail point where nobody can tell: the mail is sent, and the server has not answered. */
+    /** Adds a crash point at which the outcome is unknown: the mail is sent, and the server has not replied. */
     private static final class CrashableTransport extends SMTPTransport {
 
         private static final String END_OF_MAIL = ".";

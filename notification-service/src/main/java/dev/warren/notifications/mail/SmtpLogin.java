@@ -15,8 +15,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens connections, with a login if there is one. Servers lock out whoever goes on with a wrong password: one that was refused is shown
- * again only after {@link #PAUSE}, and one that was not taken yet by a single connection at a time. Thread-safe.
+ * Opens connections, with a login if there is one. Servers lock out a client that repeats a wrong password. A refused
+ * password is therefore retried only after {@link #PAUSE}, and only one connection at a time tries an untested one.
+ * Thread-safe.
  */
 final class SmtpLogin {
 
@@ -73,7 +74,7 @@ final class SmtpLogin {
         } catch (AuthenticationFailedException e) {
             SmtpAnswer answer = SmtpAnswer.of(e);
             if (!answer.isForGood() && !String.valueOf(e.getMessage()).startsWith(NOTHING_IN_COMMON)) {
-                // The server is in trouble, not the login.
+                // The server has failed, not the login.
                 throw e;
             }
             var why = new MailServerException(
@@ -94,7 +95,7 @@ final class SmtpLogin {
         }
     }
 
-    /** Null if nobody logs in. */
+    /** Returns null if no login is configured. */
     private @Nullable String password() throws MailServerException {
         if (settings.passwordFile() == null) {
             return settings.password();
@@ -112,8 +113,8 @@ final class SmtpLogin {
     }
 
     /**
-     * The mail server takes no mail from us until somebody mends something. Says with a stable code what, and holds neither passwords nor
-     * the server's words. Mails are kept.
+     * The mail server accepts no mail until an operator fixes the cause, which a stable code names. The message holds
+     * neither passwords nor the server's reply. Mails are kept.
      */
     static final class MailServerException extends MessagingException {
 

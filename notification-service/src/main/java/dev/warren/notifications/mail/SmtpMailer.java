@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends mails over SMTP, at most {@code notifications.smtp.connections} at a time. A mail is sent once if all goes well, and again
- * with the same Message-ID when nobody can tell. Neither addresses nor the words of the server are logged. Thread-safe.
+ * with the same Message-ID if the outcome is unknown. Addresses and the server's replies are not logged. Thread-safe.
  */
 @Singleton
 public final class SmtpMailer implements NotificationChannel {

@@ -34,7 +34,7 @@ record SmtpSessions(Session usual, Session international) {
 
     private static final Duration CONNECTING = Duration.ofSeconds(30);
 
-    /** RFC 5321, 4.5.3.2.6: whoever gives up sooner after the end of a mail, while the server stores it, sends copies without end. */
+    /** RFC 5321, 4.5.3.2.6: a shorter timeout, while the server stores the mail, would send endless duplicates. */
     private static final Duration ANSWERING = Duration.ofMinutes(10);
 
     /** RFC 5321, 4.5.3.2.5. */
@@ -66,7 +66,7 @@ record SmtpSessions(Session usual, Session international) {
         properties.put("mail.smtp.writetimeout", millis(settings, WRITING));
         properties.put("mail.smtp.ssl.enable", Boolean.toString(settings.tls() == Tls.IMPLICIT));
         properties.put("mail.smtp.starttls.enable", Boolean.toString(settings.tls() == Tls.STARTTLS));
-        // Otherwise whoever sits in between could take the offer away.
+        // Otherwise a man in the middle could remove the server's offer of STARTTLS.
         properties.put("mail.smtp.starttls.required", Boolean.toString(settings.tls() == Tls.STARTTLS));
         properties.put("mail.smtp.ssl.protocols", "TLSv1.3 TLSv1.2");
         properties.put("mail.smtp.ssl.checkserveridentity", "true");

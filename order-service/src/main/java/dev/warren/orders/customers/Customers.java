@@ -90,7 +90,7 @@ public final class Customers {
         }
     }
 
-    /** What user-service says of a user. */
+    /** The reply of user-service about a user. */
     public sealed interface Customer {
 
         record Known(UserLookup.Found user) implements Customer {}
@@ -98,7 +98,7 @@ public final class Customers {
         /** There is no such user. */
         record Unknown() implements Customer {}
 
-        /** Nobody said anything in time; the user may exist or not. */
+        /** No reply arrived in time, so the user may or may not exist. */
         record Untold() implements Customer {}
     }
 }

@@ -66,7 +66,7 @@ final class OpenOrders {
                 log.info("{} orders are open, which is below orders.open-limit. New orders are accepted again.", open);
             }
         } catch (SQLException e) {
-            // While the database is away, nothing is taken anyway.
+            // While the database is unavailable, no order is accepted anyway.
             log.debug("Could not count open orders: {}", e.getMessage());
         }
     }

@@ -13,7 +13,7 @@ public sealed interface UserInput {
     UserId userId();
 
     /**
-     * Somebody opens an account, under an id that nobody has.
+     * Opens an account under a new id.
      *
      * @param creditLimit null for no limit
      * @param idempotencyKey under which the same may be asked again, or null
@@ -35,10 +35,10 @@ public sealed interface UserInput {
         }
     }
 
-    /** A change of a user, asked for over HTTP. It changes nothing about somebody who is unknown or erased. */
+    /** A change that is requested over HTTP. It has no effect on an unknown or erased user. */
     sealed interface ChangeUser extends UserInput {
 
-        /** What whoever asks has seen; refused if the user is another by now. */
+        /** The versions that the caller has seen. The change is refused if the user has another one. */
         IfMatch ifMatch();
     }
 

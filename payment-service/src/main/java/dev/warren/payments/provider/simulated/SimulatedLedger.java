@@ -79,7 +79,7 @@ final class SimulatedLedger {
     }
 
     /**
-     * What the books say of a key.
+     * The ledger's entry for a key.
      *
      * @param isNew whether it was entered just now
      */

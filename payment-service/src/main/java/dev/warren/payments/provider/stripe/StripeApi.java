@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** How Stripe is asked: within its limits, under keys, and with its errors told apart. Thread-safe. */
+/** Calls Stripe within its rate limits and with idempotency keys, and classifies its errors. Thread-safe. */
 public final class StripeApi {
     private static final Logger log = LoggerFactory.getLogger(StripeApi.class);
 

@@ -167,7 +167,7 @@ public final class StripeProvider implements PaymentProvider {
         return step + "-" + charge.orderId() + "-" + attempt + (attempt > 1 ? "-" + method : "");
     }
 
-    /** A saved method can be charged again and again by whoever knows its id, so it must name its user. */
+    /** Anyone who knows the id of a saved method can charge it repeatedly, so it must name its user. */
     private static boolean mayPay(PaymentMethod method, Charge charge) {
         boolean may = method.getCustomer() == null
                 || charge.userId().toString().equals(StripeApi.metadata(method.getMetadata(), "user_id"));

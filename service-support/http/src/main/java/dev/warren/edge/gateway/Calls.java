@@ -72,7 +72,7 @@ record Calls(@Client("gateway") RawHttpClient client, Addresses addresses, Proxi
         HttpHeaders headers = request.getHeaders();
         return headers.findFirst("X-Warren-Caller")
                 .or(headers::getAuthorization)
-                .orElseGet(() -> proxies.asked(request).address());
+                .orElseGet(() -> proxies.original(request).address());
     }
 
     private CompletableFuture<ByteBodyHttpResponse<?>> exchange(
@@ -123,7 +123,7 @@ record Calls(@Client("gateway") RawHttpClient client, Addresses addresses, Proxi
             // Tools call every instance by name with an operator's token, which a foreign instance must not get.
             headers.remove(HttpHeaders.AUTHORIZATION);
         }
-        headers.add(HttpHeaders.FORWARDED, ProxyHeaders.forwarded(proxies.asked(request)));
+        headers.add(HttpHeaders.FORWARDED, ProxyHeaders.forwarded(proxies.original(request)));
         headers.add(HttpHeaders.VIA, ProxyHeaders.VIA);
         headers.set(RequestContext.REQUEST_ID_HEADER, RequestContext.idOf(request));
         headers.set(ProxyHeaders.TIMEOUT, Long.toString(timeout.toMillis()));

@@ -12,8 +12,8 @@ import io.micronaut.runtime.server.event.ServerStartupEvent;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the log which service it is, and which instance as soon as that has its id: every line in JSON says so from then on. Nothing is
- * told where another library than logback writes the log.
+ * Adds the service's name, and the instance's id once it is known, to every JSON log line. It has no effect unless
+ * Logback writes the log.
  */
 @Context
 final class LogIdentity implements ApplicationEventListener<ServerStartupEvent> {

@@ -80,7 +80,7 @@ public record PageRequest(int limit, Optional<UUID> after) {
         }
     }
 
-    /** Cursors: an id in 22 characters that mean nothing to whoever carries them. */
+    /** A cursor is an id in 22 characters that are opaque to the client. */
     static final class Cursors {
 
         private Cursors() {}

@@ -49,7 +49,7 @@ final class Violations {
                 || value instanceof Temporal;
     }
 
-    /** In JSON form. The method says nothing to the caller, its parameter only where it is itself what was asked for. */
+    /** Returns the path in JSON form, without the method. Its parameter appears only if it is the invalid value. */
     private static String field(Path path) {
         List<Path.Node> nodes = new ArrayList<>();
         path.forEach(nodes::add);

@@ -49,10 +49,10 @@ public final class Proxies implements HttpClientAddressResolver {
     @Override
     @SuppressWarnings("rawtypes")
     public String resolve(HttpRequest request) {
-        return asked(request).address();
+        return original(request).address();
     }
 
-    public OriginalRequest asked(HttpRequest<?> request) {
+    public OriginalRequest original(HttpRequest<?> request) {
         HttpHeaders headers = request.getHeaders();
         InetAddress sender = request.getRemoteAddress().getAddress();
         boolean isTrusted = trusts(sender);
@@ -118,7 +118,7 @@ public final class Proxies implements HttpClientAddressResolver {
         @Override
         @SuppressWarnings("rawtypes")
         protected String getDefaultHost(HttpRequest request) {
-            OriginalRequest original = proxies.asked(request);
+            OriginalRequest original = proxies.original(request);
             return original.host() == null ? getEmbeddedHost() : original.scheme() + "://" + original.host();
         }
     }
@@ -132,7 +132,7 @@ public final class Proxies implements HttpClientAddressResolver {
             String location = response.getHeaders().get(HttpHeaders.LOCATION);
             if (location != null && location.startsWith("/")) {
                 response.getHeaders()
-                        .set(HttpHeaders.LOCATION, proxies.asked(request).prefix() + location);
+                        .set(HttpHeaders.LOCATION, proxies.original(request).prefix() + location);
             }
         }
 

@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  * always refused.
  *
  * <p>The framework's own rule compares {@code Origin} with {@code Host}. Behind a proxy that names itself there, as nginx does by default,
- * every page is strange to it, the service's own too. So this one asks what browsers say of it: {@code Sec-Fetch-Site}, which no script can
- * set and proxies pass on. They leave it out where the page was fetched by plain HTTP from another machine, and some did before 2023: then
- * {@code Origin} must be the host that was asked for.
+ * every page looks foreign to it, even the service's own. So this rule reads {@code Sec-Fetch-Site}, which no script
+ * can set and proxies forward. Browsers omit it for plain HTTP to another machine, and some did before 2023. In that
+ * case, {@code Origin} must be the requested host.
  */
 @ServerFilter(ServerFilter.MATCH_ALL_PATTERN)
 @Replaces(CorsFilter.class)
@@ -108,7 +108,7 @@ final class ForeignPages extends CorsFilter {
         return site == null
                 ? page.getRawAuthority() != null
                         && page.getRawAuthority()
-                                .equalsIgnoreCase(proxies.asked(request).host())
+                                .equalsIgnoreCase(proxies.original(request).host())
                 : OWN.contains(site);
     }
 

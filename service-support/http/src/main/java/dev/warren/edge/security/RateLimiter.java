@@ -124,7 +124,7 @@ final class RateLimiter {
         boolean isPartOfPage = route.filter(it -> it.getAnnotationMetadata().hasAnnotation(PartsOfPage.class))
                 .isPresent();
         String who =
-                caller.map(Caller::name).orElseGet(() -> proxies.asked(request).address());
+                caller.map(Caller::name).orElseGet(() -> proxies.original(request).address());
         ConsumptionProbe taken =
                 buckets.get(new Key(who, isPartOfPage, limits.get())).tryConsumeAndReturnRemaining(1);
         return taken.isConsumed() ? null : comeBackIn(taken.getNanosToWaitForRefill());

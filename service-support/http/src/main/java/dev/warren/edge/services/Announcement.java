@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Tells everybody where this instance is reached, as soon as it can be. */
+/** Announces this instance's address as soon as its server has started. */
 @Singleton
 final class Announcement implements ApplicationEventListener<ServerStartupEvent> {
 

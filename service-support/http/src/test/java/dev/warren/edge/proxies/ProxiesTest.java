@@ -29,7 +29,7 @@ class ProxiesTest {
         for (int i = 0; i < headers.length; i += 2) {
             request.header(headers[i], headers[i + 1]);
         }
-        return proxies.asked(new HttpRequestWrapper<Object>(request) {
+        return proxies.original(new HttpRequestWrapper<Object>(request) {
             @Override
             public InetSocketAddress getRemoteAddress() {
                 return new InetSocketAddress(sender, 50_000);

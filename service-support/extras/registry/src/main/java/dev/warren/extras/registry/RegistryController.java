@@ -71,7 +71,7 @@ class RegistryController {
         requireNotBuiltIn(name);
         List<Instance> live = registry().instances();
         requireFree(name, live);
-        String address = proxies.asked(http).addressWithoutZone();
+        String address = proxies.original(http).addressWithoutZone();
         List<Instance> same =
                 live.stream().filter(it -> it.service().equals(name)).toList();
         Optional<Instance> known = same.stream()
