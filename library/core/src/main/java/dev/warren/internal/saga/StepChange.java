@@ -53,10 +53,13 @@ final class StepChange {
         return next.isWaiting() ? this : withRequestData(null);
     }
 
-    /** The next attempt is a new request, because the participant would skip a repetition of the refused one. */
+    /**
+     * The next attempt is a new request from the current data, because the participant would skip a repetition of the
+     * refused one.
+     */
     StepChange refusedOnceMore() {
         compensations++;
-        return this;
+        return with(Snapshots.NONE);
     }
 
     /** Counts an attempt of the action or, while the step is being compensated, of the compensation. */

@@ -203,4 +203,20 @@ class SentRequestsTest {
 
         assertThat(run.restart().receive(new Extended("R", 1))).contains("what step car has requested");
     }
+
+    @Test
+    void a_second_refusal_lets_an_update_change_the_request_again() {
+        var run = started(extensible()
+                .step("pay", s -> ask(s, it -> "pay").completesOn(Held.class).pivot())
+                .step("car", Rentals::ask));
+        run.receive(HELD);
+        run.receive(new Refused("R"));
+        run.retry("car");
+        run.receive(new Refused("R"));
+
+        assertThat(run.restart().receive(new Extended("R", 2))).isEmpty();
+        run.restart().retry("car");
+
+        assertThat(run.events).containsExactly(new Hold("R", 2));
+    }
 }
