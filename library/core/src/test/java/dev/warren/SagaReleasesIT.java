@@ -77,6 +77,16 @@ class SagaReleasesIT {
     }
 
     @Test
+    void a_saga_that_only_sleeps_gets_its_first_command_in_a_rolling_release() throws Exception {
+        var sleeping = saga("order").sleep("wait", ofDays(1));
+        run(sleeping);
+
+        Warren next = run(sleeping.step("note", s -> s.publish(Note.class, it -> new Note(it.id()))));
+
+        assertThat(next.sagas().names()).containsExactly("order");
+    }
+
+    @Test
     void an_old_process_leaves_a_deadline_to_a_new_one_and_reports_that_none_runs() throws Exception {
         var next = saga("order")
                 .step(

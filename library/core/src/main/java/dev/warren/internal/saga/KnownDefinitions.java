@@ -51,6 +51,11 @@ final class KnownDefinitions {
                     select from /*warren.*/warren_saga_definitions
                     where fingerprint = rtrim(it.fingerprint, '+') || '+')""";
 
+    private static final String REGISTER_SUFFIX = """
+            insert into /*warren.*/warren_saga_definitions
+            select fingerprint || '+', saga, steps, created_at, seen_at from /*warren.*/warren_saga_definitions
+            where fingerprint = ? and steps <> '{}' and links = '{}' on conflict do nothing""";
+
     /** @param formerSteps those that it has renamed or removed */
     public record Own(String saga, String fingerprint, List<String> steps, Set<String> formerSteps) {}
 
@@ -110,6 +115,11 @@ final class KnownDefinitions {
     /** Such a process would drop an instance's snapshots and kept updates. Call it before {@link #register}. */
     static boolean runsInFormat6(Connection connection, String saga) throws SQLException {
         return !Sql.select(connection, IN_FORMAT_6, row -> true, saga).isEmpty();
+    }
+
+    /** A saga that only sleeps has no links, and must not look like one of format 6. Call it after they are stored. */
+    void distinguishFromFormat6(Connection transaction, String saga) throws SQLException {
+        Sql.update(transaction, REGISTER_SUFFIX, fingerprint(saga));
     }
 
     public void register(Connection transaction) throws SQLException {

@@ -99,7 +99,7 @@ public final class SagaReleaseCheck implements InstanceDeclarations.Observer {
 
     public List<String> beforeStart(Connection transaction, Peers peers) throws SQLException {
         for (StepsProgram<?> saga : check.programs().withSteps()) {
-            if (!saga.links.all().isEmpty() && KnownDefinitions.runsInFormat6(transaction, saga.name())) {
+            if (KnownDefinitions.runsInFormat6(transaction, saga.name())) {
                 return List.of(
                         "Saga %s also runs in an instance of data format 6. Stop all instances, and wait 30 seconds"
                                 .formatted(saga.name()));
@@ -112,6 +112,7 @@ public final class SagaReleaseCheck implements InstanceDeclarations.Observer {
             definitions.register(transaction);
             for (StepsProgram<?> saga : check.programs().withSteps()) {
                 saga.links.record(transaction, definitions.fingerprint(saga.name()));
+                definitions.distinguishFromFormat6(transaction, saga.name());
             }
             if (!result.isComplete() && !isRestart && isBegun.compareAndSet(false, true)) {
                 Waits.thread("saga-check", this::checkAll).start();

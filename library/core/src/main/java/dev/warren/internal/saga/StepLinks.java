@@ -50,22 +50,17 @@ record StepLinks<T>(SagaModel<T> model, SagaEventTypes types) {
         return all;
     }
 
-    /** Returns the links as they are stored. */
-    List<String> all() {
+    void record(Connection transaction, String fingerprint) throws SQLException {
         var links = new ArrayList<String>();
         for (Step<T> step : model.steps()) {
             for (Role role : Role.values()) {
                 names(step, role).forEach(name -> links.add(step.name() + " " + role + " " + name));
             }
         }
-        return links;
-    }
-
-    void record(Connection transaction, String fingerprint) throws SQLException {
         Sql.update(
                 transaction,
                 "update /*warren.*/warren_saga_definitions set links = ? where fingerprint = ?",
-                Sql.array("text", all(), it -> it),
+                Sql.array("text", links, it -> it),
                 fingerprint);
     }
 
