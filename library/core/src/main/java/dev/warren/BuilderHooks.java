@@ -93,6 +93,11 @@ record BuilderHooks(Description service, EngineOptions options) implements Frame
     }
 
     @Override
+    public boolean sendsMapperHeader() {
+        return service.routing.marksMapper && !service.routing.destinations.isEmpty() && !service.codec.isDefault();
+    }
+
+    @Override
     public void checkTables(Sql.Work<List<String>> problems) {
         options.tableCheck = problems;
     }

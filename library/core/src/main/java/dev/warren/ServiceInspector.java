@@ -49,7 +49,10 @@ record ServiceInspector(Description service, EngineOptions options) {
             service.check().requireHandlers();
         }
         service.check().requireReadableEvents();
-        return DeploymentCheck.run(deployment(), storedSagas()::problems, this::renamedListeners, startupTimeout);
+        return DeploymentCheck.run(
+                deployment(),
+                new DeploymentCheck.Refusals(storedSagas()::problems, this::renamedListeners, options.tableCheck),
+                startupTimeout);
     }
 
     private List<String> renamedListeners(java.sql.Connection transaction) throws SQLException {

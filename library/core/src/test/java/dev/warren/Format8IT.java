@@ -3,7 +3,9 @@ package dev.warren;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.internal.codec.Jackson2Codec;
 import dev.warren.internal.jdbc.Migrated;
 import dev.warren.internal.jdbc.TableOwner;
 import dev.warren.internal.spi.FrameworkHooks;
@@ -40,10 +42,11 @@ class Format8IT {
     }
 
     private boolean isRefused(String service) throws SQLException {
-        return isRefused(service, it -> it.requireProperty("default"));
+        return isRefused(service, it -> {}, it -> it.requireProperty("default"));
     }
 
-    private boolean isRefused(String name, Consumer<Format8Check> rule) throws SQLException {
+    private boolean isRefused(String name, Consumer<Description> declare, Consumer<Format8Check> rule)
+            throws SQLException {
         var service = new Description(name);
         var options = new EngineOptions(service);
         service.published.add(Parked.class);
@@ -51,7 +54,13 @@ class Format8IT {
                 Parked.class,
                 new DestinationBuilder<>(Parked.class).exchange("").build());
         rule.accept(new Format8Check(new BuilderHooks(service, options)));
+        declare.accept(service);
         return !Sql.transact(pool, options.tableCheck).isEmpty();
+    }
+
+    private boolean isRefusedWithOwnMapper() throws SQLException {
+        return isRefused(
+                "garage", it -> it.codec = new Jackson2Codec(new ObjectMapper()), it -> it.requireSameHeaders(false));
     }
 
     private void execute(String... statements) throws SQLException {
@@ -82,12 +91,43 @@ class Format8IT {
     @Test
     void a_service_for_which_the_last_release_kept_the_json_is_refused() throws SQLException {
         execute(RELEASED_REGISTRATION, INSTANCE);
-        assertThat(isRefused("garage", Format8Check::requireNoMark)).isFalse();
+        assertThat(isRefusedWithOwnMapper()).isFalse();
 
         execute(RELEASED_MARK);
 
         assertThat(isRefused("garage")).isTrue();
-        assertThat(isRefused("garage", Format8Check::requireNoMark)).isTrue();
+        assertThat(isRefusedWithOwnMapper()).isTrue();
+    }
+
+    @Test
+    void a_chosen_mapper_is_refused_only_if_the_headers_would_change() throws SQLException {
+        execute(RELEASED_REGISTRATION);
+
+        assertThat(isRefusedWithOwnMapper()).isTrue();
+        assertThat(isRefused("garage", it -> {}, it -> it.requireSameHeaders(true)))
+                .isFalse();
+    }
+
+    @Test
+    void the_deployment_check_reports_the_refusal_also_before_the_migrations() throws Exception {
+        execute(RELEASED_REGISTRATION);
+        try (var vhost = TestBroker.freshVhost()) {
+            var service = garage().database(pool)
+                    .broker(vhost.amqpUri().toString())
+                    .consumes(Parked.class, from -> from.queue("parked"))
+                    .on(Parked.class, (event, transaction) -> {});
+            var rules = new Format8Check(service.unwrap(FrameworkHooks.class));
+
+            rules.requireSameHeaders(false);
+            assertThat(service.check()).noneMatch(it -> it.startsWith("EARLIER_JSON"));
+
+            rules.requireSameHeaders(true);
+            assertThat(service.check()).anyMatch(it -> it.matches("EARLIER_JSON.*__TypeId__.*"));
+
+            execute("drop table warren_instances cascade");
+            rules.requireProperty("format-8");
+            assertThat(service.check()).anyMatch(it -> it.matches("EARLIER_JSON.*Set warren.json=format-8.*"));
+        }
     }
 
     @Test

@@ -15,8 +15,14 @@ record ApplicationJson(ApplicationContext context) {
     void applyTo(FrameworkHooks service) {
         String chosen = context.getProperty(PROPERTY, String.class, "");
         boolean forOwnEvents = chosen.equalsIgnoreCase("application");
+        if (chosen.equalsIgnoreCase("format-8")) {
+            service.omitMapperHeader();
+            return;
+        }
         if (chosen.isEmpty()) {
             new Format8Check(service).requireProperty("default");
+        } else {
+            new Format8Check(service).requireSameHeaders(/* checksTypes= */ false);
         }
         if (chosen.equalsIgnoreCase("default")) {
             return;

@@ -239,6 +239,7 @@ class StartupTest {
             listener | none | Warren needs a PostgreSQL data source
             warren.enabled | flase | warren.enabled must be true or false but was "flase"
             warren.json | serde | warren.json must be default, application or application-for-existing but was "serde"
+            warren.json | format-8 | Warren needs a PostgreSQL data source
             messaging.batch-size | many | messaging.batch-size must be of type int but was many
             messaging.management-uri | http://me:100%@broker | messaging.management-uri must have the form
             micronaut.application.name | '' | micronaut.application.name must be set

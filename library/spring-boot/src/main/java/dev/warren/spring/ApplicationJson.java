@@ -28,8 +28,8 @@ enum ApplicationJson {
     static void apply(@Nullable ApplicationJson chosen, FrameworkHooks service, ListableBeanFactory beans) {
         if (chosen == null) {
             new Format8Check(service).requireProperty("format-8");
-        } else if (chosen == APPLICATION) {
-            new Format8Check(service).requireNoMark();
+        } else if (chosen != FORMAT_8) {
+            new Format8Check(service).requireSameHeaders(/* checksTypes= */ true);
         }
         CheckedCodec own = chosen == APPLICATION ? ofApplication(beans) : ofWarren(chosen == null && HAS_BOOT_4);
         var converter = chosen == DEFAULT ? Optional.<ApplicationConverter>empty() : ApplicationConverter.find(beans);

@@ -20,22 +20,26 @@ public final class DeploymentCheck {
     }
 
     /**
+     * The queries for what a start would refuse.
+     *
      * @param sagas returns the problems of the stored sagas
      * @param listeners returns the listeners that would be renamed
-     * @param timeout for each part
+     * @param json returns why a starter's JSON would change
      */
-    public static List<String> run(
-            Deployment deployment, Sql.Work<List<String>> sagas, Sql.Work<List<String>> listeners, Duration timeout)
+    public record Refusals(
+            Sql.Work<List<String>> sagas, Sql.Work<List<String>> listeners, Sql.Work<List<String>> json) {}
+
+    /** @param timeout for each part */
+    public static List<String> run(Deployment deployment, Refusals refusals, Duration timeout)
             throws InterruptedException {
         var check = new DeploymentCheck(deployment, timeout);
-        check.broker(check.database(sagas, listeners));
+        check.broker(check.database(refusals));
         check.managementApi();
         return check.findings.lines();
     }
 
     /** Returns whether there is a connection. */
-    private boolean database(Sql.Work<List<String>> sagas, Sql.Work<List<String>> listeners)
-            throws InterruptedException {
+    private boolean database(Refusals refusals) throws InterruptedException {
         var database = new DatabaseCheck(deployment);
         if (!findings.run("the connection to the database", timeout, database::connection)) {
             findings.notChecked(
@@ -45,19 +49,20 @@ public final class DeploymentCheck {
         findings.run("the database's settings", timeout, database::settings);
         findings.run("the pool", timeout, database::pool);
         findings.run("the tables and migrations", timeout, it -> new TableCheck(deployment, it).run());
-        findings.run(
-                "the stored sagas",
-                timeout,
-                it -> RolledBack.run(deployment.database(), sagas).forEach(problem -> it.add("STORED_SAGAS", problem)));
-        findings.run(
-                "the listeners' names",
-                timeout,
-                it -> RolledBack.run(deployment.database(), listeners)
-                        .forEach(problem -> it.add("RENAMED_LISTENER", problem)));
+        query("the stored sagas", "STORED_SAGAS", refusals.sagas());
+        query("the listeners' names", "RENAMED_LISTENER", refusals.listeners());
+        query("the JSON of earlier releases", "EARLIER_JSON", refusals.json());
         for (StoredEvents events : StoredEvents.all(deployment)) {
             findings.run("the " + events.name(), timeout, it -> events.check(deployment, samplingTime(), it));
         }
         return true;
+    }
+
+    private void query(String subject, String code, Sql.Work<List<String>> problems) throws InterruptedException {
+        findings.run(
+                subject,
+                timeout,
+                it -> RolledBack.run(deployment.database(), problems).forEach(problem -> it.add(code, problem)));
     }
 
     private void broker(boolean hasDatabase) throws InterruptedException {

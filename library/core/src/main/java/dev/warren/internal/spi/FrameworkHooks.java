@@ -61,7 +61,13 @@ public interface FrameworkHooks {
     /** Leaves out the header {@code warren-json} on existing exchanges. */
     void omitMapperHeader();
 
-    /** Sets a check that runs after the migrations and before the instance is recorded. A result refuses the start. */
+    /** Returns whether it publishes to an existing exchange with {@code warren-json} for a mapper that was set. */
+    boolean sendsMapperHeader();
+
+    /**
+     * Sets a check that runs after the migrations and before the instance is recorded. A result refuses the start. The
+     * deployment check runs it too, without migrating.
+     */
     void checkTables(Sql.Work<List<String>> problems);
 
     /** Makes health report these queues of the application while they have messages but no consumer. */

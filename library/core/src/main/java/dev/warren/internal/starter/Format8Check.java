@@ -1,7 +1,6 @@
 package dev.warren.internal.starter;
 
 import dev.warren.internal.spi.FrameworkHooks;
-import dev.warren.internal.support.Routes;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -19,10 +18,10 @@ public record Format8Check(FrameworkHooks service) {
             Its tables come from data format 8 or earlier, which has other JSON for existing queues and exchanges. \
             Set warren.json=%s to keep that JSON""";
 
-    private static final String MARKED = """
-            Its tables come from data format 8 or earlier, so it has neither sent nor checked headers such as \
-            __TypeId__ on existing queues and exchanges. To accept them, stop all instances and run: delete from \
-            warren_instances where service = '*' and id = (select id from warren_services where name = '%s')""";
+    private static final String OTHER_HEADERS = """
+            Its tables come from data format 8 or earlier, so it has neither sent nor checked the headers warren-json \
+            and __TypeId__ on existing queues and exchanges, and a consumer could misread its messages. Set \
+            warren.json=format-8, or follow "Applications from format 8 or earlier" in docs/library/older-upgrades.md""";
 
     /**
      * Later releases have marked such a service with an instance of the service '*'. An instance whose service is not
@@ -42,13 +41,16 @@ public record Format8Check(FrameworkHooks service) {
         service.checkTables(it -> isFromFormat8(it) ? List.of(UNCHOSEN.formatted(value)) : List.of());
     }
 
-    /** For a value of {@code warren.json} with which the mark used to select other headers and another reader. */
-    public void requireNoMark() {
+    /**
+     * For a value other than {@code format-8}. It selects the mapper, but the application would still get new headers.
+     *
+     * @param checksTypes whether the framework refuses a message that names another event class
+     */
+    public void requireSameHeaders(boolean checksTypes) {
         service.checkTables(it -> {
-            Routes routes = service.participant().routes();
-            boolean usesExisting =
-                    !routes.sources().isEmpty() || !routes.destinations().isEmpty();
-            return usesExisting && instances(it).contains(true) ? List.of(MARKED.formatted(name())) : List.of();
+            boolean hasSources = !service.participant().routes().sources().isEmpty();
+            boolean changes = service.sendsMapperHeader() || (checksTypes && hasSources);
+            return changes && isFromFormat8(it) ? List.of(OTHER_HEADERS) : List.of();
         });
     }
 
@@ -56,13 +58,14 @@ public record Format8Check(FrameworkHooks service) {
         return service.participant().name();
     }
 
-    /** Returns for each of the service's instances whether it is the mark. */
-    private List<Boolean> instances(Connection database) throws SQLException {
-        return Sql.select(database, INSTANCES, row -> row.flag("is_format_8"), name(), name());
-    }
-
+    /** The deployment check calls this before the migrations, so it must work on the tables of any format. */
     private boolean isFromFormat8(Connection database) throws SQLException {
-        List<Boolean> instances = instances(database);
+        if (!hasTable(database, "warren_services")) {
+            return hasTable(database, "messaging_schema_history");
+        }
+        List<Boolean> instances = hasTable(database, "warren_instances")
+                ? Sql.select(database, INSTANCES, row -> row.flag("is_format_8"), name(), name())
+                : List.of();
         if (!instances.isEmpty()) {
             return instances.contains(true);
         }
@@ -72,5 +75,10 @@ public record Format8Check(FrameworkHooks service) {
                         row -> row.text("name").equals("*") || row.id("id").version() == RANDOM_UUID,
                         name())
                 .contains(true);
+    }
+
+    private static boolean hasTable(Connection database, String table) throws SQLException {
+        String select = "select where to_regclass(/*warren.*/'%s') is not null".formatted(table);
+        return !Sql.select(database, select, row -> true).isEmpty();
     }
 }
