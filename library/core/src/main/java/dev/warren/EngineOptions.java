@@ -55,7 +55,7 @@ final class EngineOptions {
             }
             Tls.setUri(factory, uri);
         } catch (URISyntaxException | GeneralSecurityException | IllegalArgumentException e) {
-            // It may hold a password, which is for nobody's log.
+            // It may hold a password, which must not be logged.
             throw new IllegalArgumentException(
                     "The broker URI must have the form amqp://user:password@host:5672/vhost or amqps://…: "
                             + (e instanceof URISyntaxException wrong ? wrong.getReason() : e.getMessage()));

@@ -58,7 +58,7 @@ public final class DeadLetterRows {
             not exists (select from /*warren.*/warren_services
                         where warren_services.name = split_part(handler, '/', 1) and warren_services.name <> ?) and\s""";
 
-    /** With no more of the body than somebody wants to see. */
+    /** Selects only as much of the body as the caller asks for. */
     private static final String SELECT = """
             select id, message_id, type, reason, handler, attempts, first_failed_at, last_failed_at, status, version, properties,
                    substring(body, 1, %s) as shown, octet_length(body) as size
@@ -195,7 +195,7 @@ public final class DeadLetterRows {
         return Guests.include(participant) ? participant.name() : Recipient.labelPrefix(participant);
     }
 
-    /** With its whole body, and so that nobody else changes it before the transaction ends. */
+    /** Reads a dead letter with its whole body, and locks it until the transaction ends. */
     Optional<DeadLetter> lock(Connection transaction, UUID id) throws SQLException {
         return select(transaction, Integer.MAX_VALUE, "id = ? for update", DeadLetterRows::whole, id).stream()
                 .findFirst();

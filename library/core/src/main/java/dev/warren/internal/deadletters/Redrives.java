@@ -47,7 +47,7 @@ final class Redrives {
     /** Failures that no forecast predicted, such as those of a non-transactional handler, after which a redrive stops. */
     private static final int MAX_UNPREDICTED_FAILURES = 10;
 
-    /** One that was not heard of for so long has died with its process. */
+    /** A redrive that has reported no progress for this long has ended with its process. */
     private static final Duration SILENCE = Duration.ofMinutes(2);
 
     private static final String GIVE_UP = """
@@ -270,7 +270,7 @@ final class Redrives {
             }
         }
 
-        /** Returns those that may be on their way, by whoever sent them. */
+        /** Returns those that may be on their way, whichever instance or operator sent them. */
         private List<UUID> send(List<UUID> stage) throws SQLException, InterruptedException, StoppedException {
             var underWay = new ArrayList<UUID>();
             for (int i = 0; i < stage.size() && !isStopped; i++) {
@@ -363,7 +363,7 @@ final class Redrives {
                         handled,
                         isStopped ? "it was stopped" : outcome);
             } catch (SQLException e) {
-                // Its row says RUNNING until it has been silent for long enough.
+                // Its row stays RUNNING until it has reported no progress for long enough.
                 log.error(
                         "Redrive {} ended, but its result could not be stored, so its status is still RUNNING. The"
                                 + " result was: {}. List the dead letters to see which are still parked",

@@ -42,16 +42,16 @@ public final class HeartbeatRegistry implements Registry, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Registry.class);
 
-    /** More than is said within an expiry. */
+    /** More messages than are published within one expiry period. */
     private static final int LONGEST_QUEUE = 10_000;
 
-    /** An answer to a newcomer comes within so much for each instance, and at the latest when it was due anyway. */
+    /** The longest delay of the answer to a new instance, per known instance. A regular heartbeat may come earlier. */
     static final Duration ANSWER_EACH = Duration.ofMillis(5);
 
-    /** For a goodbye to come back; without a broker nobody hears it. */
-    private static final Duration HEARD = Duration.ofSeconds(1);
+    /** How long to wait for the deregistration to come back, which it never does without a broker. */
+    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(1);
 
-    /** Less is no correction of a clock, and would have the start of an instance flicker. */
+    /** A smaller difference is not a correction of the clock, and would make the reported start time flicker. */
     private static final Duration CORRECTED = Duration.ofSeconds(1);
 
     private final UUID id = Generators.timeBasedEpochGenerator().generate();
@@ -172,7 +172,7 @@ public final class HeartbeatRegistry implements Registry, AutoCloseable {
                 it.ready(), false, it.publishes(), it.consumes(), it.answers(), documents, it.paused(), checksTokens);
     }
 
-    /** By the clock of now: the first heartbeats may come before this machine's was found to be wrong. */
+    /** Derived from the current time, because the clock may be corrected after the first heartbeats. */
     private Instant startedAt() {
         Instant computed =
                 clock.instant().minusNanos(System.nanoTime() - started).truncatedTo(ChronoUnit.MILLIS);
@@ -207,7 +207,7 @@ public final class HeartbeatRegistry implements Registry, AutoCloseable {
         return queue.problem().or(beats::problem);
     }
 
-    /** While the broker takes no messages the silence of the others says nothing about them. */
+    /** While the broker blocks publishers, missing heartbeats do not show that an instance is gone. */
     private void each(BrokerConnections links) {
         if (links.publishing().isBlocked()) {
             view.deaf(clock.instant());
@@ -215,7 +215,7 @@ public final class HeartbeatRegistry implements Registry, AutoCloseable {
         gauges.show(instances());
     }
 
-    /** Hears what all instances say of themselves on a queue that lives as long as the connection. */
+    /** Consumes the heartbeats of all instances from a queue that exists as long as the connection. */
     private final class HeartbeatSubscription implements Upkeep {
 
         @Override
@@ -241,7 +241,7 @@ public final class HeartbeatRegistry implements Registry, AutoCloseable {
             event = (RegistryEvent)
                     messages.read(delivery.properties(), delivery.body()).event();
         } catch (UnreadableMessageException e) {
-            // Counted: whoever sends many of them must not fill the log as well.
+            // Only the first is logged, so that a publisher of many cannot fill the log.
             if (refused.sum() == 0) {
                 log.warn(
                         "Dropped an unreadable service registry message; further ones are only counted in the metric"
@@ -277,8 +277,8 @@ public final class HeartbeatRegistry implements Registry, AutoCloseable {
     }
 
     /**
-     * Everybody answers a newcomer by a heartbeat, so that its view is soon full. The more there are, the longer they take: answers to all
-     * are never more than 200 a second, and where that is more than the interval, its view fills at the usual pace.
+     * Each instance answers a new one with a heartbeat, so that its list is soon complete. The delay grows with the
+     * number of instances, which limits all answers together to 200 per second.
      */
     private void answer(Instant now) {
         beats.hurry(ANSWER_EACH.multipliedBy(view.instances(now).size()));
@@ -287,7 +287,7 @@ public final class HeartbeatRegistry implements Registry, AutoCloseable {
     @Override
     public void leave() throws InterruptedException {
         beats.leave();
-        Waits.happens(gone, HEARD);
+        Waits.happens(gone, LEAVE_TIMEOUT);
     }
 
     /**

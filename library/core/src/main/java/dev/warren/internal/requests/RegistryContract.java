@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
-/** The only two events that the runtime itself says. */
+/** The only two events that the runtime itself publishes. */
 public final class RegistryContract implements Contract<RegistryEvent> {
 
     private static final String HEARTBEAT = "registry.heartbeat.v1";

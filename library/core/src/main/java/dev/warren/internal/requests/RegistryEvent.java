@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 
-/** What instances say of themselves. A suspicion, not truth: nothing that must be right rests on it. */
+/** What instances publish about themselves. It can be outdated, so correctness must not depend on it. */
 public sealed interface RegistryEvent {
 
     /** The wire names of these events; each has a schema in {@code schemas/} on the class path. */

@@ -68,7 +68,7 @@ public final class RequestClient implements Requests, AutoCloseable {
     /** Replies need no acknowledgement, so they may come on the publishing connection: that it is blocked stops no reply. */
     private final class Replies implements Upkeep {
 
-        /** It has an unguessable name, since whoever knows its name could read along. */
+        /** It has an unguessable name, because any client that knows the name could read the replies. */
         @Override
         public String queue(String name, Channel channel) throws IOException {
             channel.addReturnListener(returned -> outstanding.fail(

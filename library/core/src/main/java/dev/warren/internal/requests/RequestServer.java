@@ -63,7 +63,7 @@ public final class RequestServer implements AutoCloseable {
     private final AtomicLong answered = new AtomicLong();
     private final AtomicLong dropped = new AtomicLong();
 
-    /** @throws IllegalArgumentException if these are not the requests that the participant says it answers */
+    /** @throws IllegalArgumentException if these are not the requests that the participant declares */
     public RequestServer(
             Participant participant,
             BrokerConnections links,
@@ -83,7 +83,7 @@ public final class RequestServer implements AutoCloseable {
                             .formatted(participant.name(), participant.answers(), this.answers.keySet()));
         }
         this.publishing = links.publishing();
-        // A lost binding needs no upkeep: callers learn at once that nobody answers.
+        // A lost binding needs no check, because the broker returns each request to its caller at once.
         this.listener = new QueueReader(
                 links.consuming(), participant.requestQueue(), settings.concurrency(), new Upkeep() {}, this::take);
     }

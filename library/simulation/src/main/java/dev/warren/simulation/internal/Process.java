@@ -100,7 +100,7 @@ public final class Process<K extends Comparable<K>, S, I, F> implements Machine 
     private BatchLoop<?, K, S, I, F> core;
     private SimulatedRelay relay;
     private SimulatedBroker.Consumer consumer;
-    /** Of threads that get their turn when chance says so. */
+    /** The work of threads that run in a random order. */
     private List<Runnable> tasks;
 
     private Heartbeat heartbeat;
@@ -148,7 +148,7 @@ public final class Process<K extends Comparable<K>, S, I, F> implements Machine 
         return isAlive() && !busy;
     }
 
-    /** Tells whoever waits for an answer of this process when there will be none. */
+    /** Notifies the callers that wait for an answer of this process when there will be none. */
     public void whenKilled(Runnable told) {
         whenKilled.add(told);
     }
@@ -223,7 +223,7 @@ public final class Process<K extends Comparable<K>, S, I, F> implements Machine 
                 || kind.database().deadlines.get().anyMatch(deadline -> !deadline.isAfter(now()));
     }
 
-    /** Time passes: a service that can publish says so once a second, which is all that its rounds would do now. */
+    /** Time passes: a service that can publish reports that once a second, which is all that its rounds would do now. */
     void idle() {
         if (isFree() && relay.isConnected() && !hasWork()) {
             kind.database().publishes(now());
@@ -386,7 +386,7 @@ public final class Process<K extends Comparable<K>, S, I, F> implements Machine 
         return Runnable::run;
     }
 
-    /** Nobody is held up: in this world the broker keeps up. */
+    /** No publisher is delayed, because the simulated broker always keeps up. */
     @Override
     public Executor after(Duration time) {
         return Runnable::run;

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A broker that keeps its promises and no more: at least once, in any order, confirmed when taken, returned when nobody is bound.
+ * A broker that keeps its promises and no more: at least once, in any order, confirmed when taken, returned when no queue is bound.
  */
 public final class SimulatedBroker {
 
@@ -198,7 +198,7 @@ public final class SimulatedBroker {
         bound.computeIfAbsent(type, key -> new LinkedHashSet<>()).add(queue);
     }
 
-    /** Takes a type away from its only listener, and from the journal, so that it comes back to whoever says it. */
+    /** Takes a type away from its only listener, and from the journal, so that it is returned to its publisher. */
     void loseBinding() {
         var heardOnce = bound.entrySet().stream()
                 .filter(entry -> entry.getValue().size() == 1)
@@ -223,7 +223,7 @@ public final class SimulatedBroker {
         }
     }
 
-    /** Puts a message into some queue that nobody can handle. */
+    /** Puts a message that no consumer can handle into some queue. */
     void poison(UUID id) {
         var queue = queues().get(chance.below(queues.size()));
         String type = queue.owner.consumes().stream().sorted().findFirst().orElseThrow();

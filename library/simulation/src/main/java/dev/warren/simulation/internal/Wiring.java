@@ -3,7 +3,7 @@ package dev.warren.simulation.internal;
 import dev.warren.internal.decider.Database;
 import dev.warren.internal.support.Participant;
 
-/** How a process meets database and broker: as in production. Whoever wants to know whether a broken part is noticed replaces it. */
+/** How a process meets database and broker: as in production. A test replaces it to show that a broken part is noticed. */
 public class Wiring {
 
     public Database tables(MemoryDatabase database, SimulatedBroker broker) {

@@ -159,7 +159,7 @@ public abstract class World {
         return (state + broker.waiting()) * MIX;
     }
 
-    /** Until everybody must have heard of everybody, and nobody of the dead: an expiry after the first heartbeat of its own that each hears. */
+    /** Until each process must list exactly the live ones: one expiry after it has received its own first heartbeat. */
     private void listen() {
         var longest = Process.BEATS_EVERY.plus(Process.EXPIRY);
         for (var waited = Duration.ZERO; waited.compareTo(longest) <= 0; waited = waited.plus(Process.BEATS_EVERY)) {
@@ -215,7 +215,7 @@ public abstract class World {
         offer(possible);
     }
 
-    /** Nothing is left to do but to wait: for a deadline, or for somebody to look for one that has passed. */
+    /** Nothing is left to do but to wait: for a deadline, or for a process to find one that has passed. */
     private void idle() {
         Instant now = clock.instant();
         Instant latest = deadlines()
@@ -282,7 +282,7 @@ public abstract class World {
         return databases.values().stream().anyMatch(MemoryDatabase::hasOutbox);
     }
 
-    /** What keeps it from rest, for whoever looks for the reason. */
+    /** Describes what keeps it from becoming idle, for the report of a failure. */
     public String unrest() {
         return "open deadlines %s, outboxes empty %s, queues empty %s, clients done %s, settled %s, processes idle %s"
                 .formatted(
