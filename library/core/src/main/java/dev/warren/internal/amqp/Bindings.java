@@ -30,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a participant's queue bound to everything it hears. Binding again is harmless and always done; what was missing can
- * only be told, and counted, where the management API is configured.
+ * Keeps a participant's queue bound to every type that it consumes. Binding again is harmless and always done. Missing
+ * bindings are reported and counted only if the management API is configured.
  */
 public final class Bindings implements Upkeep {
 
@@ -179,7 +179,7 @@ public final class Bindings implements Upkeep {
             check("queue", queue, DeclareResult.ofQueue(connection, queue), hidden);
         }
         if (!hidden.isEmpty()) {
-            // RabbitMQ 4.2.6 and 4.3.0 tell nobody but an administrator, whatever the rights.
+            // RabbitMQ 4.2.6 and 4.3.0 reply only to an administrator, whatever the permissions.
             log.warn(
                     "The broker denied access to {} exchanges or queues of {}, so the service continues"
                             + " without checking that they exist and cannot report queue depths. First error: {}."
@@ -256,7 +256,7 @@ public final class Bindings implements Upkeep {
         }
     }
 
-    /** Empty if it cannot be told. */
+    /** Returns empty if the missing bindings cannot be determined. */
     private Optional<Set<Binding>> missing() throws InterruptedException {
         if (!management.isConfigured()) {
             return Optional.empty();

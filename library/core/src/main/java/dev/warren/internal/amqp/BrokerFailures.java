@@ -27,7 +27,7 @@ public final class BrokerFailures {
                 : Failures.describe(e);
     }
 
-    /** Whether the user lacks a right, which no further attempt mends. */
+    /** Returns whether the user lacks a permission, which a retry cannot fix. */
     public static boolean isMissingRight(Throwable e) {
         return Failures.deepest(e) instanceof ShutdownSignalException closed && refusal(closed) == AMQP.ACCESS_REFUSED;
     }

@@ -7,12 +7,12 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the broker tells of an exchange or a queue that an administrator declares.
+ * The broker's reply about an exchange or a queue that an administrator declares.
  *
- * <p>Since RabbitMQ 4.2.6 it tells only who has a right on it. That somebody may not look says nothing about whether it is there: whatever
- * is missing shows when it is used.
+ * <p>Since RabbitMQ 4.2.6, the broker replies only to a user with a permission on it. A refusal does not show whether
+ * it exists, so a missing one is noticed when it is used.
  *
- * @param why the broker's words, unless it is there
+ * @param why the broker's reply text, unless it exists
  */
 public record DeclareResult(Outcome outcome, @Nullable String why) {
 

@@ -29,7 +29,7 @@ public final class Definitions {
     /** Direct exchange for replies, by the name of the caller's queue. */
     public static final String REPLIES = "replies";
 
-    /** No caller waits longer, whatever its own deadline says. */
+    /** No caller waits longer, whatever its own deadline is. */
     private static final long LONGEST_REQUEST_MILLIS = 60_000;
 
     /** How long the queue for the retries of a temporary queue outlives its instance. */
@@ -147,8 +147,8 @@ public final class Definitions {
             own(participant, JOURNAL);
         }
         if (!participant.answers().isEmpty()) {
-            // Nobody waits longer for an answer than for an election: a copy on other nodes and on disk would outlive
-            // its worth. The oldest request is dropped first, because its caller is the nearest to giving up.
+            // No caller waits for an answer as long as an election takes, so a copy on other nodes and on disk would be
+            // useless. The oldest request is dropped first, because its caller is the nearest to giving up.
             var limits = settings()
                     .put("message-ttl", LONGEST_REQUEST_MILLIS)
                     .put("max-length", MOST_REQUESTS)
@@ -172,9 +172,9 @@ public final class Definitions {
     }
 
     /**
-     * Configure: its exclusive queues. Write: its exchanges, the registry, requests, and the queues that it binds; replies, if it answers.
-     * Read: its queues, what they bind to, and the journal. Who has no right on a queue is not told since RabbitMQ 4.2.6 whether it is there, and
-     * everybody who speaks has to know that of the journal.
+     * Configure: its exclusive queues. Write: its exchanges, the registry, requests, and the queues that it binds;
+     * replies, if it answers. Read: its queues, what they bind to, and the journal. Since RabbitMQ 4.2.6, a user needs
+     * a permission on a queue to learn whether it exists, and every publisher must know that of the journal.
      */
     private void permission(Participant participant) {
         String exclusive = "(registry|replies)\\.%s\\..*".formatted(escaped(participant.name()));

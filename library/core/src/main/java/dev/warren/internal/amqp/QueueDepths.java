@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How many messages lie ready in some queues, looked at every five seconds on a thread and a channel of its own, so that whoever asks waits
- * for nobody. What cannot be seen is unknown, not zero.
+ * Counts the ready messages of some queues every five seconds, on its own thread and channel, so that a caller never
+ * waits. A count that cannot be read is unknown, not zero.
  */
 public final class QueueDepths implements AutoCloseable {
 

@@ -40,8 +40,8 @@ public final class QueueReader implements AutoCloseable {
         }
 
         /**
-         * The queue to consume. Whoever wants one that lives as long as its connection declares it here, under a new name each time: the broker may
-         * hold that of a lost connection for a while.
+         * Returns the queue to consume. A queue that lives as long as its connection is declared here, under a new name
+         * each time, because the broker may keep that of a lost connection for a while.
          */
         default String queue(String name, Channel channel) throws IOException {
             return name;
@@ -129,7 +129,7 @@ public final class QueueReader implements AutoCloseable {
                 problem = why;
             }
             upkeep.stopped(why);
-            // A lost connection is told by its link, which waits as well.
+            // The link reports a lost connection, and also waits before it reconnects.
             if (connection.isOpen()) {
                 Waits.happens(stopped, PAUSE);
             }

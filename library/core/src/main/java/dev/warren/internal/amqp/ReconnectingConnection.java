@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One connection that is opened again for as long as the service lives: after a broker that was down at start, a name that did
- * not resolve, a refused login, a restart. Says what is wrong whenever the reason changes. Thread-safe.
+ * A connection that is reopened for as long as the service runs: after a broker that was down at the start, a name that
+ * did not resolve, a refused login or a restart. It logs the reason whenever that changes. Thread-safe.
  *
  * <p>The client library's own recovery is off: it forgets unconfirmed messages and never retries the first connect.
  */
@@ -35,7 +35,7 @@ public final class ReconnectingConnection implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(ReconnectingConnection.class);
 
-    /** An attempt costs next to nothing, and everybody waits for a broker that is back. */
+    /** An attempt costs almost nothing, and a longer pause would delay all work once the broker is back. */
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
 
     /** A connection that lived for less counts as a failed attempt. */
@@ -69,7 +69,7 @@ public final class ReconnectingConnection implements AutoCloseable {
     /** The last connection until it is closed for certain. Only on the link's thread. */
     private @Nullable Connection unclosed;
 
-    private String trouble = NOT_YET;
+    private String problem = NOT_YET;
     private volatile boolean blocked;
     private volatile @Nullable Long unblockedAt;
     private final CompletableFuture<String> closed = new CompletableFuture<>();
@@ -144,12 +144,12 @@ public final class ReconnectingConnection implements AutoCloseable {
 
     /** Why there is no connection now, or null if there is one. */
     public synchronized @Nullable String problem() {
-        return isOpen() ? null : trouble;
+        return isOpen() ? null : problem;
     }
 
     /** Returns whether there is no connection, unless the first attempt is still under way. */
     public synchronized boolean hasFailed() {
-        return !isOpen() && (closed.isDone() || !trouble.equals(NOT_YET));
+        return !isOpen() && (closed.isDone() || !problem.equals(NOT_YET));
     }
 
     /** Blocks until the function reports no problem or the timeout expires, and returns the last problem or null. */
@@ -285,7 +285,7 @@ public final class ReconnectingConnection implements AutoCloseable {
     }
 
     private synchronized void setProblem(String reason) {
-        trouble = reason;
+        problem = reason;
     }
 
     private static String reason(Throwable e) {
@@ -310,9 +310,8 @@ public final class ReconnectingConnection implements AutoCloseable {
         }
         if (isOpen) {
             try {
-                // It closes the connection: of two who do, one pulls the socket away under the other's farewell, which
-                // is
-                // told as an error.
+                // The supervisor closes the connection. If two threads did, one would close the socket during the
+                // other's closing handshake, which is logged as an error.
                 supervisor.join(CLOSE_MILLIS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** What the {@link Dispatcher} has decided for a delivery, and the {@link Deliveries} performs. */
+/** What the {@link Dispatcher} has decided for a delivery, and {@link Deliveries} performs. */
 sealed interface Action {
 
     record IgnoreReplay(Delivery delivery) implements Action {}

@@ -10,8 +10,9 @@ import java.time.Instant;
 import java.util.UUID;
 
 /**
- * Messages that came back so often that handling them may be what kills the process. Each is handled alone, and the attempt is
- * recorded before it is made: after some attempts that nobody survived it is parked, and no healthy neighbour with it.
+ * Counts the attempts of messages that were redelivered so often that handling them may be what crashes the process.
+ * Each is handled alone, and the attempt is recorded before it is made. After several attempts that ended in a crash,
+ * only that message is parked.
  *
  * <p>Stateless; the caller commits each attempt before it is made.
  */

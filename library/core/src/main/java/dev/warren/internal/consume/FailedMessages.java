@@ -152,7 +152,7 @@ public final class FailedMessages {
         return new Message(id, participant.ownExchange(), queue, copy, delivery.body());
     }
 
-    /** Whoever publishes may have written anything there: a message that claims fewer attempts than none would be tried for ever. */
+    /** A publisher can set any value, and a message with a negative count would be retried forever. */
     public static long attempts(Map<String, Object> headers) {
         return count(headers.get(ATTEMPTS));
     }

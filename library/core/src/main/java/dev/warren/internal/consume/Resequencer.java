@@ -49,7 +49,10 @@ public record Resequencer(Participant participant, @Nullable String handler) {
     /** When the predecessor of an event left the table, in epoch milliseconds. It was not missing then, whatever its age. */
     private static final String PREDECESSOR_SEEN = "warren-predecessor-seen";
 
-    /** Whoever finishes an event and whoever begins to wait for it take turns: neither would see the other. Few locks, in one order. */
+    /**
+     * Serializes the transaction that finishes an event and one that begins to wait for it, because neither would see
+     * the other. It takes few locks, always in the same order.
+     */
     private static final String LOCK = """
             select pg_advisory_xact_lock(/*warren.*/'held_events'::regclass::oid::int, share)""";
 
@@ -286,7 +289,7 @@ public record Resequencer(Participant participant, @Nullable String handler) {
         return new Recipient(participant, handler);
     }
 
-    /** The row of {@code ordered_types} that says that this handler consumes a type in order. */
+    /** Returns the row of {@code ordered_types} which records that this handler consumes a type in order. */
     public String orderedType(String type) {
         if (Guests.include(participant)) {
             return Recipient.labelPrefix(participant) + Objects.requireNonNullElse(handler, "") + " " + type;

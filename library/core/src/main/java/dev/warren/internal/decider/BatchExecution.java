@@ -171,7 +171,7 @@ final class BatchExecution<I, S> {
         return FailurePolicy.of(work, transaction.database().transactions());
     }
 
-    /** Ends an arrival that fails even alone. */
+    /** Ends an input that fails even alone. */
     private void giveUp(BatchInput<I, S> item, Throwable cause) {
         switch (item) {
             case BatchInput.Event<I, S> event -> {

@@ -36,7 +36,7 @@ sealed interface BatchInput<I, S> {
         return this instanceof Event<I, S> event ? Optional.of(event.incoming().delivery()) : Optional.empty();
     }
 
-    /** The run that tells it again from the journal, if it is a delivery that is not told for the first time. */
+    /** Returns the run that replays it from the journal, or empty if it is not a replay. */
     default Optional<String> replay() {
         return delivered().flatMap(delivery -> Replays.run(delivery.properties()));
     }

@@ -40,20 +40,20 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
 
     /** @throws IllegalArgumentException if {@code messaging.versions} names what cannot be published */
     public BatchLoop(
-            DeciderService<E, K, S, I, F> service, MessagingConfiguration configuration, Infrastructure surroundings) {
+            DeciderService<E, K, S, I, F> service, MessagingConfiguration configuration, Infrastructure infrastructure) {
         Participant participant = service.participant();
-        Database database = surroundings.database();
+        Database database = infrastructure.database();
         queue = participant.queue();
-        machine = surroundings.machine();
+        machine = infrastructure.machine();
         sweep = new OutboxSweep(
-                database.transactions(), database.outbox(), surroundings.outgoing(), configuration.outbox());
+                database.transactions(), database.outbox(), infrastructure.outgoing(), configuration.outbox());
         deliveries = new Deliveries(
-                database.contextOf(participant, machine, surroundings.outgoing()),
+                database.contextOf(participant, machine, infrastructure.outgoing()),
                 new EventMessages<>(participant, service.contract()),
                 configuration,
-                surroundings.meters(),
+                infrastructure.meters(),
                 new InRounds());
-        decider = new DeciderLoop<>(service, configuration, surroundings, sweep, deliveries.meters());
+        decider = new DeciderLoop<>(service, configuration, infrastructure, sweep, deliveries.meters());
         deliveries.addForAllTypes(decider.route(new Recipient(participant, null), queue, Set.of()));
     }
 
@@ -79,9 +79,10 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
     }
 
     /**
-     * Sweeps the outbox, and takes one batch from arrival to acknowledgement. Blocks while the database is unavailable.
+     * Sweeps the outbox, and takes one batch from delivery to acknowledgement. Blocks while the database is
+     * unavailable.
      *
-     * @param wait for the first arrival; after it the batch may be empty
+     * @param wait for the first input; after it the batch may be empty
      */
     public void round(Duration wait) throws InterruptedException {
         sweep.runOnce(machine.now());

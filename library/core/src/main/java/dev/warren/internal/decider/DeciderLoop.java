@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 public final class DeciderLoop<K extends Comparable<K>, S, I, F> {
     private static final Logger log = LoggerFactory.getLogger(BatchLoop.class);
 
-    /** How long the loop waits for arrivals before it checks for deadlines. */
+    /** How long the loop waits for inputs before it checks for deadlines. */
     private static final Duration TICK = Duration.ofMillis(200);
 
     private static final Duration LONGEST_REST = Duration.ofMillis(50);
@@ -66,30 +66,30 @@ public final class DeciderLoop<K extends Comparable<K>, S, I, F> {
     public DeciderLoop(
             DeciderService<?, K, S, I, F> service,
             MessagingConfiguration configuration,
-            BatchLoop.Infrastructure surroundings,
+            BatchLoop.Infrastructure infrastructure,
             OutboxSweep outbox,
             MessageMeters meters) {
-        machine = surroundings.machine();
+        machine = infrastructure.machine();
         batchSize = configuration.batchSize();
-        Outgoing relay = surroundings.outgoing();
+        Outgoing relay = infrastructure.outgoing();
         var messages = new EventMessages<>(
                 service.participant(),
                 service.contract().publishing(configuration.versions()),
                 configuration.encoding());
         var outcomes = new Outcomes<I, S>(meters, machine.answerThreads());
-        deadlines = new DeadlineWatch<>(surroundings.database(), service.states(), relay, outbox);
+        deadlines = new DeadlineWatch<>(infrastructure.database(), service.states(), relay, outbox);
         inputQueue = new InputQueue<>(relay, outbox, outcomes, machine, batchSize);
         effects = service.effects()
                 .map(performer -> new EffectRunner<>(
                         performer,
                         configuration,
                         machine,
-                        surroundings.meters(),
+                        infrastructure.meters(),
                         (result, trace) -> inputQueue.add(new BatchInput.Result<>(
                                 result, machine.tracing().deciding(result, trace)))));
         due = new Deadlines<>(service.states(), configuration.deadlineInterval(), machine.tracing());
         transaction = new BatchTransaction<>(
-                service, messages, surroundings.database(), machine, relay, due, effects, outcomes, deadlines);
+                service, messages, infrastructure.database(), machine, relay, due, effects, outcomes, deadlines);
         execution = new BatchExecution<>(transaction, inputQueue, batchSize, stopping);
     }
 
@@ -139,7 +139,7 @@ public final class DeciderLoop<K extends Comparable<K>, S, I, F> {
 
     /** Runs until it is stopped and has finished what it took. */
     public void run() throws InterruptedException {
-        // Through the intake, so that a deadline does not overtake the results and commands that wait there.
+        // Through the input queue, so that a deadline does not overtake the results and commands that wait there.
         barrier.ifPresent(
                 it -> it.start((handler, time) -> inputQueue.addAction(() -> due.handledUntil(handler, time))));
         try {
@@ -180,8 +180,8 @@ public final class DeciderLoop<K extends Comparable<K>, S, I, F> {
     /**
      * Decides about one batch. Blocks for as long as the database is unavailable.
      *
-     * @param wait for the first arrival; after it the batch may be empty, and then only deadlines are checked
-     * @throws InterruptedException if the service stops before the batch is finished; the broker has it again
+     * @param wait for the first input; after it the batch may be empty, and then only deadlines are checked
+     * @throws InterruptedException if the service stops before the batch is finished; the broker redelivers it
      */
     void round(Duration wait) throws InterruptedException {
         boolean takesDeliveries = takesDeliveries();

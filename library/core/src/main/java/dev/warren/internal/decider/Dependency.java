@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the effects of a service call, and whether it answers: a circuit breaker. Down when at least {@value #DOWN_PERCENT} % of the
- * last {@value #WINDOW} calls (and no fewer than {@value #LEAST}) met an outage; then nobody calls, but for a single probe once per
- * interval, and the first probe that is answered makes it up again. Says so once each way. Thread-safe.
+ * A circuit breaker for the system that a service's effects call. It opens when at least {@value #DOWN_PERCENT} % of
+ * the last {@value #WINDOW} calls (and no fewer than {@value #LEAST}) met an outage. It then permits one probe per
+ * interval, and closes when a probe is answered. Each change is logged once. Thread-safe.
  */
 public final class Dependency {
 
@@ -55,7 +55,7 @@ public final class Dependency {
         return breaker.getState() == CircuitBreaker.State.CLOSED;
     }
 
-    /** For health. The breaker needs many calls to open, which a quiet system takes long to make; people are told of the first. */
+    /** Describes it for health. A quiet system takes long to open the breaker, so the first failure is reported too. */
     public String describe() {
         if (!isUp()) {
             return "down: calls are suspended and messages stay queued until an automatic probe succeeds";
@@ -76,7 +76,7 @@ public final class Dependency {
         breaker.onResult(0, TimeUnit.NANOSECONDS, answered);
     }
 
-    /** The right was not used, or the call says nothing about the dependency. */
+    /** Returns a permit that was not used, or whose call shows nothing about the dependency. */
     void notCalled() {
         breaker.releasePermission();
     }

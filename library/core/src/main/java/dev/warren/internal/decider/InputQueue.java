@@ -50,7 +50,7 @@ final class InputQueue<I, S> implements Commands<I, S> {
     private volatile @Nullable String closed = "database migrations have not finished yet";
     private volatile @Nullable String diagnosis;
 
-    /** @param usual so many messages that nobody waits for them to be published: what a batch says waits for a moment, too */
+    /** @param usual the number of unsent messages that delays no command, because a batch's events also wait briefly */
     InputQueue(Outgoing outgoing, OutboxSweep outbox, Outcomes<I, S> outcomes, Machine machine, int usual) {
         this.outgoing = outgoing;
         this.outbox = outbox;
@@ -60,8 +60,8 @@ final class InputQueue<I, S> implements Commands<I, S> {
     }
 
     /**
-     * {@inheritDoc} While more is said than the broker takes, it is handed over a millisecond later for each message too many: clients that
-     * await an answer ask for less, and what they asked for is worked off soon.
+     * {@inheritDoc} While the service publishes more than the broker takes, a command is queued a millisecond later for
+     * each excess message. Clients that await an answer then submit fewer, and the backlog is soon cleared.
      */
     @Override
     public CompletableFuture<S> submit(I command) {

@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
-/** Reports after the commit what became of each input: to whoever waits for a command, to the log and to the trace. */
+/** Reports after the commit what became of each input: to a command's caller, to the log and to the trace. */
 final class Outcomes<I, S> {
 
     private static final Logger log = LoggerFactory.getLogger(BatchLoop.class);
@@ -52,7 +52,7 @@ final class Outcomes<I, S> {
         }
     }
 
-    /** On a thread of its own: whoever waits may do anything with the answer. The first answer is the one that counts. */
+    /** Runs on a separate thread, because the caller may do anything with the answer. Only the first answer counts. */
     void fail(BatchInput.Command<I, S> command, Exception reason) {
         if (command.answered().compareAndSet(false, true)) {
             threads.execute(() -> command.answer().completeExceptionally(reason));
@@ -82,7 +82,7 @@ final class Outcomes<I, S> {
                 log.warn("{} refused: {}. {}", item.name(), outcome.failure().getMessage(), consequenceOfFailure(item));
             }
         } catch (RuntimeException e) {
-            // A log that fails must not keep anybody from his answer.
+            // A logging failure must not keep a caller from its answer.
             log.error(
                     "Could not log the outcome of a message or command. The outcome itself is not affected. Check the"
                             + " logging configuration",

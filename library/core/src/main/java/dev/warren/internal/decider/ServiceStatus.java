@@ -23,7 +23,7 @@ public record ServiceStatus(
         Backlog outbox,
         int capacity) {
 
-    /** Each part of it by its name; {@code up} and {@code yes} are good, anything else says what is wrong. */
+    /** Returns each part by name. Any value other than {@code up} and {@code yes} describes a problem. */
     public Map<String, Object> describe() {
         var words = new LinkedHashMap<String, Object>();
         words.put("database", database == null ? "up" : database);

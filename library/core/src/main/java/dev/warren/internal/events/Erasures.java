@@ -119,7 +119,8 @@ public record Erasures(Privacy privacy) {
     }
 
     /**
-     * Whether a message must not be kept, of which an audit row then tells. Only while erasures are {@linkplain #holdOff held off}.
+     * Returns whether a message must not be kept, and records that in an audit row. Call it only while erasures are
+     * {@linkplain #holdOff held off}.
      *
      * @param properties in AMQP's encoding
      */

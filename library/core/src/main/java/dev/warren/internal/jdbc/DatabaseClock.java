@@ -19,11 +19,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The time of the service's database, which all its instances share: deadlines and claims of one hold for the others, and a machine whose
- * clock is wrong, or is set while the service runs, harms nobody. Thread-safe; asking for the time never blocks.
+ * The time of the service's database, which all its instances share. The deadlines and claims of one instance hold for
+ * the others, even if a machine's clock is wrong or is set while the service runs. Thread-safe; reading the time never
+ * blocks.
  *
- * <p>Between two looks at the database time passes as the machine counts it, which no change of its clock moves. Before the first look, and in
- * a service without a database, it is the machine's own clock.
+ * <p>Between two queries, the time advances with the machine's monotonic clock. Before the first query, and in a
+ * service without a database, it is the machine's own clock.
  */
 public final class DatabaseClock extends Clock implements AutoCloseable {
 
@@ -90,15 +91,15 @@ public final class DatabaseClock extends Clock implements AutoCloseable {
             learn(told.getFirst(), asked, System.nanoTime());
             return true;
         } catch (SQLException e) {
-            // Whoever needs the database says that it is away; the time goes on.
+            // The parts that need the database report its outage, and the time continues to advance.
             log.debug("Could not read the database clock: {}", e.getMessage());
             return false;
         }
     }
 
     /**
-     * The answer was true at some moment between question and its arrival. As long as what is known agrees with that it stays as it is, so that
-     * a slow answer moves no time.
+     * The answer was true at some moment between the query and its reply. An estimate that agrees with that is kept, so
+     * that a slow reply does not move the time.
      */
     void learn(Instant told, long asked, long heard) {
         Reading known = reading;

@@ -74,7 +74,7 @@ public record MessagingConfiguration(
         @Nullable
         String schema) {
 
-    /** Lists are null where nobody has set them. */
+    /** A list that is not set arrives as null. */
     public MessagingConfiguration {
         versions = versions == null ? List.of() : List.copyOf(versions);
         managementUri = managementUri == null ? List.of() : List.copyOf(managementUri);

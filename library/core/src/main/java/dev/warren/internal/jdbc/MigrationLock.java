@@ -26,7 +26,7 @@ final class MigrationLock {
         this.connection = connection;
     }
 
-    /** Blocks until no other process has it. It tries again and again: whoever waits inside of a statement for long holds up new indexes. */
+    /** Blocks until no other process has the lock. It polls, because a long wait in a statement delays new indexes. */
     static MigrationLock await(DataSource database) throws SQLException {
         var connection = database.getConnection();
         try {

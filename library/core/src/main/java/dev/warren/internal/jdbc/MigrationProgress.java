@@ -50,7 +50,7 @@ final class MigrationProgress implements AutoCloseable {
         this.database = database;
     }
 
-    /** @param listener hears each time what is under way; nothing if it is empty */
+    /** @param listener receives what is running at each interval, or an empty text */
     void tell(Duration interval, Consumer<String> listener) {
         looks.scheduleWithFixedDelay(
                 () -> listener.accept(look()), interval.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
@@ -65,7 +65,7 @@ final class MigrationProgress implements AutoCloseable {
             }
             return underway;
         } catch (SQLException e) {
-            // The migration has a connection of its own, and says itself when it is lost.
+            // The migration has its own connection, and reports it if that is lost.
             log.info("Could not query the progress of the database migrations: {}", e.getMessage());
             return "";
         }

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Clears away what a migration has left that was not in a transaction and ended half-way, so that it can simply run again: Flyway's note that it
- * has failed, and the index that was not finished, which {@code if not exists} would take for a whole one.
+ * Removes what an interrupted migration outside a transaction has left, so that it can run again: Flyway's record of
+ * the failure, and the unfinished index, which {@code if not exists} would take for a complete one.
  */
 final class MigrationRepair {
 
@@ -48,7 +48,7 @@ final class MigrationRepair {
         }
     }
 
-    /** Deletes only where there is something: whoever has nothing to migrate may not be allowed to. */
+    /** Deletes only if there is a row, because a role that has nothing to migrate may lack the permission. */
     private static void forgetFailures(Connection connection, String history) throws SQLException {
         if (hasRow(connection, "select where to_regclass(?) is not null", history)
                 && hasRow(connection, "select from %s where not success".formatted(history))) {
@@ -71,7 +71,7 @@ final class MigrationRepair {
         }
     }
 
-    /** Flyway's lock is held, by this connection: nobody is making it at this moment. */
+    /** This connection holds Flyway's lock, so no other instance is building the index. */
     private static void dropUnfinished(Connection connection, String index) throws SQLException {
         if (hasRow(connection, "select from pg_index where indexrelid = to_regclass(?) and not indisvalid", index)) {
             log.info(

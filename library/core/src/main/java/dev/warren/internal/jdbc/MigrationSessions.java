@@ -45,8 +45,8 @@ final class MigrationSessions {
             "select set_config(name, setting, false) from unnest(?::text[], ?::text[]) as saved (name, setting)";
 
     // Flyway has no option that turns these statements off. MigrationLock replaces its lock, and it sets the role and
-    // the schema
-    // to those that the connection has already. Its transactional lock would block "create index concurrently" forever.
+    // the schema to those that the connection has already. Its transactional lock would block "create index
+    // concurrently" forever.
     private static final Pattern LOCK_OR_ROLE =
             Pattern.compile("SELECT pg_(try_advisory_lock|advisory_unlock)\\(-?\\d+\\)|SET ROLE .*");
     private static final String SEARCH_PATH = "SELECT set_config('search_path', ?, false)";

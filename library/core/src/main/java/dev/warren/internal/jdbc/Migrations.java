@@ -19,12 +19,13 @@ import org.flywaydb.core.api.output.MigrateResult;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings the tables up to date: the runtime's own, then the service's, each with a history of its own. The owner makes them, or without one
- * whoever uses them, over connections that live no longer than that and may take hours. Others work with the tables meanwhile.
+ * Migrates Warren's tables and then the service's, each with its own history. It uses the owner's role, or else the
+ * application's, on connections that exist only for the migration, which may take hours. Other instances use the tables
+ * meanwhile.
  */
 public final class Migrations {
 
-    /** Scripts, and the table that says which of them have run. */
+    /** Scripts, and the table that records which of them have run. */
     record Series(String location, String history) {}
 
     private static final Series OF_THE_RUNTIME = new Series("classpath:db/messaging", "messaging_schema_history");

@@ -32,9 +32,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets a service that joins late handle what was said before it came: its queue is bound first, then a bookmark is put into the journal, and
- * what lies before the bookmark is handled from the journal, marked as replayed. What is said meanwhile waits in the queue. What comes both
- * ways is handled once, because the inbox knows it; so a catch-up that was cut short, or that another instance does too, just starts over.
+ * Lets a new service handle the events that were published before it existed. Its queue is bound first, and then a
+ * bookmark is put into the journal. The entries before the bookmark are handled from the journal, marked as replayed,
+ * and newer events wait in the queue. The inbox skips an event that comes both ways, so a catch-up that was
+ * interrupted, or that another instance runs too, simply starts over.
  */
 public final class CatchUp {
 
@@ -68,10 +69,10 @@ public final class CatchUp {
 
     private final ProblemLog problems = new ProblemLog(log);
     private final Participant participant;
-    private final Infrastructure surroundings;
+    private final Infrastructure infrastructure;
     private final Handler handler;
 
-    /** The run, and the message of no meaning that tells it where the present was when it began; no event, so nobody else takes it for one. */
+    /** The id of the run, and of the message that marks where it began. That is no event, so consumers ignore it. */
     private final String bookmark =
             Generators.timeBasedEpochGenerator().generate().toString();
 
@@ -81,13 +82,13 @@ public final class CatchUp {
     private volatile @Nullable Channel met;
     private volatile @Nullable String problem = "not caught up with the journal yet";
 
-    public CatchUp(Participant participant, Infrastructure surroundings, Handler handler) {
+    public CatchUp(Participant participant, Infrastructure infrastructure, Handler handler) {
         this.participant = participant;
-        this.surroundings = surroundings;
+        this.infrastructure = infrastructure;
         this.handler = handler;
     }
 
-    /** Why the service does not know yet all that was said before it came, or null if it does. */
+    /** Returns why the service has not handled all past events yet, or null if it has. */
     public @Nullable String problem() {
         return problem;
     }
@@ -117,17 +118,17 @@ public final class CatchUp {
 
     /** One row, once and for all instances of the service. */
     private boolean isRecorded() throws SQLException {
-        return !Sql.select(surroundings.database(), "select from /*warren.*/caught_up", row -> true)
+        return !Sql.select(infrastructure.database(), "select from /*warren.*/caught_up", row -> true)
                 .isEmpty();
     }
 
     private void record() throws SQLException {
-        Sql.transact(surroundings.database(), transaction -> {
+        Sql.transact(infrastructure.database(), transaction -> {
             handler.caughtUp(transaction);
             return Sql.update(
                     transaction,
                     "insert into /*warren.*/caught_up (at) values (?) on conflict do nothing",
-                    surroundings.clock().instant());
+                    infrastructure.clock().instant());
         });
     }
 
@@ -140,14 +141,14 @@ public final class CatchUp {
             /** Deliveries are acknowledged in their order, so no more than the prefetch and a chunk of those that came can be unhandled. */
             @Override
             public Map<String, Object> arguments() {
-                long sure = offset.get() - surroundings.prefetch() - JournalScan.LARGEST_CHUNK;
+                long sure = offset.get() - infrastructure.prefetch() - JournalScan.LARGEST_CHUNK;
                 return Map.of(JournalScan.OFFSET, sure < 0 ? "first" : sure);
             }
         };
         try (var journal = new QueueReader(
-                surroundings.links().consuming(),
+                infrastructure.links().consuming(),
                 Definitions.JOURNAL,
-                surroundings.prefetch(),
+                infrastructure.prefetch(),
                 fromThere,
                 this::receive)) {
             journal.start();
@@ -169,23 +170,23 @@ public final class CatchUp {
         return true;
     }
 
-    /** Whatever is said from now on is in the queue. */
+    /** Every event that is published from now on reaches the queue. */
     private void bindQueue() throws IOException, InterruptedException {
-        Connection connection = surroundings.links().consuming().await();
+        Connection connection = infrastructure.links().consuming().await();
         if (connection != null) {
-            surroundings.upkeep().verify(connection);
+            infrastructure.upkeep().verify(connection);
             Channel channel = ReconnectingConnection.channel(connection);
             try {
-                surroundings.upkeep().restore(channel);
+                infrastructure.upkeep().restore(channel);
             } finally {
                 channel.abort();
             }
         }
     }
 
-    /** Puts the bookmark into the journal: a stream does not tell its end otherwise, and silence may be slowness. */
+    /** Puts the bookmark into the journal, because a stream does not report its end, and a silent one may be slow. */
     private void place() throws IOException, TimeoutException, InterruptedException {
-        Connection connection = surroundings.links().publishing().await();
+        Connection connection = infrastructure.links().publishing().await();
         if (connection == null) {
             return;
         }
@@ -224,7 +225,7 @@ public final class CatchUp {
             met = delivery.channel();
             handler.skip(delivery, () -> reached.complete(delivery));
         } else if (participant.consumes().contains(delivery.envelope().getRoutingKey())) {
-            // As its queue is bound: not everybody says the type beside the event.
+            // Selected by routing key, as in its queue, because not every publisher sets the type property.
             var marked = Replays.marked(properties, bookmark);
             handler.receive(new Delivery(delivery.channel(), delivery.envelope(), marked, delivery.body()));
         } else {

@@ -43,7 +43,7 @@ final class Cursor implements AutoCloseable {
     }
 
     /**
-     * Waits for the next entry; null if none comes in time. Whoever asks has finished with those before.
+     * Waits for the next entry, and returns null if none comes in time. The caller has finished the earlier ones.
      *
      * @throws IOException if none can come any more
      */
@@ -94,9 +94,10 @@ final class Cursor implements AutoCloseable {
     }
 
     /**
-     * Whether the place where this one began is behind the last entry of a journal that has some. Silence does not tell, as the broker may be
-     * slow. So a second consumer on the same channel asks for that last entry: the broker serves them in the order in which they came, and by
-     * the time the second one has its entry and its end, what the first one was to get has arrived.
+     * Returns whether this cursor began behind the last entry of a journal that is not empty. Silence does not show
+     * that, because the broker may be slow. So a second consumer on the same channel asks for the last entry. The
+     * broker serves consumers in order, so the first has its entries by the time the second has that entry and is
+     * cancelled.
      */
     boolean isBehindEnd() throws IOException, InterruptedException {
         var given = new CompletableFuture<Delivery>();

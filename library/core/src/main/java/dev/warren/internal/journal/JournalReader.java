@@ -22,11 +22,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the journal from a place on, for as long as it is open, on a thread and a connection of its own. After a lost connection it goes on
- * behind the last entry that it gave, so each is given once, in order, until the reading ends.
+ * Reads the journal from a position until it is closed, on its own thread and connection. After a lost connection it
+ * continues behind the last entry that it has passed on, so the receiver gets each entry once and in order.
  *
- * <p>What a relay published twice is given once, if no more than {@value #REMEMBERED} other messages are between the two. That holds
- * across readers, too: one that begins within the journal first reads the ids of as many entries before. One that begins at a time does not.
+ * <p>A message that a relay has published twice is passed on once, if at most {@value #REMEMBERED} other messages are
+ * between the two. That also holds across readers: one that begins within the journal first reads the ids of that many
+ * earlier entries. One that begins at a time does not.
  */
 public final class JournalReader implements AutoCloseable {
 
@@ -37,7 +38,7 @@ public final class JournalReader implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration TICK = Duration.ofMillis(200);
 
-    /** For a place behind the end that was told, which may have moved on since, and not for what is before it. */
+    /** Applies only to a position behind the reported end, which may have moved on since. */
     private static final Duration AWAITED = Duration.ofSeconds(2);
 
     private final ProblemLog problems = new ProblemLog(log);

@@ -359,9 +359,9 @@ public final class Relay extends Outgoing implements AutoCloseable {
     }
 
     /**
-     * Takes back what is not confirmed. When the broker has closed a channel because of a message (no such exchange, no right to it, too
-     * large), it does not say which: all of them are published again one by one, and the one that does it again is left to
-     * the outbox for a while. Otherwise it would hold up all other messages.
+     * Takes back what is not confirmed. When the broker closes a channel because of a message (no such exchange, no
+     * permission, too large), it does not identify the message. So all are published again one by one, and the one that
+     * closes the channel again is left to the outbox for a while. Otherwise it would hold up all other messages.
      */
     private void takeBackUnconfirmed(List<Lane> closed) {
         boolean refused = false;

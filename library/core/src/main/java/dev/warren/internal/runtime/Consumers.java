@@ -132,7 +132,7 @@ public final class Consumers {
         listener.close();
     }
 
-    /** Why nothing is heard, or null if the queue is consumed. */
+    /** Returns why the service does not consume, or null if it does. */
     public @Nullable String consumerProblem() {
         String late = catchUp.map(CatchUp::problem).orElse(null);
         String listening = late != null ? late : listener.problem();
@@ -162,7 +162,7 @@ public final class Consumers {
         path.restore.requireNoHold();
     }
 
-    /** Whether the broker is there, but what this service needs on it is not, or not heard yet. */
+    /** Returns whether the broker is available, but one of the service's queues is missing or not consumed yet. */
     public boolean lacksTopology() {
         return consuming.problem() == null && consumerProblem() != null;
     }

@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps messages back until the journal is up. A broker that starts lets clients in before its streams are there (3.10, half a second), and
- * what is published then reaches every queue but not the journal, confirmed all the same. Orders are worth more than a journal: one that
- * stays away is waited for no longer than ten seconds.
+ * Holds messages back until the journal is up. A starting broker accepts clients before its streams exist (for half a
+ * second in 3.10). A message that is published then is confirmed and reaches every queue, but not the journal.
+ * Delivering events matters more than the journal, so the wait ends after ten seconds.
  */
 final class JournalGate {
 
@@ -40,7 +40,7 @@ final class JournalGate {
         }
     }
 
-    /** Null if it is up, or if the broker does not tell: waiting would tell no more. */
+    /** Returns null if the journal is up, or if the broker hides it, which waiting would not change. */
     private static @Nullable String problem(Connection connection) throws IOException {
         DeclareResult sight = DeclareResult.ofQueue(connection, Definitions.JOURNAL);
         return sight.outcome() == Outcome.MISSING ? sight.why() : null;

@@ -120,8 +120,8 @@ public final class MessagePath {
         // Without the application's transaction manager, which may wait until the service has started.
         gate = deliveries.suspendDuringOutages(
                 this::isSuspended, () -> Availability.require(Transactions.of(resources.database())));
-        var surroundings = new BatchLoop.Infrastructure(database, relay, machine, resources.meters());
-        decider = service.map(it -> new DeciderLoop<>(it, configuration, surroundings, sweep, deliveries.meters()));
+        var infrastructure = new BatchLoop.Infrastructure(database, relay, machine, resources.meters());
+        decider = service.map(it -> new DeciderLoop<>(it, configuration, infrastructure, sweep, deliveries.meters()));
         deciding = decider.map(it -> Waits.thread("batches", it::isStopped, it::run));
         measure(resources.meters());
     }
@@ -214,7 +214,7 @@ public final class MessagePath {
         return relay.refusals();
     }
 
-    /** Takes over messages that somebody else has committed to the outbox; never blocks. */
+    /** Sends messages that the caller has committed to the outbox. Never blocks. */
     public void relay(List<Message> messages) {
         relay.send(messages);
     }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes the tables as soon as there is a database to make them in. Its problem may be asked for by anybody. */
+/** Creates the tables as soon as the database is available. Any thread may call {@link #problem}. */
 final class SchemaSetup {
 
     private static final Logger log = LoggerFactory.getLogger(SchemaSetup.class);

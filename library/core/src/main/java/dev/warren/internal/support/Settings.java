@@ -10,7 +10,10 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes settings records of what a configuration says, and checks its values, with messages that name the key, the bounds and the value. */
+/**
+ * Reads settings records from a configuration and checks their values. An error names the key, the bounds and the
+ * value.
+ */
 public final class Settings {
 
     private record Unit(String name, Duration length) {}
@@ -25,7 +28,7 @@ public final class Settings {
             new Unit("us", Duration.ofNanos(1_000)),
             new Unit("ns", Duration.ofNanos(1)));
 
-    /** Set while all settings are checked together: what is wrong is told, and the next is looked at. */
+    /** Set while all settings are checked together, so that a failed check is collected instead of thrown. */
     private static final ThreadLocal<List<Bounds>> HEARD = new ThreadLocal<>();
 
     private Settings() {}
@@ -34,16 +37,16 @@ public final class Settings {
     @FunctionalInterface
     public interface Source {
 
-        /** @return a value of this type; null where nobody set one */
+        /** @return a value of this type, or null if it is not set */
         @Nullable
         Object find(String name, Type type);
     }
 
     /**
-     * One that a record asks for.
+     * A setting that a record declares.
      *
      * @param name such as {@code messaging.batch-size}
-     * @param usual what holds where nobody sets it; empty for nothing
+     * @param usual the default, or empty if there is none
      */
     public record Known(String name, Type type, String usual, String meaning) {
 
@@ -138,7 +141,7 @@ public final class Settings {
         }
     }
 
-    /** Runs what checks settings on this thread, and tells every check instead of ending at the first that fails. */
+    /** Runs checks of settings on this thread, and returns all of them instead of ending at the first that fails. */
     public static List<Bounds> collectChecks(Runnable checks) {
         var heard = new ArrayList<Bounds>();
         HEARD.set(heard);

@@ -19,10 +19,10 @@ public final class Versions {
     private Versions() {}
 
     /**
-     * What is said instead of each version of the chosen types.
+     * Returns the version to publish instead of each version of the chosen types.
      *
      * @param known every type, in all its versions
-     * @param chosen the versions to say, at most one of each type
+     * @param chosen the versions to publish, at most one of each type
      * @throws IllegalArgumentException if a chosen one is not known, or two are of one type
      */
     public static Map<String, String> replacements(Set<String> known, Collection<String> chosen) {

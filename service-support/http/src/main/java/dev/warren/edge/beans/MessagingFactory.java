@@ -60,7 +60,7 @@ final class MessagingFactory {
         });
     }
 
-    /** @param telemetry null where nobody records spans */
+    /** @param telemetry null if spans are not recorded */
     @Singleton
     Tracing tracing(@Nullable OpenTelemetry telemetry) {
         return telemetry == null ? Tracing.none() : new Tracing(telemetry);
