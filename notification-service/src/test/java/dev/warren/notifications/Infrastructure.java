@@ -158,7 +158,7 @@ public final class Infrastructure extends TestInfrastructure {
     }
 
     /** What was said of an order so far, in the order in which it was heard. */
-    public Stream<NotificationEvent> collectChecks(OrderId order) {
+    public Stream<NotificationEvent> eventsAbout(OrderId order) {
         var messages = new EventMessages<>(WITNESS, ShopContract.PERSONAL);
         for (var next : take(WITNESS.queue())) {
             heard.add((NotificationEvent)
@@ -169,8 +169,8 @@ public final class Infrastructure extends TestInfrastructure {
 
     /** Waits until as much was said of an order. */
     public List<NotificationEvent> awaitEvents(OrderId order, int count) {
-        await().until(() -> collectChecks(order).count() >= count);
-        return collectChecks(order).toList();
+        await().until(() -> eventsAbout(order).count() >= count);
+        return eventsAbout(order).toList();
     }
 
     public static String addressOf(UserId user) {

@@ -71,7 +71,7 @@ public final class Infrastructure extends TestInfrastructure {
     }
 
     /** What was said of an order so far, in the order in which it was heard. */
-    public Stream<ReceivedEvent> collectChecks(OrderId order) {
+    public Stream<ReceivedEvent> eventsAbout(OrderId order) {
         take(ORDERS.queue()).forEach(it -> heard.add(messages.read(it.getProps(), it.getBody())));
         return heard.stream().filter(it -> ((Event) it.event()).order().equals(Optional.of(order)));
     }

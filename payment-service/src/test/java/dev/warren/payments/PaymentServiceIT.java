@@ -62,7 +62,7 @@ class PaymentServiceIT {
         await().until(() -> "UNRESOLVED CAPTURE_UNKNOWN"
                 .equals(text("select status || ' ' || reason from payments where order_id = '%s'", order)));
         assertThat(ledger(order)).isNull();
-        assertThat(surroundings.collectChecks(order)).isEmpty();
+        assertThat(surroundings.eventsAbout(order)).isEmpty();
     }
 
     @Test
@@ -88,7 +88,7 @@ class PaymentServiceIT {
 
     private void awaitEvents(OrderId order, String... events) {
         await().untilAsserted(() -> assertThat(
-                        surroundings.collectChecks(order).map(it -> it.type() + " " + it.sequence()))
+                        surroundings.eventsAbout(order).map(it -> it.type() + " " + it.sequence()))
                 .containsExactlyInAnyOrder(events));
     }
 

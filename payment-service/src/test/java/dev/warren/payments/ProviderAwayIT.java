@@ -116,7 +116,7 @@ class ProviderAwayIT {
         await().until(() -> captures() == WHILE_UP + WHILE_AWAY);
         assertThat(isProviderUp()).isTrue();
         await().untilAsserted(() -> assertThat(
-                        surroundings.collectChecks(waiting.getFirst()).map(it -> it.type()))
+                        surroundings.eventsAbout(waiting.getFirst()).map(it -> it.type()))
                 .containsExactly("payment.captured.v1", "payment.refunded.v1"));
         assertThat(surroundings.count("dead_letters")).isZero();
     }

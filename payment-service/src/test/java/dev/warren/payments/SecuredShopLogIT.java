@@ -35,7 +35,7 @@ class SecuredShopLogIT {
             RunningService service = surroundings.startSecuredService();
             OrderId order = Infrastructure.newOrder();
             surroundings.requestPayment(order, "pm_card_visa");
-            await().until(() -> surroundings.collectChecks(order).count() == 1);
+            await().until(() -> surroundings.eventsAbout(order).count() == 1);
             String path = "/payments/%s/refunds"
                     .formatted(service.bean(Payments.class)
                             .ofOrder(order.value(), Optional.empty())

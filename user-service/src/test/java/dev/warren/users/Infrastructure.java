@@ -108,7 +108,7 @@ public final class Infrastructure extends TestInfrastructure {
     }
 
     /** What was said about an order or a user so far, in the order of its sequence: the wire promises none. */
-    public List<ReceivedEvent> collectChecks(UUID subject) {
+    public List<ReceivedEvent> eventsAbout(UUID subject) {
         take(ORDERS.queue()).forEach(it -> heard.add(messages.read(it.getProps(), it.getBody())));
         return heard.stream()
                 .filter(it -> ((Event) it.event()).subject().equals(subject))
@@ -119,7 +119,7 @@ public final class Infrastructure extends TestInfrastructure {
     /** Waits until this was said about an order or a user, and nothing else: types with their sequences. */
     public void awaitEvents(UUID subject, String... events) {
         await().untilAsserted(() -> assertThat(
-                        collectChecks(subject).stream().map(heard -> heard.type() + " " + heard.sequence()))
+                        eventsAbout(subject).stream().map(heard -> heard.type() + " " + heard.sequence()))
                 .containsExactly(events));
     }
 }

@@ -76,7 +76,7 @@ class UserServiceIT {
         }
 
         for (OrderId order : orders) {
-            await().until(() -> !surroundings.collectChecks(order.value()).isEmpty());
+            await().until(() -> !surroundings.eventsAbout(order.value()).isEmpty());
         }
         assertThat(reserved()).isEqualTo(euros("98.00"));
     }

@@ -189,7 +189,7 @@ class AccessIT {
 
     private String paymentOf(OrderId order, UserId user) throws Exception {
         surroundings.requestPayment(order, user, "pm_card_visa");
-        await().until(() -> surroundings.collectChecks(order).count() == 1);
+        await().until(() -> surroundings.eventsAbout(order).count() == 1);
         return service.bean(Payments.class)
                 .ofOrder(order.value(), Optional.empty())
                 .orElseThrow()

@@ -46,7 +46,7 @@ class PaymentsHttpIT {
             OrderId order = Infrastructure.newOrder();
             orders.add(order);
             surroundings.requestPayment(order, method);
-            await().until(() -> surroundings.collectChecks(order).count() == 1);
+            await().until(() -> surroundings.eventsAbout(order).count() == 1);
         }
     }
 
@@ -131,7 +131,7 @@ class PaymentsHttpIT {
 
         assertThat(retry(payment.get("id").asText()).status()).isEqualTo(202);
 
-        await().until(() -> surroundings.collectChecks(order).count() == 1);
+        await().until(() -> surroundings.eventsAbout(order).count() == 1);
         assertThat(paymentOf(order).get("status").asText()).isEqualTo("CAPTURED");
     }
 

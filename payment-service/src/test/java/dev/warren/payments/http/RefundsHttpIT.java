@@ -164,7 +164,7 @@ class RefundsHttpIT {
     private OrderId paidOrder() {
         OrderId order = Infrastructure.newOrder();
         surroundings.requestPayment(order, "pm_card_visa");
-        await().until(() -> surroundings.collectChecks(order).count() == 1);
+        await().until(() -> surroundings.eventsAbout(order).count() == 1);
         return order;
     }
 

@@ -118,7 +118,7 @@ class ChangedUsersIT {
     private OrderId placedBy(UserId user) throws Exception {
         OrderId order = Infrastructure.newOrder();
         surroundings.place(order, user, Fixtures.TOTAL);
-        await().until(() -> surroundings.collectChecks(order.value()).size() == 1);
+        await().until(() -> surroundings.eventsAbout(order.value()).size() == 1);
         return order;
     }
 
@@ -152,7 +152,7 @@ class ChangedUsersIT {
         UserId ada = register();
         OrderId order = Infrastructure.newOrder();
         surroundings.place(order, ada, Fixtures.TOTAL);
-        await().until(() -> surroundings.collectChecks(order.value()).size() == 1);
+        await().until(() -> surroundings.eventsAbout(order.value()).size() == 1);
 
         var lowered =
                 client.send("PUT", "/users/" + ada + "/credit-limit", "{\"amount\":\"10.00\",\"currency\":\"EUR\"}");

@@ -92,7 +92,7 @@ class IdempotentUsersIT {
         assertThat(answers.stream().map(Answer::id).distinct()).hasSize(1);
         assertThat(surroundings.count("accounts")).isEqualTo(users + 1);
         var user = UUID.fromString(answers.getFirst().id());
-        await().until(() -> surroundings.collectChecks(user).size() == 2);
+        await().until(() -> surroundings.eventsAbout(user).size() == 2);
     }
 
     @Test

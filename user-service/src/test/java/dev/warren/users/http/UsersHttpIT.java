@@ -65,8 +65,8 @@ class UsersHttpIT {
     void whoever_registers_is_told_of_on_the_broker() throws Exception {
         var user = UserId.parse(post(ADA).id());
 
-        await().until(() -> surroundings.collectChecks(user.value()).size() == 2);
-        assertThat(surroundings.collectChecks(user.value()).stream().map(ReceivedEvent::event))
+        await().until(() -> surroundings.eventsAbout(user.value()).size() == 2);
+        assertThat(surroundings.eventsAbout(user.value()).stream().map(ReceivedEvent::event))
                 .containsExactly(
                         new UserRegistered(user, "Ada Lovelace", "ada@example.org"),
                         new CreditLimitChanged(user, Fixtures.LIMIT));
