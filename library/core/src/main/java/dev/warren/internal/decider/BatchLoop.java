@@ -40,7 +40,9 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
 
     /** @throws IllegalArgumentException if {@code messaging.versions} names what cannot be published */
     public BatchLoop(
-            DeciderService<E, K, S, I, F> service, MessagingConfiguration configuration, Infrastructure infrastructure) {
+            DeciderService<E, K, S, I, F> service,
+            MessagingConfiguration configuration,
+            Infrastructure infrastructure) {
         Participant participant = service.participant();
         Database database = infrastructure.database();
         queue = participant.queue();
