@@ -119,6 +119,18 @@ final class Description {
         erasingEvent = null;
     }
 
+    /** A hosted service takes its events from the hosting and starts only its decider, so it would ignore these. */
+    void requireNothingBesides(Hosting hosting) {
+        boolean hasEvents = !published.isEmpty() || !consumed.isEmpty() || erasingEvent != null;
+        boolean hasOtherWork = !handlers.isEmpty() || !sagas.isEmpty() || !repeats.isEmpty();
+        if (hasEvents || hasOtherWork || catchesUp != hosting.participant().catchesUp()) {
+            throw new IllegalArgumentException(
+                    ("%s runs one decider, so it cannot have handlers, sagas or recurring events. Declare its events"
+                                    + " and catchesUp() in its ServiceDescription, and not on the configured builder")
+                            .formatted(name));
+        }
+    }
+
     @SuppressWarnings("unchecked") // a permitted subclass of E is an E
     <E> void addHandler(@Nullable String name, Class<E> type, Consumer<HandlerBuilder<E>> options) {
         for (Class<?> event : EventTypes.of(type, this::isEvent)) {

@@ -79,6 +79,7 @@ final class ServiceAssembly {
         ConnectionFactory broker = options.given(options.broker, "broker");
         var aged = new ArrayList<>(List.of(Predecessors.FORGOTTEN, WaitingEvents.FORGOTTEN));
         if (hosting != null) {
+            service.requireNothingBesides(hosting);
             aged.addAll(hosting.aged());
         }
         var meters = InstanceMeters.open(options.meters, service.name, broker.getVirtualHost());
@@ -204,7 +205,7 @@ final class ServiceAssembly {
                 new EventMessages<>(service.participant(), contract, configuration.encoding()),
                 new Publisher.Declared(
                         service.contract(),
-                        service.publishInterceptors,
+                        List.copyOf(service.publishInterceptors),
                         service.ordered(),
                         Predecessors::name,
                         CommandIds::parse),

@@ -84,6 +84,21 @@ class HandlerOptionsIT {
     }
 
     @Test
+    void an_interceptor_that_is_added_to_the_builder_after_the_start_is_not_called() throws Exception {
+        var builder = workshop.service().on(Job.class, (job, transaction) -> messages.add(transaction.message()));
+        Warren warren = workshop.start(builder);
+        var intercepted = new CopyOnWriteArrayList<Object>();
+        builder.publishInterceptor((event, headers) -> intercepted.add(event));
+
+        Sql.transact(workshop.database, it -> {
+            warren.publish(it, new Job("one"));
+            return true;
+        });
+
+        assertThat(intercepted).isEmpty();
+    }
+
+    @Test
     void headers_and_interceptors_carry_a_tenant_through_retries_and_to_the_next_handler() throws Exception {
         Warren warren = workshop.start(workshop.service()
                 .publishInterceptor((event, headers) -> headers.put("x-tenant", TENANT.get()))
