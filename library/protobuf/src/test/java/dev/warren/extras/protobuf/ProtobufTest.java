@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ProtobufTest {
 
-    private static final Path RESOURCES = Path.of("../../../events-schema/src/main/resources");
+    private static final Path RESOURCES = Path.of("../../events-schema/src/main/resources");
     private static final ObjectMapper JSON = new ObjectMapper();
     private static Schema wire;
 
