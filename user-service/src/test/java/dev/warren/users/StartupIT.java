@@ -64,9 +64,12 @@ class StartupIT {
                             granted.path("write").asText(),
                             granted.path("read").asText());
             var settings = Map.of(
-                    "rabbitmq.username", user,
-                    "rabbitmq.password", "secret",
-                    "messaging.management-uri", vhost.admin().uri().toString());
+                    "rabbitmq.username",
+                    user,
+                    "rabbitmq.password",
+                    "secret",
+                    "messaging.management-uri",
+                    vhost.admin().uri().toString());
 
             try (var service = infrastructure.startService(settings)) {
                 Warren warren = service.bean(Warren.class);

@@ -14,8 +14,13 @@ import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpResponse.BodySubscriber;
 import java.net.http.HttpResponse.BodySubscribers;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -153,9 +158,35 @@ public final class TestClient {
 
     /** Ends a response before its body, which may be endless. */
     public static BodySubscriber<String> unread() {
-        return BodySubscribers.mapping(BodySubscribers.ofLines(StandardCharsets.UTF_8), body -> {
-            body.close();
-            return "";
-        });
+        return new Unread();
+    }
+
+    /** Completes before it cancels, because the client would otherwise report the cancellation as a failure. */
+    private static final class Unread implements BodySubscriber<String> {
+
+        @Override
+        public CompletionStage<String> getBody() {
+            return CompletableFuture.completedStage("");
+        }
+
+        @Override
+        public void onSubscribe(Flow.Subscription subscription) {
+            subscription.cancel();
+        }
+
+        @Override
+        public void onNext(List<ByteBuffer> body) {
+            // The response is complete already.
+        }
+
+        @Override
+        public void onError(Throwable thrown) {
+            // The response is complete already.
+        }
+
+        @Override
+        public void onComplete() {
+            // The response is complete already.
+        }
     }
 }

@@ -19,7 +19,6 @@ import io.opentelemetry.api.OpenTelemetry;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
-import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /** Provides the service's {@link Warren}, and its settings, clock, ids and tracing. */
@@ -28,7 +27,7 @@ final class MessagingFactory {
 
     /** The service's main class provides the {@link Saga}. */
     @Context
-    @Requires(beans = DataSource.class)
+    @Requires(beans = Saga.class)
     @Bean(preDestroy = "close")
     Warren warren(Saga<?, ?> service) {
         return service.warren();

@@ -123,8 +123,8 @@ final class RateLimiter {
         request.setAttribute(COUNTED, true);
         boolean isPartOfPage = route.filter(it -> it.getAnnotationMetadata().hasAnnotation(PartsOfPage.class))
                 .isPresent();
-        String who =
-                caller.map(Caller::name).orElseGet(() -> proxies.original(request).address());
+        String who = caller.map(Caller::name)
+                .orElseGet(() -> proxies.original(request).address());
         ConsumptionProbe taken =
                 buckets.get(new Key(who, isPartOfPage, limits.get())).tryConsumeAndReturnRemaining(1);
         return taken.isConsumed() ? null : comeBackIn(taken.getNanosToWaitForRefill());
