@@ -66,8 +66,10 @@ final class ReleasedShop {
                 }
                 return warren.publishAt(Instant.now().plus(1, ChronoUnit.DAYS), transaction, new Reminder("delayed"));
             });
-            await().until(() -> warren.deadLetters().parked() == 1
-                    && warren.heldEvents().awaited(1).size() == 1);
+            // DeadLetters is a class in the released jars, so code that is compiled against today's cannot call it.
+            await().until(() ->
+                    Sql.select(database, "select 1 from dead_letters", row -> 1).size() == 1
+                            && warren.heldEvents().awaited(1).size() == 1);
         }
         System.out.println(Warren.class.getProtectionDomain().getCodeSource().getLocation());
     }

@@ -143,13 +143,15 @@ class ArchitectureTest {
             .should()
             .notDependOnEachOther();
 
-    /** This includes the system tests, which share their packages with the tools. */
+    /** Each package can be read on its own, after those that it imports. */
     @ArchTest
-    static void the_packages_are_free_of_cycles(JavaClasses unused) {
-        slices().assignedFrom(new PackageOfWrittenClass())
-                .should()
-                .beFreeOfCycles()
-                .check(new ClassFileImporter().importPackages("dev.warren"));
+    static final ArchRule the_packages_are_free_of_cycles =
+            slices().assignedFrom(new PackageOfWrittenClass()).should().beFreeOfCycles();
+
+    /** The system tests share their packages with the tools, so they could close a cycle that main code alone does not have. */
+    @ArchTest
+    static void the_packages_of_the_tools_and_their_tests_are_free_of_cycles(JavaClasses unused) {
+        the_packages_are_free_of_cycles.check(new ClassFileImporter().importPackages("dev.warren.system"));
     }
 
     /** Ending the process is the documented purpose of {@code messaging.migrations.only} and of {@code warren.fail-point}. */

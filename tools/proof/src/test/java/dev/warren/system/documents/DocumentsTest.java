@@ -91,7 +91,7 @@ class DocumentsTest {
                 read.addAll(found("(?<!prefix = )\"(warren\\.[a-z.-]*[a-z])\"", source));
                 found("property\\(environment, \"([a-z-]+)\"", source).forEach(it -> read.add("warren.console." + it));
                 if (source.contains("prefix = \"warren.console\"")) {
-                    found("(?m)^ {8}[^.\n]*(?:\\) )?\\w+ (\\w+)(?:,|\\) \\{)$", source.replace("WarrenConsole.", ""))
+                    found("(?m)^ {8}[^.\n]*(?:\\) )?\\w+ (\\w+)(?:,|\\) \\{)$", source.replace("Console.", ""))
                             .forEach(it -> read.add("warren.console."
                                     + it.replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT)));
                 }

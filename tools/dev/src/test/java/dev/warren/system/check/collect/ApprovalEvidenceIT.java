@@ -10,7 +10,8 @@ import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.Event;
 import dev.warren.Warren;
 import dev.warren.events.ApprovalEvent;
-import dev.warren.events.ShopEvents;
+import dev.warren.events.Catalogue;
+import dev.warren.events.EventType;
 import dev.warren.internal.amqp.Definitions;
 import dev.warren.internal.consume.Recipient;
 import dev.warren.internal.spi.FrameworkHooks;
@@ -39,6 +40,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -148,7 +150,8 @@ class ApprovalEvidenceIT {
 
     @Test
     void the_bindings_of_approvals_are_expected_only_on_a_broker_that_has_their_exchange() throws Exception {
-        importDefinitions(Definitions.of(vhost.name(), List.of(), ShopEvents.names(), Set.of()));
+        var withoutApprovals = Catalogue.types().stream().map(EventType::name).collect(Collectors.toSet());
+        importDefinitions(Definitions.of(vhost.name(), List.of(), withoutApprovals, Set.of()));
         new EventTap(broker, it -> {}).close();
         assertThat(BrokerAtRest.of(system()).catalogue())
                 .noneMatch(it -> it.routingKey().contains("approval"));
