@@ -49,16 +49,16 @@ public final class DeploymentCheck {
         findings.run("the database's settings", timeout, database::settings);
         findings.run("the pool", timeout, database::pool);
         findings.run("the tables and migrations", timeout, it -> new TableCheck(deployment, it).run());
-        query("the stored sagas", "STORED_SAGAS", refusals.sagas());
-        query("the listeners' names", "RENAMED_LISTENER", refusals.listeners());
-        query("the JSON of earlier releases", "EARLIER_JSON", refusals.json());
+        query("STORED_SAGAS", "the stored sagas", refusals.sagas());
+        query("RENAMED_LISTENER", "the listeners' names", refusals.listeners());
+        query("EARLIER_JSON", "the JSON of earlier releases", refusals.json());
         for (StoredEvents events : StoredEvents.all(deployment)) {
             findings.run("the " + events.name(), timeout, it -> events.check(deployment, samplingTime(), it));
         }
         return true;
     }
 
-    private void query(String subject, String code, Sql.Work<List<String>> problems) throws InterruptedException {
+    private void query(String code, String subject, Sql.Work<List<String>> problems) throws InterruptedException {
         findings.run(
                 subject,
                 timeout,

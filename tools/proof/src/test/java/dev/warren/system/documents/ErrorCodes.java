@@ -20,7 +20,7 @@ final class ErrorCodes {
                     "\"(?=[A-Z]+_)CODE\",\\s*\\(?\"[A-Za-z%][^\"]* ",
                     // The first string argument of a constructor or method that takes a code
                     "(?:Exception|Problem|Problem\\.of|notice|until|readJson|findings\\.add|it\\.add| add|loss|problem"
-                            + "|refused?|super|query)\\((?:[^;\"]*,)?\\s*\"CODE\"[,)]",
+                            + "|refused?|super)\\((?:[^;\"]*,)?\\s*\"CODE\"[,)]",
                     // The field of a JSON body, or its default
                     "\"code\"(?:,\\s*|:|\\)\\.asText\\()\"CODE\"",
                     // A constant, unless it is an environment variable, a role or a metric's tag
