@@ -29,7 +29,8 @@ public interface ApprovalEvent {
     String REFUSAL_CODE_HEADER = "order-refusal-code";
 
     /**
-     * The header of a cancellation that says whether the order had been fulfilled, as {@code true} or {@code false}.
+     * The header of a cancellation that says whether the order had been fulfilled or had a shipment, as {@code true} or
+     * {@code false}.
      */
     String FULFILLED_HEADER = "order-fulfilled";
 
@@ -38,8 +39,10 @@ public interface ApprovalEvent {
     /**
      * An order waits for its approvers.
      *
-     * @param total may be zero
+     * @param items the goods, without shipping, fees and added tax
+     * @param total the sum of the items, which may be zero
      * @param reference the text that the customer sent with the order, or null
+     * @param orderTotal what the customer pays, if the order has shipping, a fee or added tax; otherwise null
      */
     record ApprovalRequested(
             OrderId orderId,
@@ -47,7 +50,8 @@ public interface ApprovalEvent {
             List<OrderItem> items,
             Money total,
             String deliveryCountry,
-            @Nullable String reference)
+            @Nullable String reference,
+            @Nullable Money orderTotal)
             implements ApprovalEvent {
 
         public ApprovalRequested {
@@ -59,6 +63,20 @@ public interface ApprovalEvent {
             Checks.sumOfItems(total, sum);
             Checks.country("deliveryCountry", deliveryCountry);
             Checks.reference(reference);
+            if (orderTotal != null) {
+                Checks.notNegative("orderTotal", orderTotal);
+                Checks.sameCurrency("orderTotal", orderTotal, total);
+            }
+        }
+
+        public ApprovalRequested(
+                OrderId orderId,
+                UserId userId,
+                List<OrderItem> items,
+                Money total,
+                String deliveryCountry,
+                @Nullable String reference) {
+            this(orderId, userId, items, total, deliveryCountry, reference, null);
         }
     }
 
@@ -71,8 +89,17 @@ public interface ApprovalEvent {
         }
     }
 
-    /** @param code the reason, such as {@code out-of-stock}; the customer can read it */
-    record ApprovalRefused(OrderId orderId, String approver, String code) implements ApprovalEvent {
+    /**
+     * An approver refuses an order.
+     *
+     * @param code the reason, such as {@code out-of-stock}; the customer can read it
+     * @param sku the article that caused the refusal, or null
+     */
+    record ApprovalRefused(
+            OrderId orderId,
+            String approver,
+            String code,
+            @Nullable String sku) implements ApprovalEvent {
 
         public ApprovalRefused {
             Checks.present("orderId", orderId);
@@ -82,6 +109,11 @@ public interface ApprovalEvent {
                 throw new InvalidFieldException(
                         "code", "must not be \"timeout\", which is reserved for the deadline; choose another code");
             }
+            Checks.optionalText("sku", sku, 64);
+        }
+
+        public ApprovalRefused(OrderId orderId, String approver, String code) {
+            this(orderId, approver, code, null);
         }
     }
 }

@@ -49,6 +49,10 @@ public final class Catalogue {
             event("order.confirmed.v1", OrderConfirmed.class),
             event("order.cancelled.v1", OrderCancelled.class),
             event("order.fulfilled.v1", OrderEvent.OrderFulfilled.class),
+            event("order.shipped.v1", OrderEvent.OrderShipped.class),
+            event("order.shipment-corrected.v1", OrderEvent.ShipmentCorrected.class),
+            event("order.items-returned.v1", OrderEvent.ItemsReturned.class),
+            event("order.address-changed.v1", OrderEvent.AddressChanged.class),
             event("order.free-confirmed.v1", OrderEvent.FreeOrderConfirmed.class),
             event("order.free-cancelled.v1", OrderEvent.FreeOrderCancelled.class),
             event("payment.captured.v1", PaymentCaptured.class),
@@ -89,8 +93,28 @@ public final class Catalogue {
     public static final RequestType<PaymentHolds, PaymentHolds.Found> PAYMENT_HOLDS =
             new RequestType<>("payment.holds.v1", PaymentHolds.class, PaymentHolds.Found.class);
 
-    private static final List<RequestType<?, ?>> REQUESTS =
-            List.of(USER_LOOKUP, USER_SEARCH, PAYMENT_SEARCH, OPEN_ORDERS, OPEN_PAYMENTS, PAYMENT_HOLDS);
+    /** Stores a delivery address, and returns its ID. user-service replies to it. */
+    public static final RequestType<AddressStore, AddressStore.Stored> ADDRESS_STORE =
+            new RequestType<>("user.address-store.v1", AddressStore.class, AddressStore.Stored.class);
+
+    /** Looks up a delivery address by ID. user-service replies to it. */
+    public static final RequestType<AddressLookup, AddressLookup.Found> ADDRESS_LOOKUP =
+            new RequestType<>("user.address-lookup.v1", AddressLookup.class, AddressLookup.Found.class);
+
+    /** Looks up the tax of orders and of their returns, by rate. order-service replies to it. */
+    public static final RequestType<OrderTaxes, OrderTaxes.Found> ORDER_TAXES =
+            new RequestType<>("order.taxes.v1", OrderTaxes.class, OrderTaxes.Found.class);
+
+    private static final List<RequestType<?, ?>> REQUESTS = List.of(
+            USER_LOOKUP,
+            USER_SEARCH,
+            PAYMENT_SEARCH,
+            OPEN_ORDERS,
+            OPEN_PAYMENTS,
+            PAYMENT_HOLDS,
+            ADDRESS_STORE,
+            ADDRESS_LOOKUP,
+            ORDER_TAXES);
 
     private Catalogue() {}
 

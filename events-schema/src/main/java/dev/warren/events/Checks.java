@@ -1,7 +1,11 @@
 package dev.warren.events;
 
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +32,10 @@ final class Checks {
 
     private static final Pattern REFERENCE = Pattern.compile(ApprovalEvent.REFERENCE);
 
+    private static final Pattern LOCALE = Pattern.compile(OrderEvent.LOCALE);
+
+    private static final Pattern TOKEN = Pattern.compile("\\w{1,64}");
+
     private static final int SHOWN_CHARACTERS = 80;
 
     private Checks() {}
@@ -45,10 +53,52 @@ final class Checks {
         }
     }
 
+    static void atLeast(String field, int value, int min) {
+        if (value < min) {
+            throw new InvalidFieldException(field, "must be at least %s but was %s".formatted(min, value));
+        }
+    }
+
+    static void quantity(int value) {
+        between("quantity", value, 1, 10_000);
+    }
+
+    static void line(String field, int number) {
+        between(field, number, 1, OrderLines.MOST_LINES);
+    }
+
+    /** Returns an immutable copy. */
+    static <T> List<T> list(String field, @Nullable List<T> values, int min, int max) {
+        List<T> list = present(field, values);
+        if (list.size() < min || list.size() > max) {
+            throw new InvalidFieldException(
+                    field, "must be between %s and %s but were %s".formatted(min, max, list.size()));
+        }
+        for (int i = 0; i < list.size(); i++) {
+            present(field + "[" + i + "]", list.get(i));
+        }
+        return List.copyOf(list);
+    }
+
+    static void distinct(String field, List<?> values) {
+        var seen = new HashSet<Object>();
+        for (Object value : values) {
+            if (!seen.add(value)) {
+                throw new InvalidFieldException(field, "must not contain " + value + " twice");
+            }
+        }
+    }
+
     static void text(String field, String value, int max) {
         present(field, value);
         if (!isText(value, max)) {
             throw new InvalidFieldException(field, textRule(max) + " but was " + shown(value));
+        }
+    }
+
+    static void optionalText(String field, @Nullable String value, int max) {
+        if (value != null) {
+            text(field, value, max);
         }
     }
 
@@ -88,6 +138,41 @@ final class Checks {
     static void returnUrl(@Nullable String url) {
         if (url != null && !URL.matcher(url).matches()) {
             throw new InvalidFieldException("returnUrl", "must be 1 to 2000 ASCII characters without spaces");
+        }
+    }
+
+    /** The value is not shown, because it may contain a password or a postal code. */
+    static void webUrl(String field, @Nullable String url) {
+        if (url != null && !(URL.matcher(url).matches() && isWebUrl(url))) {
+            throw new InvalidFieldException(
+                    field,
+                    "must be an http or https URL such as https://example.org/track/1, without a user name or password,"
+                            + " and with at most 2000 ASCII characters");
+        }
+    }
+
+    private static boolean isWebUrl(String text) {
+        try {
+            var url = new URI(text);
+            return ("http".equalsIgnoreCase(url.getScheme()) || "https".equalsIgnoreCase(url.getScheme()))
+                    && url.getHost() != null
+                    && url.getRawUserInfo() == null;
+        } catch (URISyntaxException malformed) {
+            return false;
+        }
+    }
+
+    static void token(String field, @Nullable String value) {
+        if (value != null && !TOKEN.matcher(value).matches()) {
+            throw new InvalidFieldException(
+                    field, "must be 1 to 64 characters from A-Z, a-z, 0-9 and _ but was " + shown(value));
+        }
+    }
+
+    static void locale(@Nullable String value) {
+        if (value != null && !LOCALE.matcher(value).matches()) {
+            throw new InvalidFieldException(
+                    "locale", "must be a language tag such as \"de\" or \"de-DE\" but was " + shown(value));
         }
     }
 
@@ -136,6 +221,15 @@ final class Checks {
         MoneyRules.check(field, value);
         if (value.isNegative()) {
             throw new InvalidFieldException(field, "must not be negative but was " + value);
+        }
+    }
+
+    static void sameCurrency(String field, Money value, Money other) {
+        if (!value.isSameCurrency(other)) {
+            throw new InvalidFieldException(
+                    field,
+                    "must be in the order's currency, %s, but was %s"
+                            .formatted(other.getCurrencyUnit(), value.getCurrencyUnit()));
         }
     }
 

@@ -35,6 +35,8 @@ public final class ContractModule extends SimpleModule {
         addText(PaymentId.class, PaymentId::parse);
         addText(NotificationId.class, NotificationId::parse);
         addText(TaxRate.class, TaxRate::parse);
+        addText(ExactRate.class, ExactRate::parse);
+        addEnum(OrderLine.Kind.class, isForEvents);
         addEnum(PaymentMethod.Kind.class, isForEvents);
         addEnum(CreditRefusal.class, isForEvents);
         addEnum(CancellationReason.class, isForEvents);

@@ -21,6 +21,7 @@ import com.fasterxml.jackson.databind.type.LogicalType;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Function;
 
 /**
@@ -169,7 +170,13 @@ final class EventCodec<E> {
             if (target == String.class) {
                 return "must be a JSON string";
             }
-            if (target == int.class) {
+            if (target == UUID.class) {
+                return "must be a UUID";
+            }
+            if (target == boolean.class || target == Boolean.class) {
+                return "must be a JSON boolean";
+            }
+            if (target == int.class || target == Integer.class) {
                 return "must be a JSON integer that fits in 32 bits";
             }
             return target != null && List.class.isAssignableFrom(target)

@@ -7,11 +7,16 @@ import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events that order-service publishes.
+ * The events that order-service publishes. In each of them, {@code reference} is the shop's own cart or order number,
+ * {@code locale} is the customer's language, and {@code addressId} is the ID for an {@link AddressLookup}. They are
+ * null if the order has none.
  *
  * @since 0.1.0
  */
 public sealed interface OrderEvent extends Event {
+
+    /** The regular expression for the locale of an order: a language, and optionally a script and a region. */
+    String LOCALE = "[a-z]{2,3}(-[A-Z][a-z]{3})?(-([A-Z]{2}|[0-9]{3}))?";
 
     OrderId orderId();
 
@@ -84,7 +89,9 @@ public sealed interface OrderEvent extends Event {
             String paymentMethod,
             @Nullable String exactToken,
             @Nullable String returnUrl,
-            @Nullable String checkoutHash)
+            @Nullable String checkoutHash,
+            @Nullable String reference,
+            @Nullable String locale)
             implements OrderEvent {
         public PaymentRequested {
             Checks.present("orderId", orderId);
@@ -94,6 +101,19 @@ public sealed interface OrderEvent extends Event {
             Checks.exactToken(exactToken, paymentMethod);
             Checks.returnUrl(returnUrl);
             Checks.checkoutHash(checkoutHash);
+            Checks.reference(reference);
+            Checks.locale(locale);
+        }
+
+        public PaymentRequested(
+                OrderId orderId,
+                UserId userId,
+                Money amount,
+                String paymentMethod,
+                @Nullable String exactToken,
+                @Nullable String returnUrl,
+                @Nullable String checkoutHash) {
+            this(orderId, userId, amount, paymentMethod, exactToken, returnUrl, checkoutHash, null, null);
         }
 
         public PaymentRequested(
@@ -121,13 +141,18 @@ public sealed interface OrderEvent extends Event {
      *
      * @param items the ordered items, whose sum is the total; null in events of earlier releases
      * @param deliveryCountry as in {@link OrderPlaced}; null in events of earlier releases
+     * @param lines the exact lines, of which {@code items} is a projection; null if {@link OrderLines#of} returns them
      */
     record OrderConfirmed(
             OrderId orderId,
             UserId userId,
             Money total,
             @Nullable List<OrderItem> items,
-            @Nullable String deliveryCountry)
+            @Nullable String deliveryCountry,
+            @Nullable String reference,
+            @Nullable String locale,
+            @Nullable UUID addressId,
+            @Nullable List<OrderLine> lines)
             implements OrderEvent {
         public OrderConfirmed {
             Checks.present("orderId", orderId);
@@ -140,6 +165,21 @@ public sealed interface OrderEvent extends Event {
             if (deliveryCountry != null) {
                 Checks.country("deliveryCountry", deliveryCountry);
             }
+            Checks.reference(reference);
+            Checks.locale(locale);
+            if (lines != null) {
+                OrderLines.check(lines, total);
+                lines = List.copyOf(lines);
+            }
+        }
+
+        public OrderConfirmed(
+                OrderId orderId,
+                UserId userId,
+                Money total,
+                @Nullable List<OrderItem> items,
+                @Nullable String deliveryCountry) {
+            this(orderId, userId, total, items, deliveryCountry, null, null, null, null);
         }
 
         public OrderConfirmed(OrderId orderId, UserId userId, Money total, @Nullable List<OrderItem> items) {
@@ -156,18 +196,30 @@ public sealed interface OrderEvent extends Event {
      *
      * @param byStaff true if support or an operator cancelled it, an approver refused it or its approval timed out;
      *     otherwise null
+     * @param units null unless the order has a shipment or a return
      */
     record OrderCancelled(
             OrderId orderId,
             UserId userId,
             Money total,
             CancellationReason reason,
-            @Nullable Boolean byStaff) implements OrderEvent {
+            @Nullable Boolean byStaff,
+            @Nullable String reference,
+            @Nullable String locale,
+            @Nullable StockUnits units)
+            implements OrderEvent {
         public OrderCancelled {
             Checks.present("orderId", orderId);
             Checks.present("userId", userId);
             Checks.notNegative("total", total);
             Checks.present("reason", reason);
+            Checks.reference(reference);
+            Checks.locale(locale);
+        }
+
+        public OrderCancelled(
+                OrderId orderId, UserId userId, Money total, CancellationReason reason, @Nullable Boolean byStaff) {
+            this(orderId, userId, total, reason, byStaff, null, null, null);
         }
 
         public OrderCancelled(OrderId orderId, UserId userId, Money total, CancellationReason reason) {
@@ -175,12 +227,112 @@ public sealed interface OrderEvent extends Event {
         }
     }
 
-    /** The shop has shipped or otherwise delivered a confirmed order. The customer can no longer cancel it. */
-    record OrderFulfilled(OrderId orderId, UserId userId) implements OrderEvent {
+    /**
+     * The shop has shipped or otherwise delivered a confirmed order. The customer can no longer cancel it.
+     *
+     * @param units null unless the order has a shipment or a return
+     */
+    record OrderFulfilled(
+            OrderId orderId, UserId userId, @Nullable StockUnits units) implements OrderEvent {
 
         public OrderFulfilled {
             Checks.present("orderId", orderId);
             Checks.present("userId", userId);
+        }
+
+        public OrderFulfilled(OrderId orderId, UserId userId) {
+            this(orderId, userId, null);
+        }
+    }
+
+    /**
+     * Some or all units of a confirmed order were shipped. The customer can no longer cancel it.
+     *
+     * @param total the total of the order, which may be zero
+     * @param shipment the number of the shipment within its order, from 1
+     */
+    record OrderShipped(
+            OrderId orderId,
+            UserId userId,
+            Money total,
+            int shipment,
+            List<ShippedUnits> items,
+            Tracking tracking,
+            StockUnits units,
+            @Nullable String reference,
+            @Nullable String locale,
+            @Nullable UUID addressId)
+            implements OrderEvent {
+
+        public OrderShipped {
+            check(orderId, userId, total, reference);
+            Checks.atLeast("shipment", shipment, 1);
+            items = Checks.list("items", items, 1, OrderLines.MOST_LINES);
+            Checks.present("tracking", tracking);
+            Checks.present("units", units);
+            Checks.locale(locale);
+        }
+    }
+
+    /** The tracking of a shipment was replaced. The other fields are as in {@link OrderShipped}. */
+    record ShipmentCorrected(
+            OrderId orderId,
+            UserId userId,
+            Money total,
+            int shipment,
+            List<ShippedUnits> items,
+            Tracking tracking,
+            @Nullable String reference,
+            @Nullable String locale,
+            @Nullable UUID addressId)
+            implements OrderEvent {
+
+        public ShipmentCorrected {
+            check(orderId, userId, total, reference);
+            Checks.atLeast("shipment", shipment, 1);
+            items = Checks.list("items", items, 1, OrderLines.MOST_LINES);
+            Checks.present("tracking", tracking);
+            Checks.locale(locale);
+        }
+    }
+
+    /**
+     * Units of a confirmed order were returned, or cancelled before they were shipped.
+     *
+     * @param total the total of the order, which may be zero
+     * @param number the number of the return within its order, from 1
+     * @param restock whether the units go back into stock
+     * @param refund what payment-service should refund, as far as the payment has it left; it may be zero
+     */
+    record ItemsReturned(
+            OrderId orderId,
+            UserId userId,
+            Money total,
+            int number,
+            List<ReturnedUnits> items,
+            boolean restock,
+            Money refund,
+            StockUnits units,
+            @Nullable String reference)
+            implements OrderEvent {
+
+        public ItemsReturned {
+            check(orderId, userId, total, reference);
+            Checks.atLeast("number", number, 1);
+            items = Checks.list("items", items, 1, OrderLines.MOST_LINES);
+            Checks.notNegative("refund", refund);
+            Checks.sameCurrency("refund", refund, total);
+            Checks.present("units", units);
+        }
+    }
+
+    /** The order has a new delivery address. */
+    record AddressChanged(OrderId orderId, UserId userId, UUID addressId) implements OrderEvent {
+
+        public AddressChanged {
+            Checks.present("orderId", orderId);
+            Checks.present("userId", userId);
+            Checks.present("addressId", addressId);
         }
     }
 
@@ -228,5 +380,12 @@ public sealed interface OrderEvent extends Event {
         public FreeOrderCancelled(OrderId orderId, UserId userId, Money total, CancellationReason reason) {
             this(orderId, userId, total, reason, null);
         }
+    }
+
+    private static void check(OrderId orderId, UserId userId, Money total, @Nullable String reference) {
+        Checks.present("orderId", orderId);
+        Checks.present("userId", userId);
+        Checks.notNegative("total", total);
+        Checks.reference(reference);
     }
 }

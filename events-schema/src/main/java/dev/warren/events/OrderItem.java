@@ -1,7 +1,6 @@
 package dev.warren.events;
 
 import java.util.List;
-import org.joda.money.CurrencyUnit;
 import org.joda.money.Money;
 
 /**
@@ -16,7 +15,7 @@ public record OrderItem(String sku, int quantity, Money unitPrice, TaxRate taxRa
 
     public OrderItem {
         Checks.text("sku", sku, 64);
-        Checks.between("quantity", quantity, 1, 10_000);
+        Checks.quantity(quantity);
         Checks.notNegative("unitPrice", unitPrice);
         Checks.present("taxRate", taxRate);
     }
@@ -49,12 +48,7 @@ public record OrderItem(String sku, int quantity, Money unitPrice, TaxRate taxRa
     }
 
     private static Money plus(Money sum, Money price, int index) {
-        CurrencyUnit currency = sum.getCurrencyUnit();
-        if (!price.getCurrencyUnit().equals(currency)) {
-            throw new InvalidFieldException(
-                    "items[" + index + "].unitPrice",
-                    "must be in the order's currency, %s, but was %s".formatted(currency, price.getCurrencyUnit()));
-        }
+        Checks.sameCurrency("items[" + index + "].unitPrice", price, sum);
         return sum.plus(price);
     }
 }

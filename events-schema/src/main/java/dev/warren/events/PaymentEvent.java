@@ -35,8 +35,18 @@ public sealed interface PaymentEvent extends Event
         return Optional.of(orderId());
     }
 
-    /** The payment provider captured the order's total. A refund needs the {@code providerReference}. */
-    record PaymentCaptured(PaymentId paymentId, OrderId orderId, UserId userId, Money amount, String providerReference)
+    /**
+     * The payment provider captured the order's total. A refund needs the {@code providerReference}.
+     *
+     * @param paymentMethod the provider's token for the method that paid; null if the first attempt paid
+     */
+    record PaymentCaptured(
+            PaymentId paymentId,
+            OrderId orderId,
+            UserId userId,
+            Money amount,
+            String providerReference,
+            @Nullable String paymentMethod)
             implements PaymentEvent {
         public PaymentCaptured {
             Checks.present("paymentId", paymentId);
@@ -44,6 +54,12 @@ public sealed interface PaymentEvent extends Event
             Checks.present("userId", userId);
             Checks.positive("amount", amount);
             Checks.text("providerReference", providerReference, 200);
+            Checks.token("paymentMethod", paymentMethod);
+        }
+
+        public PaymentCaptured(
+                PaymentId paymentId, OrderId orderId, UserId userId, Money amount, String providerReference) {
+            this(paymentId, orderId, userId, amount, providerReference, null);
         }
     }
 

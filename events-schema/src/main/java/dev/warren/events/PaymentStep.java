@@ -38,12 +38,30 @@ public sealed interface PaymentStep extends PaymentEvent {
         }
     }
 
-    /** The bank is processing the payment. Its decision is expected by {@code until}. */
-    record PaymentSettling(PaymentId paymentId, OrderId orderId, UserId userId, Money amount, Instant until)
+    /**
+     * The bank is processing the payment. Its decision is expected by {@code until}.
+     *
+     * @param reference the order's reference, or null
+     * @param locale the order's locale, or null
+     */
+    record PaymentSettling(
+            PaymentId paymentId,
+            OrderId orderId,
+            UserId userId,
+            Money amount,
+            Instant until,
+            @Nullable String reference,
+            @Nullable String locale)
             implements PaymentStep {
         public PaymentSettling {
             check(paymentId, orderId, userId, amount);
             Checks.present("until", until);
+            Checks.reference(reference);
+            Checks.locale(locale);
+        }
+
+        public PaymentSettling(PaymentId paymentId, OrderId orderId, UserId userId, Money amount, Instant until) {
+            this(paymentId, orderId, userId, amount, until, null, null);
         }
     }
 

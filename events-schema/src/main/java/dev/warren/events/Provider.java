@@ -3,6 +3,7 @@ package dev.warren.events;
 import java.math.BigDecimal;
 import java.util.Map;
 import java.util.Optional;
+import org.joda.money.CurrencyUnit;
 import org.joda.money.Money;
 
 /**
@@ -52,5 +53,16 @@ public enum Provider {
             default -> decimals > 2 ? "must have 0 as its third decimal" : null;
         };
         return Optional.ofNullable(rule).map(it -> it + " for Stripe but was " + amount);
+    }
+
+    /** Returns the number of minor units of which every amount at the provider is a multiple. */
+    public long step(CurrencyUnit currency) {
+        if (this == SIMULATED) {
+            return 1;
+        }
+        if (currency.getCode().equals("MGA")) {
+            return 100;
+        }
+        return currency.getDecimalPlaces() == 3 ? 10 : 1;
     }
 }

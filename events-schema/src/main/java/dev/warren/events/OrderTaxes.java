@@ -1,0 +1,68 @@
+package dev.warren.events;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import java.util.UUID;
+import org.joda.money.Money;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request to order-service for the tax of these orders, by rate.
+ *
+ * @since 0.1.0
+ */
+public record OrderTaxes(List<UUID> orderIds) {
+
+    public static final int MOST_ORDERS = 200;
+
+    public OrderTaxes {
+        orderIds = Checks.list("orderIds", orderIds, 1, MOST_ORDERS);
+    }
+
+    /** The reply. It leaves out unknown orders. */
+    public record Found(List<OfOrder> orders) {
+
+        public Found {
+            orders = Checks.list("orders", orders, 0, MOST_ORDERS);
+        }
+    }
+
+    /**
+     * The tax of one order.
+     *
+     * @param taxes as {@link OrderLines#taxes} returns them
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record OfOrder(
+            UUID orderId,
+            @Nullable String reference,
+            String deliveryCountry,
+            List<TaxAmount> taxes,
+            List<OfReturn> returns) {
+
+        public OfOrder {
+            Checks.present("orderId", orderId);
+            Checks.reference(reference);
+            Checks.country("deliveryCountry", deliveryCountry);
+            taxes = List.copyOf(Checks.present("taxes", taxes));
+            returns = List.copyOf(Checks.present("returns", returns));
+            for (OfReturn it : returns) {
+                Checks.list("returns[].gross", it.gross(), taxes.size() + 1, taxes.size() + 1);
+            }
+        }
+    }
+
+    /**
+     * What the units of one return were paid.
+     *
+     * @param gross one amount for each row of the order's taxes, and a last one for the lines without a row
+     */
+    public record OfReturn(int number, List<Money> gross) {
+
+        public OfReturn {
+            Checks.atLeast("number", number, 1);
+            gross = List.copyOf(Checks.present("gross", gross));
+            gross.forEach(amount -> Checks.notNegative("gross", amount));
+        }
+    }
+}
