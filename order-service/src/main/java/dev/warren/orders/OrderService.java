@@ -19,19 +19,19 @@ import dev.warren.events.PaymentEvent.PaymentDeclined;
 import dev.warren.events.PaymentEvent.PaymentRefunded;
 import dev.warren.events.PaymentStep;
 import dev.warren.events.Provider;
-import dev.warren.events.Search;
 import dev.warren.events.UserEvent.CreditRefused;
 import dev.warren.events.UserEvent.CreditReleased;
 import dev.warren.events.UserEvent.CreditReserved;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.requests.Requests;
+import dev.warren.orders.customers.UnfinishedOrders;
 import dev.warren.orders.saga.Approvals;
 import dev.warren.orders.saga.Deadlines;
 import dev.warren.orders.saga.Order;
 import dev.warren.orders.saga.OrderInput;
 import dev.warren.orders.saga.OrderSaga;
 import dev.warren.orders.storage.OrderStates;
-import dev.warren.orders.storage.Orders;
+import dev.warren.orders.storage.TaxAnswers;
 import io.micronaut.context.annotation.Context;
 import io.micronaut.context.annotation.Factory;
 import io.micronaut.context.annotation.Value;
@@ -66,7 +66,8 @@ public final class OrderService {
             Deadlines deadlines,
             Approvals approvals,
             OrderStates states,
-            Orders orders,
+            UnfinishedOrders unfinished,
+            TaxAnswers taxes,
             LiveSettings live)
             throws InterruptedException {
         List<String> approvers = approvals.approvers();
@@ -80,9 +81,8 @@ public final class OrderService {
         }
         return host.readingJournal()
                 .configure(DESCRIPTION)
-                .answers(
-                        EventContract.request(Catalogue.OPEN_ORDERS),
-                        user -> new Search.Hits(orders.unsettled(user.userId(), Search.MOST_HITS + 1)))
+                .answers(EventContract.request(Catalogue.OPEN_ORDERS), unfinished::of)
+                .answers(EventContract.request(Catalogue.ORDER_TAXES), taxes::of)
                 .start(new OrderSaga(live.follow(deadlines), approvals), states);
     }
 

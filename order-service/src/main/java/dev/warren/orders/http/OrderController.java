@@ -7,7 +7,6 @@ import dev.warren.edge.idempotency.IdempotencyKeys;
 import dev.warren.edge.idempotency.Idempotent;
 import dev.warren.edge.paging.Page;
 import dev.warren.edge.paging.PageRequest;
-import dev.warren.edge.problem.Codes;
 import dev.warren.edge.problem.Ids;
 import dev.warren.edge.problem.Problem;
 import dev.warren.edge.problem.ProblemException;
@@ -27,10 +26,7 @@ import dev.warren.orders.saga.Order;
 import dev.warren.orders.saga.OrderInput;
 import dev.warren.orders.saga.OrderInput.CancelOrder;
 import dev.warren.orders.saga.OrderInput.CancelOwnOrder;
-import dev.warren.orders.saga.OrderInput.FulfillOrder;
 import dev.warren.orders.saga.OrderInput.ResendRequest;
-import dev.warren.orders.saga.OrderSaga;
-import dev.warren.orders.shipping.ShippingHolds;
 import dev.warren.orders.storage.OrderEvents;
 import dev.warren.orders.storage.Orders;
 import io.micronaut.http.HttpRequest;
@@ -76,7 +72,6 @@ class OrderController {
     private final WaitPreference waitPreference;
     private final Outcomes outcomes;
     private final OrderViews views;
-    private final ShippingHolds holds;
 
     OrderController(
             Placing placing,
@@ -86,8 +81,7 @@ class OrderController {
             CheckoutRules rules,
             WaitPreference waitPreference,
             Outcomes outcomes,
-            OrderViews views,
-            ShippingHolds holds) {
+            OrderViews views) {
         this.placing = placing;
         this.commands = commands;
         this.orders = orders;
@@ -96,7 +90,6 @@ class OrderController {
         this.waitPreference = waitPreference;
         this.outcomes = outcomes;
         this.views = views;
-        this.holds = holds;
     }
 
     /**
@@ -169,32 +162,6 @@ class OrderController {
             if (response.body().cancelledByStaff() && response.body().refusalCode() == null) {
                 log.info("Staff action by {}: a cancellation for order {}", caller.name(), order);
             }
-            return response;
-        });
-    }
-
-    /**
-     * Marks a confirmed order as fulfilled, which ends the customer's right to cancel it. Ship the goods only after
-     * this request has succeeded. Repeating it has no further effect.
-     */
-    @Post("/{id}/fulfill")
-    @Consumes(MediaType.ALL)
-    @Secured(Roles.OPERATOR)
-    @ApiResponse(responseCode = "202", description = "The order is marked as fulfilled.", useReturnTypeSchema = true)
-    @ApiResponse(
-            responseCode = "409",
-            description = "The order is not confirmed, or its payment has gone back or is disputed (`SHIPPING_HOLD`).")
-    @ExecuteOn(TaskExecutors.BLOCKING)
-    CompletionStage<HttpResponse<OrderView>> fulfillOrder(String id, Caller caller) throws SQLException {
-        var order = new OrderId(Ids.parse("id", id));
-        Order checked = own(order, caller);
-        if (checked.status().isOpen()) {
-            // If it were confirmed before the command is handled, its payment would not have been checked.
-            throw new ProblemException(HttpStatus.CONFLICT, Codes.CONFLICT, OrderSaga.cannotBeFulfilled(checked));
-        }
-        holds.requireNone(checked);
-        return accepted(caller, id, new FulfillOrder(order)).thenApply(response -> {
-            log.info("Staff action by {}: a fulfillment for order {}", caller.name(), order);
             return response;
         });
     }

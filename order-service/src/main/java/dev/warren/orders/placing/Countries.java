@@ -1,5 +1,6 @@
 package dev.warren.orders.placing;
 
+import dev.warren.events.OrderEvent;
 import io.micronaut.context.annotation.Factory;
 import io.micronaut.validation.validator.constraints.ConstraintValidator;
 import jakarta.inject.Singleton;
@@ -14,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The countries that an order can go to. Events take any two letters, as countries come and go and what was said stays; a customer is asked
@@ -22,8 +24,8 @@ import java.util.Set;
 @Factory
 final class Countries {
 
-    /** ISO 3166-1, and two that it leaves to everybody: {@code XK}, by which all know Kosovo, and {@code ZZ}, where nobody knows. */
-    static final String CODES = "AD|AE|AF|AG|AI|AL|AM|AO|AQ|AR|AS|AT|AU|AW|AX|AZ"
+    /** ISO 3166-1, and {@code XK}, the customary code for Kosovo. */
+    static final String REAL_CODES = "AD|AE|AF|AG|AI|AL|AM|AO|AQ|AR|AS|AT|AU|AW|AX|AZ"
             + "|BA|BB|BD|BE|BF|BG|BH|BI|BJ|BL|BM|BN|BO|BQ|BR|BS|BT|BV|BW|BY|BZ"
             + "|CA|CC|CD|CF|CG|CH|CI|CK|CL|CM|CN|CO|CR|CU|CV|CW|CX|CY|CZ|DE|DJ|DK|DM|DO|DZ"
             + "|EC|EE|EG|EH|ER|ES|ET|FI|FJ|FK|FM|FO|FR|GA|GB|GD|GE|GF|GG|GH|GI|GL|GM|GN|GP|GQ|GR|GS|GT|GU|GW|GY"
@@ -32,17 +34,23 @@ final class Countries {
             + "|NA|NC|NE|NF|NG|NI|NL|NO|NP|NR|NU|NZ|OM|PA|PE|PF|PG|PH|PK|PL|PM|PN|PR|PS|PT|PW|PY|QA|RE|RO|RS|RU|RW"
             + "|SA|SB|SC|SD|SE|SG|SH|SI|SJ|SK|SL|SM|SN|SO|SR|SS|ST|SV|SX|SY|SZ"
             + "|TC|TD|TF|TG|TH|TJ|TK|TL|TM|TN|TO|TR|TT|TV|TW|TZ|UA|UG|UM|US|UY|UZ|VA|VC|VE|VG|VI|VN|VU"
-            + "|WF|WS|XK|YE|YT|ZA|ZM|ZW|ZZ";
+            + "|WF|WS|XK|YE|YT|ZA|ZM|ZW";
+
+    /** These, and {@code ZZ} for an unknown country. */
+    static final String CODES = REAL_CODES + "|ZZ";
 
     private static final Set<String> KNOWN = Set.of(CODES.split("\\|"));
 
     @Singleton
     ConstraintValidator<Country, String> country() {
         return (code, annotation, context) -> {
-            if (code == null || KNOWN.contains(code)) {
+            boolean allowsUnknown = annotation.booleanValue("allowsUnknown").orElse(true);
+            Predicate<String> isAllowed = it -> allowsUnknown || !it.equals(OrderEvent.OrderPlaced.UNKNOWN_COUNTRY);
+            if (code == null || (KNOWN.contains(code) && isAllowed.test(code))) {
                 return true;
             }
             meant(code)
+                    .filter(isAllowed)
                     .ifPresent(
                             right -> context.messageTemplate("must be the ISO 3166-1 alpha-2 code \"" + right + '"'));
             return false;
@@ -82,6 +90,9 @@ final class Countries {
     @Retention(RetentionPolicy.RUNTIME)
     @Constraint(validatedBy = {})
     @interface Country {
+
+        /** Whether {@code ZZ} is valid. */
+        boolean allowsUnknown() default true;
 
         String message() default "must be an ISO 3166-1 alpha-2 code such as \"DE\"";
 

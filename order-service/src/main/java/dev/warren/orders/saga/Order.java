@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** The state of an order. Immutable. */
@@ -19,6 +20,16 @@ public sealed interface Order {
 
     default OrderId id() {
         return purchase().id();
+    }
+
+    default History history() {
+        return progress().history();
+    }
+
+    /** Returns the ID of the current delivery address, or null if the order has none. */
+    default @Nullable UUID addressId() {
+        UUID changed = history().addressId();
+        return changed == null ? purchase().addressId() : changed;
     }
 
     /** Returns when the order was confirmed, also if it was cancelled later; null if it was not, or that is unknown. */
@@ -202,6 +213,26 @@ public sealed interface Order {
             return new Cancelled(
                     purchase, progress.noted(now), reason, left, confirmedAt, fulfilledAt, refusal, cancelledBy);
         }
+    }
+
+    /** Returns the same state with another progress. Its deadline and the time of its confirmation stay as they are. */
+    default Order with(Progress next) {
+        return switch (this) {
+            case AwaitingCredit it -> new AwaitingCredit(purchase(), next, it.deadline());
+            case AwaitingApproval it -> new AwaitingApproval(purchase(), next, it.deadline(), it.pending());
+            case AwaitingPayment it -> new AwaitingPayment(purchase(), next, it.deadline(), it.delay());
+            case Confirmed it -> new Confirmed(purchase(), next, confirmedAt(), fulfilledAt());
+            case Cancelled it ->
+                new Cancelled(
+                        purchase(),
+                        next,
+                        it.reason(),
+                        it.outstanding(),
+                        confirmedAt(),
+                        fulfilledAt(),
+                        refusal(),
+                        it.cancelledBy());
+        };
     }
 
     default OrderStatus status() {

@@ -5,10 +5,14 @@ import dev.warren.events.CreditRefusal;
 import dev.warren.events.OrderId;
 import dev.warren.events.PaymentEvent;
 import dev.warren.events.PaymentStep;
+import dev.warren.events.Provider;
+import dev.warren.events.Tracking;
 import dev.warren.events.UserEvent;
 import dev.warren.events.UserId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +48,52 @@ public sealed interface OrderInput {
 
     record FulfillOrder(OrderId orderId) implements OrderInput {}
 
+    /** A command that adds to the order's {@link History}. {@link Amendments} decides on it. */
+    sealed interface Amendment extends OrderInput {}
+
+    /** Some units of a line, which is named by either its number or its SKU. */
+    record Units(@Nullable Integer line, @Nullable String sku, int quantity) {}
+
+    /**
+     * Records a shipment.
+     *
+     * @param items null for all open units
+     * @param key the idempotency key, or null
+     * @param expectedVersion the sequence that the order must have, or null for any
+     */
+    record Ship(
+            OrderId orderId,
+            @Nullable List<Units> items,
+            Tracking tracking,
+            @Nullable String key,
+            @Nullable Long expectedVersion)
+            implements Amendment {}
+
+    /** Replaces the tracking of the shipment with this number. */
+    record CorrectShipment(OrderId orderId, int number, Tracking tracking) implements Amendment {}
+
+    /**
+     * Takes shipped units back, or cancels open ones.
+     *
+     * @param shipped true for shipped units, false for open ones, and null for the one kind that each line has
+     * @param key the idempotency key
+     * @param expectedVersion the sequence that the order must have
+     * @param provider determines the amounts that can be refunded
+     * @param author the name in the operator's token; null in an unsecured shop
+     */
+    record ReturnItems(
+            OrderId orderId,
+            List<Units> items,
+            boolean restock,
+            @Nullable Boolean shipped,
+            String key,
+            long expectedVersion,
+            Provider provider,
+            @Nullable String author)
+            implements Amendment {}
+
+    record ChangeAddress(OrderId orderId, UUID addressId) implements Amendment {}
+
     /**
      * Publishes an event again, because it or its reply may be lost.
      *
@@ -68,7 +118,16 @@ public sealed interface OrderInput {
 
     record ApprovalGranted(OrderId orderId, String approver) implements Verdict {}
 
-    record ApprovalRefused(OrderId orderId, String approver, String code) implements Verdict {}
+    /** @param sku the article that caused the refusal, or null */
+    record ApprovalRefused(
+            OrderId orderId,
+            String approver,
+            String code,
+            @Nullable String sku) implements Verdict {
+        public ApprovalRefused(OrderId orderId, String approver, String code) {
+            this(orderId, approver, code, null);
+        }
+    }
 
     /** A reply about credit or payment. Its user must be the owner of the order. */
     sealed interface Answer extends OrderInput {
@@ -89,7 +148,16 @@ public sealed interface OrderInput {
     /** @param amount zero if nothing had been reserved */
     record CreditReleased(OrderId orderId, UserId userId, Money amount) implements AnswerAboutMoney {}
 
-    record PaymentCaptured(OrderId orderId, UserId userId, Money amount) implements AnswerAboutMoney {}
+    /** @param paymentMethod the token of the method that paid; null if the first attempt paid */
+    record PaymentCaptured(
+            OrderId orderId,
+            UserId userId,
+            Money amount,
+            @Nullable String paymentMethod) implements AnswerAboutMoney {
+        public PaymentCaptured(OrderId orderId, UserId userId, Money amount) {
+            this(orderId, userId, amount, null);
+        }
+    }
 
     /** @param isAbandoned whether the customer did not complete a step such as 3-D Secure */
     record PaymentDeclined(OrderId orderId, UserId userId, Money amount, boolean isAbandoned)
@@ -117,7 +185,8 @@ public sealed interface OrderInput {
             case UserEvent.CreditReserved it -> new CreditReserved(it.orderId(), it.userId(), it.amount());
             case UserEvent.CreditRefused it -> new CreditRefused(it.orderId(), it.userId(), it.reason());
             case UserEvent.CreditReleased it -> new CreditReleased(it.orderId(), it.userId(), it.amount());
-            case PaymentEvent.PaymentCaptured it -> new PaymentCaptured(it.orderId(), it.userId(), it.amount());
+            case PaymentEvent.PaymentCaptured it ->
+                new PaymentCaptured(it.orderId(), it.userId(), it.amount(), it.paymentMethod());
             case PaymentEvent.PaymentDeclined it ->
                 new PaymentDeclined(it.orderId(), it.userId(), it.amount(), Boolean.TRUE.equals(it.abandoned()));
             case PaymentEvent.PaymentChargedBack it -> new PaymentChargedBack(it.orderId(), it.userId());
@@ -130,7 +199,8 @@ public sealed interface OrderInput {
                         it.orderId(), it.userId(), it.amount(), new Order.Delay("bank", sequence), it.until());
             case PaymentStep it -> new PaymentNoted(it.orderId(), it.userId());
             case ApprovalEvent.ApprovalGranted it -> new ApprovalGranted(it.orderId(), it.approver());
-            case ApprovalEvent.ApprovalRefused it -> new ApprovalRefused(it.orderId(), it.approver(), it.code());
+            case ApprovalEvent.ApprovalRefused it ->
+                new ApprovalRefused(it.orderId(), it.approver(), it.code(), it.sku());
             default ->
                 throw new IllegalArgumentException(
                         "order-service does not consume " + event.getClass().getSimpleName()

@@ -27,6 +27,7 @@ import dev.warren.orders.saga.Order.AwaitingCredit;
 import dev.warren.orders.saga.Order.AwaitingPayment;
 import dev.warren.orders.saga.Order.Cancelled;
 import dev.warren.orders.saga.Order.Confirmed;
+import dev.warren.orders.saga.OrderInput.Amendment;
 import dev.warren.orders.saga.OrderInput.Answer;
 import dev.warren.orders.saga.OrderInput.ApprovalGranted;
 import dev.warren.orders.saga.OrderInput.ApprovalRefused;
@@ -101,6 +102,7 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                     case CancelOrder unknown -> ignore();
                     case CancelOwnOrder unknown -> ignore();
                     case FulfillOrder unknown -> ignore();
+                    case Amendment unknown -> ignore();
                     case ResendRequest unknown -> ignore();
                     case DeadlinePassed unknown -> ignore();
                 };
@@ -112,6 +114,7 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                     case DeadlinePassed due -> it.isOverdue(now) ? cancel(it, CREDIT_TIMEOUT, RELEASE, now) : ignore();
                     case CancelOrder command -> cancelByStaff(it, command, RELEASE, now);
                     case CancelOwnOrder command -> cancel(it, BY_CUSTOMER, RELEASE, now);
+                    case Amendment command -> Amendments.decide(it, command, now);
                     case ResendRequest command ->
                         publish(it.again(now), it.purchase().placed());
                     case PaymentCaptured answer -> impossible(answer, "no payment has been requested yet");
@@ -135,6 +138,7 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                     case DeadlinePassed due -> it.isOverdue(now) ? refuse(it, it.pending(), TIMEOUT, now) : ignore();
                     case CancelOrder command -> cancelByStaff(it, command, owedFor(it), now);
                     case CancelOwnOrder command -> cancel(it, BY_CUSTOMER, owedFor(it), now);
+                    case Amendment command -> Amendments.decide(it, command, now);
                     case ResendRequest command -> publish(it.again(now), approvalRequested(it.purchase()));
                     case CreditRefused answer -> impossible(answer, "the order has passed the credit check");
                     case PaymentCaptured answer -> impossible(answer, "no payment has been requested yet");
@@ -159,6 +163,7 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                         it.isOverdue(now) ? cancel(it, PAYMENT_TIMEOUT, RELEASE_AND_REFUND, now) : ignore();
                     case CancelOrder command -> cancelByStaff(it, command, RELEASE_AND_REFUND, now);
                     case CancelOwnOrder command -> cancel(it, BY_CUSTOMER, RELEASE_AND_REFUND, now);
+                    case Amendment command -> Amendments.decide(it, command, now);
                     case ResendRequest command -> publish(it.again(now), paymentRequested(it.purchase()));
                     case PaymentDelayed answer -> waitLonger(it, answer, now);
                     case CreditRefused answer -> impossible(answer, "the credit is already reserved");
@@ -176,6 +181,7 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                     case FulfillOrder command -> it.fulfilledAt() == null ? fulfill(it, now) : ignore();
                     case CancelOrder command -> cancelByStaff(it, command, owedFor(it), now);
                     case CancelOwnOrder command -> cancelIfAllowed(it, command.window(), now);
+                    case Amendment command -> Amendments.decide(it, command, now);
                     case CreditRefused answer -> impossible(answer, "the credit is already reserved");
                     case PaymentDeclined answer -> impossible(answer, "the payment is already captured");
                     case ResendRequest command -> nothingToResend(it);
@@ -196,6 +202,7 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                     case PaymentRefunded answer -> note(it, it.outstanding().withoutRefund(), now);
                     case PaymentDeclined answer -> note(it, it.outstanding().withoutRefund(), now);
                     case ResendRequest command -> resend(it, now);
+                    case Amendment command -> Amendments.decide(it, command, now);
                     case PaymentChargedBack answer -> note(it, it.outstanding().withoutRefund(), now);
                     case FulfillOrder command -> notConfirmed(it);
                     case CreditReserved late -> ignore(); // the release undoes it

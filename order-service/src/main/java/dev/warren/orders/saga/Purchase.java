@@ -3,6 +3,8 @@ package dev.warren.orders.saga;
 import dev.warren.events.OrderEvent.OrderPlaced;
 import dev.warren.events.OrderEvent.Placement;
 import dev.warren.events.OrderId;
+import dev.warren.events.OrderLine;
+import dev.warren.events.OrderLines;
 import dev.warren.events.PaymentMethod;
 import dev.warren.events.UserId;
 import dev.warren.orders.saga.OrderInput.Answer;
@@ -12,7 +14,9 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
@@ -22,11 +26,29 @@ import org.jspecify.annotations.Nullable;
  * @param placed the order as it is published, so that an order that cannot be published is not accepted
  * @param idempotencyKey under which the user may send the same order again, or null
  * @param reference the shop's own cart or order number, or null
+ * @param exactLines null if the items of {@code placed} give the same lines; read {@link #lines()} instead
+ * @param locale the customer's language, or null
+ * @param addressId the address that the order was placed with, or null; {@link Order#addressId()} is the current one
  */
 public record Purchase(
         Placement placed,
         @Nullable String idempotencyKey,
-        @Nullable String reference) {
+        @Nullable String reference,
+        @Nullable List<OrderLine> exactLines,
+        @Nullable String locale,
+        @Nullable UUID addressId) {
+
+    public Purchase {
+        if (exactLines != null) {
+            // They are first published with the confirmation, when it is too late to refuse them.
+            OrderLines.check(exactLines, placed.total());
+            exactLines = exactLines.equals(OrderLines.of(placed.items())) ? null : List.copyOf(exactLines);
+        }
+    }
+
+    public Purchase(Placement placed, @Nullable String idempotencyKey, @Nullable String reference) {
+        this(placed, idempotencyKey, reference, null, null, null);
+    }
 
     public Purchase(Placement placed, @Nullable String idempotencyKey) {
         this(placed, idempotencyKey, null);
@@ -42,6 +64,16 @@ public record Purchase(
 
     public Money total() {
         return placed.total();
+    }
+
+    /** Returns the goods, followed by the charges. */
+    public List<OrderLine> lines() {
+        return exactLines == null ? OrderLines.of(placed.items()) : exactLines;
+    }
+
+    /** Returns whether the order has shipping, a fee or added tax. */
+    public boolean hasCharges() {
+        return exactLines != null && exactLines.getLast().kind() != OrderLine.Kind.GOODS;
     }
 
     /** The token of a card. */

@@ -4,20 +4,14 @@ import static dev.warren.messaging.database.Table.column;
 import static dev.warren.messaging.database.Table.fixed;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.warren.events.CancellationReason;
 import dev.warren.events.Catalogue;
-import dev.warren.events.ContractModule;
 import dev.warren.events.OrderEvent.FreeOrderConfirmed;
 import dev.warren.events.OrderEvent.OrderPlaced;
 import dev.warren.events.OrderEvent.Placement;
 import dev.warren.events.OrderId;
 import dev.warren.events.OrderItem;
+import dev.warren.events.OrderLine;
 import dev.warren.events.PaymentMethod;
 import dev.warren.events.ShopEvents;
 import dev.warren.events.TaxRate;
@@ -25,6 +19,7 @@ import dev.warren.events.UserId;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Table;
 import dev.warren.messaging.database.Table.Column;
+import dev.warren.orders.saga.History;
 import dev.warren.orders.saga.Order;
 import dev.warren.orders.saga.Order.AwaitingApproval;
 import dev.warren.orders.saga.Order.Cancelled;
@@ -38,7 +33,9 @@ import dev.warren.orders.saga.Purchase;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.joda.money.CurrencyUnit;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +48,7 @@ final class OrderRows {
                     OrderRows::read,
                     fixed("id", "uuid", it -> it.id().value()),
                     ofPurchase("user_id", "uuid", it -> it.userId().value()),
-                    ofPurchase("items", "text", it -> Items.write(it.placed().items())),
+                    ofPurchase("items", "text", it -> writeItems(it.placed())),
                     ofPurchase("total_minor", "bigint", it -> it.total().getAmountMinorLong()),
                     ofPurchase(
                             "currency",
@@ -62,6 +59,7 @@ final class OrderRows {
                     ofPurchase("placed", "text", OrderRows::placedEvent),
                     ofPurchase("idempotency_key", "text", Purchase::idempotencyKey),
                     ofPurchase("reference", "text", Purchase::reference),
+                    ofPurchase("details", "text", it -> writeUnless(Details.NONE, "details", Details.of(it))),
                     fixed("placed_at", "timestamptz", it -> it.progress().placedAt()),
                     column("status", "text", it -> it.status().name()),
                     column("reason", "text", it -> it instanceof Cancelled cancelled ? storedReason(cancelled) : null),
@@ -97,6 +95,9 @@ final class OrderRows {
                     ofWaiting("approval_sequence", "bigint", it -> it.progress().sequence()),
                     ofRefusal("refused_by", it -> String.join(",", it.approvers())),
                     ofRefusal("refusal_code", Refusal::code),
+                    column("history", "text", it -> writeUnless(History.NONE, "history", it.history())),
+                    column("address_id", "uuid", Order::addressId),
+                    column("checked_sequence", "bigint", OrderRows::checkedSequence),
                     column("confirmed_at", "timestamptz", Order::confirmedAt),
                     column("fulfilled_at", "timestamptz", Order::fulfilledAt),
                     column("updated_at", "timestamptz", it -> it.progress().updatedAt()))
@@ -120,9 +121,38 @@ final class OrderRows {
         return Optional.ofNullable(order instanceof Order.AwaitingPayment it ? it.delay() : null);
     }
 
+    /** For orders_release_check, which keeps earlier releases from advancing an order that they would get wrong. */
+    private static @Nullable Long checkedSequence(Order order) {
+        boolean isChecked = order.purchase().hasCharges()
+                || order.addressId() != null
+                || !order.history().shipments().isEmpty()
+                || !order.history().returns().isEmpty();
+        return isChecked ? order.progress().sequence() : null;
+    }
+
+    private static @Nullable String writeUnless(Object none, String column, Object value) {
+        return value.equals(none) ? null : StoredJson.write(column, value);
+    }
+
+    private static <T> T readOr(T none, Row row, String column, Class<T> type) throws SQLException {
+        String json = row.text(column);
+        return json == null ? none : StoredJson.read(column, json, type);
+    }
+
     static Order read(Row row) throws SQLException {
-        var purchase = new Purchase(placement(row), row.text("idempotency_key"), row.text("reference"));
-        var progress = new Progress(row.number("sequence"), row.time("placed_at"), row.time("updated_at"));
+        Details details = readOr(Details.NONE, row, "details", Details.class);
+        var purchase = new Purchase(
+                placement(row),
+                row.text("idempotency_key"),
+                row.text("reference"),
+                details.exactLines(),
+                details.locale(),
+                details.addressId());
+        var progress = new Progress(
+                row.number("sequence"),
+                row.time("placed_at"),
+                row.time("updated_at"),
+                readOr(History.NONE, row, "history", History.class));
         var status = OrderStatus.valueOf(row.text("status"));
         return switch (status) {
             case CONFIRMED -> confirmed(purchase, progress, row);
@@ -210,7 +240,7 @@ final class OrderRows {
         Placement loaded = fromColumns(
                 order.id(),
                 order.userId(),
-                Items.write(placed.items()),
+                writeItems(placed),
                 order.total(),
                 order.paymentMethod(),
                 placed.deliveryCountry());
@@ -224,54 +254,42 @@ final class OrderRows {
     private static Placement fromColumns(
             OrderId id, UserId user, String items, Money total, String paymentMethod, String country) {
         return total.isZero()
-                ? new FreeOrderConfirmed(id, user, Items.read(items), total, country)
-                : new OrderPlaced(id, user, Items.read(items), total, PaymentMethod.card(paymentMethod), country);
+                ? new FreeOrderConfirmed(id, user, readItems(items), total, country)
+                : new OrderPlaced(id, user, readItems(items), total, PaymentMethod.card(paymentMethod), country);
     }
 
-    /** The items of an order as one JSON text, in the form that events have: of the newest version, and of older ones as it was stored then. */
-    private static final class Items {
+    private static String writeItems(Placement placed) {
+        return StoredJson.write("items", placed.items());
+    }
 
-        private static final JsonMapper JSON = JsonMapper.builder()
-                .addModule(ContractModule.forEvents())
-                // A later release may store more; while it is rolled out, this one reads its orders too.
-                .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                .build();
-        private static final ObjectReader READER = JSON.readerFor(new TypeReference<List<Stored>>() {});
-        private static final ObjectWriter WRITER = JSON.writerFor(new TypeReference<List<OrderItem>>() {});
+    private static List<OrderItem> readItems(String json) {
+        return Stream.of(StoredJson.read("items", json, StoredItem[].class))
+                .map(StoredItem::item)
+                .toList();
+    }
 
-        /** @param taxRate null in orders of releases that did not know of it */
-        private record Stored(
-                String sku,
-                int quantity,
-                Money unitPrice,
-                @Nullable TaxRate taxRate) {
+    /** @param taxRate null in orders of releases that did not know of it */
+    private record StoredItem(
+            String sku,
+            int quantity,
+            Money unitPrice,
+            @Nullable TaxRate taxRate) {
 
-            OrderItem item() {
-                return new OrderItem(sku, quantity, unitPrice, taxRate == null ? TaxRate.ZERO : taxRate);
-            }
+        OrderItem item() {
+            return new OrderItem(sku, quantity, unitPrice, taxRate == null ? TaxRate.ZERO : taxRate);
         }
+    }
 
-        private Items() {}
+    /** The parts of a purchase that are in the column {@code details}. */
+    private record Details(
+            @Nullable List<OrderLine> exactLines,
+            @Nullable String locale,
+            @Nullable UUID addressId) {
 
-        static String write(List<OrderItem> items) {
-            try {
-                return WRITER.writeValueAsString(items);
-            } catch (JsonProcessingException impossible) {
-                throw new IllegalStateException("Could not serialize the order's items as JSON", impossible);
-            }
-        }
+        static final Details NONE = new Details(null, null, null);
 
-        static List<OrderItem> read(String items) {
-            try {
-                return READER.<List<Stored>>readValue(items).stream()
-                        .map(Stored::item)
-                        .toList();
-            } catch (JsonProcessingException changed) {
-                throw new IllegalStateException(
-                        "The column orders.items contains a value that order-service cannot parse; it may"
-                                + " have been modified outside the service",
-                        changed);
-            }
+        static Details of(Purchase order) {
+            return new Details(order.exactLines(), order.locale(), order.addressId());
         }
     }
 }

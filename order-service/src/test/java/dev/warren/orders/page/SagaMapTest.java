@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.events.CreditRefusal;
 import dev.warren.events.OrderEvent.FreeOrderConfirmed;
 import dev.warren.events.OrderItem;
+import dev.warren.events.Provider;
+import dev.warren.events.Tracking;
 import dev.warren.messaging.Decision.Decided;
 import dev.warren.orders.Fixtures;
 import dev.warren.orders.saga.Approvals;
@@ -25,6 +27,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.joda.money.Money;
@@ -44,6 +47,11 @@ class SagaMapTest {
             new OrderInput.CancelOrder(ORDER),
             new OrderInput.CancelOwnOrder(ORDER, Duration.ofDays(30)),
             new OrderInput.FulfillOrder(ORDER),
+            new OrderInput.Ship(ORDER, null, Tracking.NONE, null, null),
+            new OrderInput.CorrectShipment(ORDER, 1, new Tracking("DHL", null, null)),
+            new OrderInput.ReturnItems(
+                    ORDER, List.of(new OrderInput.Units(1, null, 1)), true, null, "key", 4, Provider.SIMULATED, null),
+            new OrderInput.ChangeAddress(ORDER, new UUID(0, 1)),
             new OrderInput.ResendRequest(ORDER),
             new OrderInput.DeadlinePassed(ORDER),
             new OrderInput.CreditReserved(ORDER, USER, TOTAL),

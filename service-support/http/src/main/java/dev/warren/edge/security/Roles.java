@@ -21,6 +21,9 @@ public final class Roles {
     /** Reads all orders, payments, refunds and events: the routes that name this role, and no others. */
     public static final String READER = "warren-reader";
 
+    /** Lists the orders that are to be shipped, and ships them: the routes that name this role, and no others. */
+    public static final String WAREHOUSE = "warren-warehouse";
+
     /** Sees and does everything. */
     public static final String OPERATOR = "operator";
 

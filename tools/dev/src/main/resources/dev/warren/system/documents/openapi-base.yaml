@@ -359,6 +359,12 @@ components:
       pattern: ^0(\.[0-9]{1,4})?$
       examples:
         - "0.19"
+    ExactRate:
+      type: string
+      description: A tax rate, as a decimal with at most six places, such as 0.19 or 0.08875.
+      pattern: ^0(\.[0-9]{1,6})?$
+      examples:
+        - "0.19"
     Channel:
       type: string
       description: How a notification is delivered. With `record`, it is only stored in the database and not sent.

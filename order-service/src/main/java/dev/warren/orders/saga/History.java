@@ -1,0 +1,110 @@
+package dev.warren.orders.saga;
+
+import dev.warren.events.ReturnedUnits;
+import dev.warren.events.ShippedUnits;
+import dev.warren.events.Tracking;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.joda.money.Money;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What has happened to an order besides its changes of state. It is stored as JSON, so no component may be renamed.
+ *
+ * @param addressId the address that has replaced the purchase's, or null
+ * @param paidWith the token of the payment method that paid; null if the first attempt paid
+ * @param refusedSku the article that an approver named in its refusal, or null
+ * @param shipments in the order of their numbers
+ * @param returns in the order of their numbers
+ */
+public record History(
+        @Nullable UUID addressId,
+        @Nullable String paidWith,
+        @Nullable String refusedSku,
+        List<Shipment> shipments,
+        List<Return> returns) {
+
+    public static final History NONE = new History(null, null, null, List.of(), List.of());
+
+    public History {
+        shipments = List.copyOf(shipments);
+        returns = List.copyOf(returns);
+    }
+
+    /**
+     * Identifies the request that caused a shipment or a return, so that a repetition is recognized.
+     *
+     * @param key the idempotency key, or null
+     * @param fingerprint a hash of the request's fields
+     */
+    public record Request(@Nullable String key, UUID fingerprint) {}
+
+    /**
+     * A shipment.
+     *
+     * @param sequence of the event that reported it
+     * @param correctedSequence of the event that reported its last correction; 0 if it was never corrected
+     */
+    public record Shipment(
+            int number,
+            long sequence,
+            Instant at,
+            List<ShippedUnits> items,
+            Tracking tracking,
+            long correctedSequence,
+            Request request) {
+
+        public Shipment {
+            items = List.copyOf(items);
+        }
+    }
+
+    /**
+     * A return, or a cancellation of single units.
+     *
+     * @param sequence of the event that reported it
+     * @param author the name in the operator's token; null in an unsecured shop
+     */
+    public record Return(
+            int number,
+            long sequence,
+            Instant at,
+            List<ReturnedUnits> items,
+            boolean restock,
+            Money refund,
+            @Nullable String author,
+            Request request) {
+
+        public Return {
+            items = List.copyOf(items);
+        }
+    }
+
+    public History withAddress(UUID id) {
+        return new History(id, paidWith, refusedSku, shipments, returns);
+    }
+
+    public History withPaidWith(@Nullable String token) {
+        return new History(addressId, token, refusedSku, shipments, returns);
+    }
+
+    public History withRefusedSku(@Nullable String sku) {
+        return new History(addressId, paidWith, sku, shipments, returns);
+    }
+
+    /** Adds the shipment, or replaces the one with its number. */
+    public History with(Shipment shipment) {
+        var all = Stream.concat(shipments.stream().filter(it -> it.number() != shipment.number()), Stream.of(shipment))
+                .sorted(Comparator.comparingInt(Shipment::number))
+                .toList();
+        return new History(addressId, paidWith, refusedSku, all, returns);
+    }
+
+    public History with(Return added) {
+        var all = Stream.concat(returns.stream(), Stream.of(added)).toList();
+        return new History(addressId, paidWith, refusedSku, shipments, all);
+    }
+}
