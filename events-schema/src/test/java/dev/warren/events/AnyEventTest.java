@@ -24,6 +24,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 import org.joda.money.CurrencyUnit;
 import org.joda.money.Money;
+import org.jspecify.annotations.Nullable;
 
 @Tag("slow")
 class AnyEventTest {
@@ -68,9 +69,26 @@ class AnyEventTest {
         private static final Arbitrary<String> COUNTRY =
                 Arbitraries.strings().withCharRange('A', 'Z').ofLength(2);
 
+        private static final Arbitrary<String> REFERENCE = Arbitraries.strings()
+                .withCharRange(' ', '~')
+                .ofMinLength(1)
+                .ofMaxLength(64)
+                .injectNull(0.5);
+        private static final Arbitrary<String> LOCALE =
+                Arbitraries.of("de", "de-DE", "fil", "es-419", "zh-Hant-TW").injectNull(0.5);
+        private static final Arbitrary<Boolean> FLAG = Arbitraries.of(true, false);
+        private static final Arbitrary<Integer> NUMBER = Arbitraries.integers().greaterOrEqual(1);
+        private static final Arbitrary<Integer> LINE = Arbitraries.integers().between(1, 100);
+        private static final Arbitrary<Integer> QUANTITY = Arbitraries.integers().between(1, 10_000);
+
         /** Whose money may be nothing. */
         private static final Set<Class<?>> MAY_BE_ZERO =
-                Set.of(CreditLimitChanged.class, CreditReleased.class, OrderEvent.OrderCancelled.class);
+                Set.of(
+                        CreditLimitChanged.class,
+                        CreditReleased.class,
+                        OrderEvent.OrderCancelled.class,
+                        OrderEvent.OrderShipped.class,
+                        OrderEvent.ShipmentCorrected.class);
 
         private static final Map<EventType, Arbitrary<? extends Event>> BY_TYPE =
                 Catalogue.types().stream().collect(Collectors.toMap(type -> type, AnyEvent::any));
@@ -89,13 +107,10 @@ class AnyEventTest {
                                 new OrderPlaced(order, user, items, OrderItem.total(items), method, country));
             }
             if (type.eventClass() == OrderEvent.OrderConfirmed.class) {
-                return Combinators.combine(
-                                uuids().map(OrderId::new),
-                                uuids().map(UserId::new),
-                                orders(),
-                                Arbitraries.of(true, false))
-                        .as((order, user, items, hasItems) -> new OrderEvent.OrderConfirmed(
-                                order, user, OrderItem.total(items), hasItems ? items : null));
+                return Arbitraries.oneOf(confirmations(), confirmationsWithLines());
+            }
+            if (type.eventClass() == OrderEvent.ItemsReturned.class) {
+                return CURRENCY.flatMap(AnyEvent::returns);
             }
             if (type.eventClass() == OrderEvent.FreeOrderConfirmed.class) {
                 return Combinators.combine(
@@ -112,9 +127,11 @@ class AnyEventTest {
                                 uuids().map(OrderId::new),
                                 uuids().map(UserId::new),
                                 CURRENCY.flatMap(it -> money(it, 1)),
-                                METHOD)
-                        .as((order, user, amount, method) -> new OrderEvent.PaymentRequested(
-                                order, user, amount, method.token(), method.exactToken()));
+                                METHOD,
+                                REFERENCE,
+                                LOCALE)
+                        .as((order, user, amount, method, reference, locale) -> new OrderEvent.PaymentRequested(
+                                order, user, amount, method.token(), method.exactToken(), null, null, reference, locale));
             }
             var values = Stream.of(type.eventClass().getRecordComponents())
                     .map(AnyEvent::value)
@@ -122,8 +139,76 @@ class AnyEventTest {
             return Combinators.combine(values).as(made -> event(type.eventClass(), made));
         }
 
+        private static Arbitrary<Event> confirmations() {
+            return Combinators.combine(uuids().map(OrderId::new), uuids().map(UserId::new), orders(), FLAG)
+                    .as((order, user, items, hasItems) ->
+                            new OrderEvent.OrderConfirmed(order, user, OrderItem.total(items), hasItems ? items : null));
+        }
+
+        private static Arbitrary<Event> confirmationsWithLines() {
+            return Combinators.combine(
+                            uuids().map(OrderId::new),
+                            uuids().map(UserId::new),
+                            Arbitraries.randomValue(AnyLines::of),
+                            REFERENCE,
+                            LOCALE,
+                            uuids().injectNull(0.5))
+                    .as((order, user, lines, reference, locale, address) -> new OrderEvent.OrderConfirmed(
+                            order,
+                            user,
+                            OrderLines.total(lines),
+                            OrderLines.items(lines),
+                            "DE",
+                            reference,
+                            locale,
+                            address,
+                            lines));
+        }
+
+        private static Arbitrary<Event> returns(CurrencyUnit currency) {
+            Arbitrary<Money> money = money(currency, 0);
+            var items = Combinators.combine(LINE, texts(64).injectNull(0.5), QUANTITY, FLAG, money)
+                    .as(ReturnedUnits::new)
+                    .list()
+                    .ofMinSize(1)
+                    .ofMaxSize(3);
+            return Combinators.combine(uuids(), money, NUMBER, items, FLAG, money, stockUnits(), REFERENCE)
+                    .as((id, total, number, units, restock, refund, stock, reference) -> new OrderEvent.ItemsReturned(
+                            new OrderId(id), new UserId(id), total, number, units, restock, refund, stock, reference));
+        }
+
+        private static Arbitrary<List<ShippedUnits>> shippedUnits() {
+            return Combinators.combine(LINE, texts(64), texts(200).injectNull(0.5), QUANTITY)
+                    .as(ShippedUnits::new)
+                    .list()
+                    .ofMinSize(1)
+                    .ofMaxSize(3);
+        }
+
+        private static Arbitrary<Tracking> trackings() {
+            var urls = Arbitraries.of("http://example.org", "HTTPS://example.org:8443/a@b?n=1&m=%20#c", "http://[::1]/");
+            return Combinators.combine(texts(64).injectNull(0.5), texts(128).injectNull(0.5), urls.injectNull(0.5))
+                    .as(Tracking::new);
+        }
+
+        private static Arbitrary<StockUnits> stockUnits() {
+            Arbitrary<Integer> units = Arbitraries.integers().between(0, 1_000_000);
+            var articles = Combinators.combine(texts(64), units, units).as(StockUnits.Article::new);
+            return Combinators.combine(NUMBER, articles.map(List::of)).as(StockUnits::new);
+        }
+
         private static Arbitrary<Object> value(RecordComponent component) {
+            double absent = component.getAnnotatedType().isAnnotationPresent(Nullable.class) ? 0.5 : 0;
             return switch (component.getName()) {
+                case "reference" -> REFERENCE.asGeneric();
+                case "locale" -> LOCALE.asGeneric();
+                case "addressId" -> uuids().injectNull(absent).asGeneric();
+                case "units" -> stockUnits().injectNull(absent).asGeneric();
+                case "shipment" -> NUMBER.asGeneric();
+                case "items" -> shippedUnits().asGeneric();
+                case "tracking" -> trackings().asGeneric();
+                case "paymentMethod" ->
+                    METHOD.map(PaymentMethod::spelling).injectNull(absent).asGeneric();
                 case "userId" -> uuids().map(UserId::new);
                 case "orderId" -> uuids().map(OrderId::new);
                 case "paymentId" -> uuids().map(PaymentId::new);

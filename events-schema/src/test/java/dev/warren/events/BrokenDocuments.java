@@ -52,7 +52,7 @@ final class BrokenDocuments {
         for (String name : names) {
             JsonNode value = object.get(name);
             String at = path + "." + name;
-            boolean isOptional = name.equals("reference");
+            boolean isOptional = isOptional(at);
             if (!isOptional) {
                 dropped(object, names, name, at);
             }
@@ -65,6 +65,15 @@ final class BrokenDocuments {
             }
             breakInside(value, at);
         }
+    }
+
+    private boolean isOptional(String path) {
+        return switch (path) {
+            case "$.reference", "$.locale", "$.items[0].name" -> true;
+            case "$.addressId" -> !type.name().equals("order.address-changed.v1");
+            case "$.items[0].sku" -> type.name().equals("order.items-returned.v1");
+            default -> path.startsWith("$.tracking.");
+        };
     }
 
     private void breakInside(JsonNode value, String at) {

@@ -45,7 +45,10 @@ class RequestTypesTest {
                         "payment.search.v1",
                         "order.open.v1",
                         "payment.open.v1",
-                        "payment.holds.v1");
+                        "payment.holds.v1",
+                        "user.address-store.v1",
+                        "user.address-lookup.v1",
+                        "order.taxes.v1");
     }
 
     @ParameterizedTest
@@ -69,8 +72,8 @@ class RequestTypesTest {
     @MethodSource("documents")
     void a_field_that_is_missing_is_refused_by_schema_and_record_alike(Document document) throws Exception {
         ObjectNode example = (ObjectNode) MAPPER.readTree(Golden.text(document.name()));
-        for (String field :
-                MAPPER.convertValue(MAPPER.readTree(document.schema()).get("required"), String[].class)) {
+        for (JsonNode required : MAPPER.readTree(document.schema()).path("required")) {
+            String field = required.asText();
             String without = example.deepCopy().without(field).toString();
             assertThat(Schemas.errors(document.id(), without)).as(field).isNotEmpty();
             assertThatThrownBy(() -> MAPPER.readValue(without, document.type())).hasMessageContaining(field);
@@ -84,6 +87,17 @@ class RequestTypesTest {
                 .contains(found.id().toString())
                 .doesNotContain("Ada")
                 .doesNotContain("@");
+    }
+
+    @Test
+    void an_address_is_shown_neither_as_text_nor_in_an_error() throws Exception {
+        var store = MAPPER.readValue(Golden.text("user.address-store.v1.question"), AddressStore.class);
+
+        assertThat(store + " " + new AddressLookup.Found(store.address()))
+                .doesNotContain("Ada", "Muster", "10115", "Berlin");
+        assertThatThrownBy(() -> new Address("Ada", null, "Main St", "Floor\n2", null, "Berlin", null, "DE", null))
+                .hasMessageStartingWith("line2 must be")
+                .hasMessageNotContaining("Floor");
     }
 
     @Test

@@ -26,6 +26,11 @@ final class WrongValues {
             "order.free-cancelled.v1 $.total",
             "order.cancelled.v1 $.total",
             "order.confirmed.v1 $.total",
+            "order.shipped.v1 $.total",
+            "order.shipment-corrected.v1 $.total",
+            "order.items-returned.v1 $.total",
+            "order.items-returned.v1 $.refund",
+            "order.items-returned.v1 $.items[0].amount",
             "order.placed.v1 $.items[0].unitPrice",
             "order.placed.v1 $.items[1].unitPrice",
             "order.placed.v2 $.items[0].unitPrice",
@@ -58,11 +63,12 @@ final class WrongValues {
             case NUMBER -> Stream.of(JSON.textNode(example.asText()), JSON.numberNode(3.5), JSON.objectNode());
             case OBJECT -> Stream.of(JSON.textNode("x"), JSON.textNode(""), JSON.numberNode(1));
             case ARRAY -> Stream.of(JSON.textNode("x"), JSON.textNode(""), example.get(0));
+            case BOOLEAN -> Stream.of(JSON.textNode(example.asText()), JSON.numberNode(1), JSON.objectNode());
             default -> throw new AssertionError("no example holds a " + example.getNodeType());
         };
         Stream<JsonNode> wrapped = example.isArray() ? Stream.empty() : Stream.of(repeated(example, 1));
-        return Stream.of(wrong, wrapped, Stream.<JsonNode>of(JSON.booleanNode(true)))
-                .flatMap(values -> values);
+        Stream<JsonNode> flag = example.isBoolean() ? Stream.empty() : Stream.of(JSON.booleanNode(true));
+        return Stream.of(wrong, wrapped, flag).flatMap(values -> values);
     }
 
     private static Stream<JsonNode> ofRightType(String field, JsonNode example) {
@@ -86,14 +92,32 @@ final class WrongValues {
             case "until" -> texts("", "tomorrow", "2026-02-14", "2026-02-14T12:15:00");
             case "action", "outcome", "reason", "channel", "template", "kind" ->
                 texts("", "0", " " + text, text + "\n", otherCase(text));
-            case "items" -> Stream.of(JSON.arrayNode(), repeated(example.get(0), 101));
-            case "total", "creditLimit", "unitPrice" -> Stream.empty();
+            case "addressId" -> texts("", "x", text.replace("-", ""), "{" + text + "}", "1-1-1-1-1");
+            case "locale" -> texts("", "d", "DE", "de_DE", "de-de", "de-DE\n", "../de", "german");
+            case "carrier" -> names(64);
+            case "trackingNumber" -> names(128);
+            case "trackingUrl" -> urls();
+            case "line" -> IntStream.of(0, -1, 101).mapToObj(JSON::numberNode);
+            case "shipment", "number" -> IntStream.of(0, -1).mapToObj(JSON::numberNode);
+            case "revision" -> Stream.of(JSON.numberNode(-1));
+            case "open", "removed" -> IntStream.of(-1, 1_000_001).mapToObj(JSON::numberNode);
+            case "items", "articles" -> Stream.of(JSON.arrayNode(), repeated(example.get(0), 101));
+            case "total", "creditLimit", "unitPrice", "refund", "tracking", "units", "shipped", "restock" ->
+                Stream.empty();
             default -> throw new AssertionError("say which values of " + field + " are wrong");
         };
     }
 
     private static Stream<JsonNode> tokens() {
         return texts("", "PM_CARD", "pm-card", "pm card", "pm_card\n", "a".repeat(65));
+    }
+
+    private static Stream<JsonNode> urls() {
+        Stream<JsonNode> schemes = texts("", "javascript:alert(1)", "ftp://example.org", "//example.org", "/track/1");
+        Stream<JsonNode> hosts = texts("https://", "https:///1", "https:example.org", "https://ada:pw@example.org");
+        Stream<JsonNode> paths = Stream.of("a b", "a\n", "é", "a".repeat(1981))
+                .map(path -> JSON.textNode("https://example.org/" + path));
+        return Stream.of(schemes, hosts, paths).flatMap(values -> values);
     }
 
     private static Stream<JsonNode> ids(String id) {
