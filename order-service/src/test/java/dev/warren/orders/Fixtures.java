@@ -1,14 +1,23 @@
 package dev.warren.orders;
 
 import dev.warren.events.CancellationReason;
+import dev.warren.events.ExactRate;
+import dev.warren.events.OrderEvent;
 import dev.warren.events.OrderEvent.FreeOrderConfirmed;
 import dev.warren.events.OrderEvent.OrderPlaced;
 import dev.warren.events.OrderId;
 import dev.warren.events.OrderItem;
+import dev.warren.events.OrderLine;
+import dev.warren.events.OrderLines;
 import dev.warren.events.PaymentMethod;
+import dev.warren.events.ReturnedUnits;
+import dev.warren.events.ShippedUnits;
 import dev.warren.events.TaxRate;
+import dev.warren.events.Tracking;
 import dev.warren.events.UserId;
 import dev.warren.orders.saga.Deadlines;
+import dev.warren.orders.saga.History;
+import dev.warren.orders.saga.Order;
 import dev.warren.orders.saga.Order.AwaitingApproval;
 import dev.warren.orders.saga.Order.AwaitingCredit;
 import dev.warren.orders.saga.Order.AwaitingPayment;
@@ -121,5 +130,25 @@ public final class Fixtures {
 
     private static Cancelled cancelled(long events, CancellationReason reason, Outstanding outstanding) {
         return new Cancelled(aPurchase(), after(events), reason, outstanding);
+    }
+
+    /** Three discounted units of tea and shipping, with an address. Two were shipped, and one of them was returned. */
+    public static Order.Confirmed aPartlyShippedOrder() {
+        var vat = ExactRate.parse("0.19");
+        var lines = List.of(
+                new OrderLine(OrderLine.Kind.GOODS, "TEA", "Green tea", 3, Money.parse("EUR 10.00"), null, vat, null)
+                        .less(Money.parse("EUR 1.00")),
+                new OrderLine(OrderLine.Kind.SHIPPING, null, null, 1, Money.parse("EUR 4.90"), null, null, null));
+        var placed = new OrderEvent.OrderPlaced(
+                ORDER, USER, OrderLines.items(lines), OrderLines.total(lines), PaymentMethod.card("pm_card"), "DE");
+        var request = new History.Request("a-key", new UUID(0, 2));
+        var shipped = List.of(new ShippedUnits(1, "TEA", "Green tea", 2));
+        Money refund = OrderLines.paid(lines, 1, 1);
+        var returned = List.of(new ReturnedUnits(1, "TEA", 1, true, refund));
+        History history = History.NONE
+                .with(new History.Shipment(1, 4, START, shipped, Tracking.NONE, 0, request))
+                .with(new History.Return(1, 5, START, returned, true, refund, "sam", request));
+        return new Order.Confirmed(
+                new Purchase(placed, null, null, lines, "de-DE", new UUID(0, 1)), after(5).with(history), START, null);
     }
 }

@@ -41,12 +41,14 @@ class OrdersHttpIT {
         assertThat(deadline).endsWith("Z").isGreaterThan(placedAt);
         assertThat(order).hasToString("""
                 {"id":"%s","userId":"%s","items":[\
-                {"sku":"TEA-DARJEELING-250G","quantity":3,"unitPrice":{"amount":"12.50","currency":"EUR"},"taxRate":"0"},\
-                {"sku":"TEAPOT","quantity":1,"unitPrice":{"amount":"26.90","currency":"EUR"},"taxRate":"0"}],\
+                {"line":1,"sku":"TEA-DARJEELING-250G","quantity":3,"unitPrice":{"amount":"12.50","currency":"EUR"},\
+                "taxRate":"0","amount":{"amount":"37.50","currency":"EUR"},"shipped":0,"cancelled":0,"returned":0},\
+                {"line":2,"sku":"TEAPOT","quantity":1,"unitPrice":{"amount":"26.90","currency":"EUR"},\
+                "taxRate":"0","amount":{"amount":"26.90","currency":"EUR"},"shipped":0,"cancelled":0,"returned":0}],\
                 "total":{"amount":"64.40","currency":"EUR"},"paymentMethod":"pm_card_visa","deliveryCountry":"ZZ",\
                 "status":"PLACED","reason":null,"cancelledByStaff":false,\
                 "settled":false,"waitingFor":"credit","deadline":"%s",\
-                "placedAt":"%s","updatedAt":"%4$s","fulfilledAt":null}""".formatted(accepted.id(), Bodies.USER, deadline, placedAt));
+                "placedAt":"%s","updatedAt":"%4$s","fulfilledAt":null,"version":1}""".formatted(accepted.id(), Bodies.USER, deadline, placedAt));
 
         assertThat(service.hearOf(accepted.id()).getProperties().getType()).isEqualTo("order.placed.v2");
         assertThat(service.get("/orders/" + accepted.id()).json()).isEqualTo(order);

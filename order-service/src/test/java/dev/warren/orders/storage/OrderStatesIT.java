@@ -86,6 +86,7 @@ class OrderStatesIT {
                 Fixtures.anOrderAwaitingApproval(aPurchase(), "fraud", "stock"),
                 Fixtures.anUnapprovedOrder("timeout", "fraud", "stock"),
                 aConfirmedOrder(),
+                Fixtures.aPartlyShippedOrder(),
                 new Order.Cancelled(
                         aPurchase(),
                         Fixtures.after(2),
@@ -200,8 +201,9 @@ class OrderStatesIT {
     @ParameterizedTest
     @MethodSource("everyFurtherState")
     void an_order_is_loaded_as_it_was_updated(Order order) throws SQLException {
-        insert(anOrderAwaitingCredit());
-        states.save(connection, List.of(new Change<>(anOrderAwaitingCredit(), order)));
+        Order placed = anOrderAwaitingCredit(order.purchase());
+        insert(placed);
+        states.save(connection, List.of(new Change<>(placed, order)));
 
         assertThat(load(ORDER)).isEqualTo(Map.of(ORDER, order));
     }
