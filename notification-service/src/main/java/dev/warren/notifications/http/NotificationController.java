@@ -68,12 +68,14 @@ final class NotificationController {
         this.notifications = notifications;
     }
 
-    /** Lists the notifications that the caller may see, optionally only those for one order. */
+    /** Lists the notifications that the caller may see, optionally only those for one order or user. */
     @Get
-    Page<NotificationSummary> notifications(@Nullable @QueryValue String orderId, PageRequest page, Caller caller)
+    Page<NotificationSummary> notifications(
+            @Nullable @QueryValue String orderId, @Nullable @QueryValue String userId, PageRequest page, Caller caller)
             throws SQLException {
         var order = Optional.ofNullable(orderId).map(it -> new OrderId(Ids.parse("orderId", it)));
-        var rows = notifications.page(new Which(caller.only(), order), page.after(), page.limit() + 1);
+        var user = Optional.ofNullable(userId).map(it -> Ids.parse("userId", it));
+        var rows = notifications.page(new Which(caller.only(), user, order), page.after(), page.limit() + 1);
         return Page.of(rows, page, NotificationSummary::id);
     }
 

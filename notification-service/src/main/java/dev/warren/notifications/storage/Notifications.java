@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 /** The notifications as people read them, newest order first. Every method blocks on the database; thread-safe. */
@@ -36,17 +37,18 @@ public final class Notifications {
      * Which notifications are asked for.
      *
      * @param owner to whom all of them must be; empty for anybody
+     * @param user the user that the request names; empty for any
      * @param order about which; empty for any
      */
-    public record Which(Optional<UUID> owner, Optional<OrderId> order) {}
+    public record Which(Optional<UUID> owner, Optional<UUID> user, Optional<OrderId> order) {}
 
     /** @param below the last id of the page before, if any */
     public List<NotificationSummary> page(Which which, Optional<UUID> below, int limit) throws SQLException {
         var sql = new StringBuilder(SELECT);
         var parameters = new ArrayList<Object>(List.of(below.orElse(ABOVE_ALL)));
-        which.owner().ifPresent(owner -> {
+        Stream.concat(which.owner().stream(), which.user().stream()).forEach(user -> {
             sql.append(" and user_id = ?");
-            parameters.add(owner);
+            parameters.add(user);
         });
         which.order().ifPresent(order -> {
             sql.append(" and " + NotificationRows.OF_ORDER);

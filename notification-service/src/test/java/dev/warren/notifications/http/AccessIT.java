@@ -49,6 +49,7 @@ class AccessIT {
                         .andSupport()
                         .operators("POST /notifications/failed/resend?from=2020-01-01T00:00:00Z", "")
                         .ownFilter("GET /notifications?orderId=" + adasOrder)
+                        .ownFilter("GET /notifications?userId=" + ada)
                         .violations(service.routes()))
                 .isEmpty();
     }

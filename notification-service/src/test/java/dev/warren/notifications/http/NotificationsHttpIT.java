@@ -80,6 +80,15 @@ class NotificationsHttpIT {
                         {"items":[],"nextCursor":null}""");
     }
 
+    @Test
+    void a_list_can_be_restricted_to_one_user() throws Exception {
+        String ofAda = "/notifications?userId=" + ada;
+
+        assertThat(outcomes(client.get(ofAda).json(200))).hasSize(3).noneMatch(it -> it.contains(ofNobody.toString()));
+        assertThat(outcomes(client.get(ofAda + "&orderId=" + ofNobody).json(200)))
+                .isEmpty();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "orderId="})
     void lists_come_in_pages_newest_order_first(String filter) throws Exception {
@@ -112,6 +121,7 @@ class NotificationsHttpIT {
                 GET    /notifications?orderId=x         |                         |    | 400 MALFORMED_ID       |
                 GET    /notifications?orderId=1-1-1-1-1 |                         |    | 400 MALFORMED_ID       |
                 GET    /notifications?orderId=019A0B1C-2D3E-7F40-8A1B-2C3D4E5F6071 | |  | 400 MALFORMED_ID       |
+                GET    /notifications?userId=x          |                         |    | 400 MALFORMED_ID       |
                 GET    /notifications?limit=0           |                         |    | 400 INVALID_LIMIT      |
                 GET    /notifications?cursor=x          |                         |    | 400 INVALID_CURSOR     |
                 """).violations())
