@@ -11,6 +11,8 @@ import dev.warren.events.OrderEvent.FreeOrderCancelled;
 import dev.warren.events.OrderEvent.FreeOrderConfirmed;
 import dev.warren.events.OrderEvent.OrderCancelled;
 import dev.warren.events.OrderEvent.OrderConfirmed;
+import dev.warren.events.OrderEvent.OrderShipped;
+import dev.warren.events.OrderEvent.ShipmentCorrected;
 import dev.warren.events.PaymentStep.PaymentSettling;
 import dev.warren.events.PaymentStep.RefundCancelled;
 import dev.warren.events.PaymentStep.RefundFailed;
@@ -40,6 +42,7 @@ public final class NotificationService {
             .publishes(NotificationEvent.class)
             .consumes(UserRegistered.class, UserUpdated.class, UserErased.class)
             .consumes(OrderConfirmed.class, OrderCancelled.class, FreeOrderConfirmed.class, FreeOrderCancelled.class)
+            .consumes(OrderShipped.class, ShipmentCorrected.class)
             .consumes(PaymentSettling.class, RefundSucceeded.class, RefundFailed.class, RefundCancelled.class)
             .erasesSubjectOn(UserErased.class));
 

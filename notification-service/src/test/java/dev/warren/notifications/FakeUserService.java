@@ -3,6 +3,7 @@ package dev.warren.notifications;
 import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.ConnectionFactory;
+import dev.warren.events.AddressLookup;
 import dev.warren.events.Catalogue;
 import dev.warren.events.ContractModule;
 import dev.warren.events.EventContract;
@@ -23,17 +24,20 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.joda.money.Money;
 
-/** Replies to the lookups of users, on a real broker. */
+/** Replies to the lookups of users and delivery addresses, on a real broker. */
 final class FakeUserService implements AutoCloseable {
 
-    static final Participant PARTICIPANT =
-            new Participant("user-service", "user", Set.of(), Set.of(Catalogue.USER_LOOKUP.name()));
+    static final Participant PARTICIPANT = new Participant(
+            "user-service", "user", Set.of(), Set.of(Catalogue.USER_LOOKUP.name(), Catalogue.ADDRESS_LOOKUP.name()));
 
     private final BrokerConnections links;
     private final RequestServer answering;
 
     /** @param properties returns a property of the service under test */
-    FakeUserService(UnaryOperator<String> properties, Handler<UserLookup, UserLookup.Found> handler) {
+    FakeUserService(
+            UnaryOperator<String> properties,
+            Handler<UserLookup, UserLookup.Found> users,
+            Handler<AddressLookup, AddressLookup.Found> addresses) {
         var factory = new ConnectionFactory();
         factory.setHost(properties.apply("rabbitmq.host"));
         factory.setPort(Integer.parseInt(properties.apply("rabbitmq.port")));
@@ -50,7 +54,9 @@ final class FakeUserService implements AutoCloseable {
                 PARTICIPANT,
                 links,
                 new Formats(ContractModule.forEvents()),
-                List.of(new Answer<>(EventContract.request(Catalogue.USER_LOOKUP), handler)),
+                List.of(
+                        new Answer<>(EventContract.request(Catalogue.USER_LOOKUP), users),
+                        new Answer<>(EventContract.request(Catalogue.ADDRESS_LOOKUP), addresses)),
                 new RequestSettings(1, 4),
                 Tracing.none());
         answering.start();

@@ -1,10 +1,19 @@
 package dev.warren.notifications;
 
+import dev.warren.events.Address;
 import dev.warren.events.CancellationReason;
 import dev.warren.events.Channel;
+import dev.warren.events.ExactRate;
 import dev.warren.events.NotificationFailure;
+import dev.warren.events.OrderEvent;
 import dev.warren.events.OrderId;
+import dev.warren.events.OrderLine;
+import dev.warren.events.OrderLines;
+import dev.warren.events.ShippedUnits;
+import dev.warren.events.StockUnits;
+import dev.warren.events.Tracking;
 import dev.warren.events.UserId;
+import dev.warren.messaging.Decision.Decided;
 import dev.warren.notifications.domain.Contact;
 import dev.warren.notifications.domain.Notice;
 import dev.warren.notifications.domain.Notification;
@@ -13,6 +22,7 @@ import dev.warren.notifications.domain.Notification.Sending;
 import dev.warren.notifications.domain.Notification.Sent;
 import dev.warren.notifications.domain.Notification.Skipped;
 import dev.warren.notifications.domain.Notification.WaitingForAddress;
+import dev.warren.notifications.domain.NotificationDecider;
 import dev.warren.notifications.domain.NotificationInput.ContactHeard;
 import dev.warren.notifications.domain.NotificationInput.DeadlinePassed;
 import dev.warren.notifications.domain.NotificationInput.OrderCancelled;
@@ -25,7 +35,9 @@ import dev.warren.notifications.domain.Topic;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 import org.joda.money.Money;
+import org.jspecify.annotations.Nullable;
 
 /** Ada, her order, and what can have become of telling her about it. */
 public final class Fixtures {
@@ -55,7 +67,45 @@ public final class Fixtures {
     public static final OrderConfirmed OTHER_CONFIRMED =
             new OrderConfirmed(OrderId.parse("019a0b1c-2d3f-7f40-8a1b-2c3d4e5f6072"), ADA, TOTAL);
 
+    public static final String REFERENCE = "A-1001";
+    public static final UUID ADDRESS_ID = UUID.fromString("5b0c7f0e-6d0a-4c57-9f6b-0a1b2c3d4e5f");
+    public static final Address DELIVERY_ADDRESS =
+            new Address("Ada King", null, "Lindenstraße 5", null, "10115", "Berlin", null, "DE", null);
+    public static final Tracking TRACKING =
+            new Tracking("DHL", "0034", "https://carrier.example/track?id=0034&lang=en");
+    public static final List<ShippedUnits> PARCEL =
+            List.of(new ShippedUnits(1, "TEA", "Green tea", 2), new ShippedUnits(2, "MUG", null, 1));
+    public static final StockUnits UNITS =
+            new StockUnits(1, List.of(new StockUnits.Article("TEA", 1, 2), new StockUnits.Article("MUG", 0, 1)));
+
     private Fixtures() {}
+
+    public static OrderLine goods(
+            String sku, @Nullable String name, int quantity, String unitPrice, @Nullable String rate) {
+        ExactRate exact = rate == null ? null : ExactRate.parse(rate);
+        return new OrderLine(OrderLine.Kind.GOODS, sku, name, quantity, Money.parse(unitPrice), null, exact, null);
+    }
+
+    public static OrderEvent.OrderConfirmed receipt(@Nullable String locale, List<OrderLine> lines) {
+        Money total = OrderLines.total(lines);
+        return new OrderEvent.OrderConfirmed(
+                ORDER, ADA, total, OrderLines.items(lines), "DE", REFERENCE, locale, ADDRESS_ID, lines);
+    }
+
+    public static OrderEvent.OrderShipped shipped(Tracking tracking) {
+        return new OrderEvent.OrderShipped(ORDER, ADA, TOTAL, 1, PARCEL, tracking, UNITS, REFERENCE, null, ADDRESS_ID);
+    }
+
+    public static OrderEvent.ShipmentCorrected corrected(Tracking tracking) {
+        return new OrderEvent.ShipmentCorrected(ORDER, ADA, TOTAL, 1, PARCEL, tracking, REFERENCE, null, ADDRESS_ID);
+    }
+
+    /** Returns the email that an event causes if it is the first of its order. */
+    public static Notice noticeOf(Object event) {
+        var decider = new NotificationDecider(Channel.EMAIL, ADDRESS_DEADLINE);
+        var decided = (Decided<Recipient, Notify>) decider.decide(null, decider.toInput(event, 3), START);
+        return decided.state().notifications().values().iterator().next().notice();
+    }
 
     public static SendMail mail(Notice notice, Instant since) {
         return new SendMail(notice, ADDRESS.name(), ADDRESS.email(), since);

@@ -1,5 +1,6 @@
 package dev.warren.notifications;
 
+import dev.warren.events.AddressLookup;
 import dev.warren.events.ShopEvents;
 import dev.warren.events.UserId;
 import dev.warren.events.UserLookup;
@@ -122,8 +123,10 @@ class FixturesIT extends FixtureTest {
             database = scene.bean(DataSource.class);
             if (userService == null) {
                 Environment properties = scene.bean(Environment.class);
-                userService =
-                        new FakeUserService(name -> properties.getRequiredProperty(name, String.class), this::lookUp);
+                userService = new FakeUserService(
+                        name -> properties.getRequiredProperty(name, String.class),
+                        this::lookUp,
+                        request -> new AddressLookup.Found(Fixtures.DELIVERY_ADDRESS));
             }
             if (!flow.publishes("notification.failed", "UNKNOWN_USER")
                     && !flow.publishes("notification.failed", "NO_ADDRESS")) {

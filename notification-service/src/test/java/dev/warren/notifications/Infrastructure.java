@@ -6,6 +6,8 @@ import com.fasterxml.uuid.Generators;
 import com.fasterxml.uuid.impl.TimeBasedEpochGenerator;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.edge.beans.ShopContract;
+import dev.warren.events.Address;
+import dev.warren.events.AddressLookup;
 import dev.warren.events.CancellationReason;
 import dev.warren.events.Catalogue;
 import dev.warren.events.Event;
@@ -33,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -50,8 +53,11 @@ public final class Infrastructure extends TestInfrastructure {
 
     private final List<NotificationEvent> heard = new ArrayList<>();
     private final Map<UserId, UserLookup.Found> users = new ConcurrentHashMap<>();
-    private final FakeUserService userService = new FakeUserService(super.properties()::get, this::lookUp);
+    private final Map<AddressLookup, Address> addresses = new ConcurrentHashMap<>();
+    private final FakeUserService userService =
+            new FakeUserService(super.properties()::get, this::lookUp, this::lookUpAddress);
     private volatile @Nullable RequestException lookupFailure;
+    private volatile @Nullable RequestException addressFailure;
     private MailSink sink = MailSink.start();
 
     public Infrastructure() {
@@ -85,6 +91,26 @@ public final class Infrastructure extends TestInfrastructure {
         }
         return Optional.ofNullable(users.get(request.userId()))
                 .orElseThrow(() -> FakeUserService.notFound(request.userId()));
+    }
+
+    private AddressLookup.Found lookUpAddress(AddressLookup request) {
+        RequestException failure = addressFailure;
+        if (failure != null) {
+            throw failure;
+        }
+        return new AddressLookup.Found(addresses.get(request));
+    }
+
+    /** Returns the ID of the address. */
+    public UUID store(UserId user, Address address) {
+        UUID id = UUID.randomUUID();
+        addresses.put(new AddressLookup(user, id), address);
+        return id;
+    }
+
+    /** Like {@link #failLookups}, only for delivery addresses. */
+    public void failAddressLookups(@Nullable RequestException failure) {
+        addressFailure = failure;
     }
 
     /** Makes user-service reply with a failure, or with null as usual again. */
@@ -139,8 +165,8 @@ public final class Infrastructure extends TestInfrastructure {
         publish(messageOf(event, 3).withHeaders(Map.of("order-refusal-code", code)));
     }
 
-    public void publish(PaymentStep step, long sequence) {
-        publish(messageOf(step, sequence));
+    public void publish(Event event, long sequence) {
+        publish(messageOf(event, sequence));
     }
 
     public Message confirmation(OrderId order, UserId user) {

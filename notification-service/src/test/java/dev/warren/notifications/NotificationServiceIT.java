@@ -1,5 +1,10 @@
 package dev.warren.notifications;
 
+import static dev.warren.notifications.Fixtures.DELIVERY_ADDRESS;
+import static dev.warren.notifications.Fixtures.PARCEL;
+import static dev.warren.notifications.Fixtures.TOTAL;
+import static dev.warren.notifications.Fixtures.TRACKING;
+import static dev.warren.notifications.Fixtures.UNITS;
 import static dev.warren.notifications.Infrastructure.newOrder;
 import static dev.warren.notifications.Infrastructure.newUser;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,9 +15,14 @@ import dev.warren.events.CancellationReason;
 import dev.warren.events.Channel;
 import dev.warren.events.NotificationEvent;
 import dev.warren.events.NotificationEvent.NotificationSent;
+import dev.warren.events.OrderEvent;
 import dev.warren.events.OrderId;
+import dev.warren.events.PaymentId;
+import dev.warren.events.PaymentStep;
 import dev.warren.events.Template;
+import dev.warren.events.Tracking;
 import dev.warren.events.UserId;
+import dev.warren.local.ReceivedMail;
 import dev.warren.local.internal.service.RunningService;
 import dev.warren.messaging.States.Change;
 import dev.warren.messaging.requests.RequestException;
@@ -31,6 +41,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
@@ -191,6 +202,72 @@ class NotificationServiceIT {
         assertThat(postponed()).isEqualTo(before);
     }
 
+    @Test
+    void the_emails_of_an_order_are_in_its_language_and_show_an_address_that_no_row_contains() {
+        OrderId order = newOrder();
+        UserId user = newUser();
+        surroundings.register(user, "Ada");
+        UUID address = surroundings.store(user, DELIVERY_ADDRESS);
+        var refund = new PaymentStep.RefundSucceeded(new PaymentId(order.value()), order, user, TOTAL, "re_1");
+
+        surroundings.publish(confirmed(order, user, address), 3);
+        surroundings.awaitEvents(order, 1);
+        surroundings.publish(
+                new OrderEvent.OrderShipped(order, user, TOTAL, 1, PARCEL, TRACKING, UNITS, "A-1", "de", address), 4);
+        surroundings.publish(
+                new OrderEvent.ShipmentCorrected(
+                        order, user, TOTAL, 1, PARCEL, new Tracking("UPS", "1Z", null), "A-1", "de", address),
+                5);
+        surroundings.publish(refund, 2);
+        await().until(() ->
+                surroundings.count("notifications where order_id = '%s' and status = 'SENT'".formatted(order)) == 4);
+
+        assertThat(surroundings.mailsTo(user))
+                .map(ReceivedMail::text)
+                .satisfiesExactlyInAnyOrder(
+                        it -> assertThat(it).contains("ist bestätigt", "Referenz: A-1", "Lindenstraße 5"),
+                        it -> assertThat(it).contains("versandt", "Sendungsnummer: 0034", "Lindenstraße 5"),
+                        it -> assertThat(it).contains("korrigiert", "Sendungsnummer: 1Z", "Lindenstraße 5"),
+                        it -> assertThat(it).contains("erstattet", "Referenz: A-1"));
+        assertThat(surroundings.count("notifications n where n::text like '%Linden%'"))
+                .isZero();
+
+        String shipment = "/notifications/" + Notice.id(order, new Topic(Topic.Kind.ORDER_SHIPPED, 5, 0));
+        assertThat(service.client().get(shipment + "/text").json(200).toString())
+                .contains("Lindenstraße 5");
+        assertThat(service.client().send("POST", shipment + "/resend", "").status())
+                .isEqualTo(202);
+        await().until(() -> surroundings.mailsTo(user).size() == 5);
+        assertThat(surroundings.mailsTo(user).getFirst().text()).contains("Sendungsnummer: 1Z", "Lindenstraße 5");
+    }
+
+    @Test
+    void an_email_waits_for_the_lookup_of_its_delivery_address_and_omits_one_that_is_gone() {
+        OrderId order = newOrder();
+        UserId user = newUser();
+        surroundings.register(user, "Ada");
+        long before = postponed();
+        surroundings.failAddressLookups(new RequestException(RequestException.Reason.BAD_REQUEST, "unknown type"));
+        try {
+            surroundings.publish(confirmed(order, user, UUID.randomUUID()), 3);
+            await().until(() -> postponed() > before);
+        } finally {
+            surroundings.failAddressLookups(null);
+        }
+        assertThat(surroundings.mailsTo(user)).isEmpty();
+
+        surroundings.run("update notifications set deadline = now() where order_id = '%s' and status = 'SENDING'"
+                .formatted(order));
+        surroundings.awaitEvents(order, 1);
+        assertThat(surroundings.mailsTo(user))
+                .singleElement()
+                .satisfies(it -> assertThat(it.text()).doesNotContain("Lieferadresse"));
+    }
+
+    private static OrderEvent confirmed(OrderId order, UserId user, UUID address) {
+        return new OrderEvent.OrderConfirmed(order, user, TOTAL, null, "DE", "A-1", "de", address, null);
+    }
+
     private long postponed() {
         return count("warren.effects", "left_alone");
     }
@@ -205,7 +282,7 @@ class NotificationServiceIT {
     void an_email_that_waited_for_its_address_before_the_upgrade_is_sent() throws Exception {
         OrderId order = newOrder();
         UserId user = newUser();
-        var notice = Notice.of(new OrderConfirmed(order, user, Fixtures.TOTAL), Channel.EMAIL);
+        var notice = Notice.of(new OrderConfirmed(order, user, TOTAL), Channel.EMAIL);
         surroundings.changeUnnoticed(user, "Ada", Infrastructure.addressOf(user));
         Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
         save(Recipient.unknown(user).with(new WaitingForAddress(notice, now, now.plusSeconds(3600))));
@@ -253,7 +330,7 @@ class NotificationServiceIT {
     }
 
     private void givenAMailAskedForBefore(OrderId order, UserId user) throws SQLException {
-        var notice = Notice.of(new OrderConfirmed(order, user, Fixtures.TOTAL), Channel.EMAIL);
+        var notice = Notice.of(new OrderConfirmed(order, user, TOTAL), Channel.EMAIL);
         var sending = Sending.first(
                 notice, Instant.now().truncatedTo(ChronoUnit.MILLIS).minus(Sending.WINDOW));
         surroundings.changeUnnoticed(user, "Ada", Infrastructure.addressOf(user));

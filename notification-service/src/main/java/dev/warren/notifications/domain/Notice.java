@@ -5,13 +5,18 @@ import dev.warren.events.Channel;
 import dev.warren.events.NotificationId;
 import dev.warren.events.OrderId;
 import dev.warren.events.OrderItem;
+import dev.warren.events.OrderLine;
+import dev.warren.events.OrderLines;
 import dev.warren.events.UserId;
+import dev.warren.notifications.domain.NotificationInput.Further;
 import dev.warren.notifications.domain.NotificationInput.OrderCancelled;
 import dev.warren.notifications.domain.NotificationInput.OrderConfirmed;
 import dev.warren.notifications.domain.NotificationInput.PaymentNews;
 import dev.warren.notifications.domain.NotificationInput.RefundCancelled;
 import dev.warren.notifications.domain.NotificationInput.SendAgain;
+import dev.warren.notifications.domain.NotificationInput.Shipped;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
@@ -39,20 +44,8 @@ public record Notice(
         List<OrderItem> items,
         @Nullable String refusalCode,
         @Nullable UUID resendKey,
-        @Nullable String refund) {
-
-    public Notice(
-            NotificationId id,
-            OrderId orderId,
-            UserId userId,
-            Topic topic,
-            Channel channel,
-            Money total,
-            @Nullable CancellationReason reason,
-            boolean byStaff,
-            List<OrderItem> items) {
-        this(id, orderId, userId, topic, channel, total, reason, byStaff, items, null, null, null);
-    }
+        @Nullable String refund,
+        Details details) {
 
     public Notice(
             NotificationId id,
@@ -62,7 +55,7 @@ public record Notice(
             Channel channel,
             Money total,
             @Nullable CancellationReason reason) {
-        this(id, orderId, userId, topic, channel, total, reason, false, List.of());
+        this(id, orderId, userId, topic, channel, total, reason, false, List.of(), null, null, null, Details.NONE);
     }
 
     public static Notice of(OrderConfirmed it, Channel channel) {
@@ -76,7 +69,11 @@ public record Notice(
                 it.total(),
                 null,
                 false,
-                it.items());
+                it.items(),
+                null,
+                null,
+                null,
+                it.details());
     }
 
     public static Notice of(OrderCancelled it, Channel channel) {
@@ -93,27 +90,44 @@ public record Notice(
                 List.of(),
                 it.refusalCode(),
                 null,
-                null);
+                null,
+                it.details());
     }
 
-    static Notice of(PaymentNews news, Channel channel) {
+    /** @param ofOrder the details to use if the event has none */
+    static Notice of(PaymentNews it, Channel channel, Details ofOrder) {
+        Details details = it.details().equals(Details.NONE) ? ofOrder : it.details();
+        return further(it, channel, it.amount(), it.refund(), details);
+    }
+
+    static Notice of(RefundCancelled it, Channel channel) {
+        return further(it, channel, it.amount(), it.refund(), Details.NONE);
+    }
+
+    static Notice of(Shipped it, Channel channel) {
+        return further(it, channel, it.total(), null, it.details());
+    }
+
+    private static Notice further(Further it, Channel channel, Money total, @Nullable String refund, Details details) {
         return new Notice(
-                id(news.orderId(), news.topic()),
-                news.orderId(),
-                news.userId(),
-                news.topic(),
+                id(it.orderId(), it.topic()),
+                it.orderId(),
+                it.userId(),
+                it.topic(),
                 channel,
-                news.amount(),
+                total,
                 null,
                 false,
                 List.of(),
                 null,
                 null,
-                news.refund());
+                refund,
+                details);
     }
 
-    static Notice of(RefundCancelled it, Channel channel) {
-        return of(new PaymentNews(it.orderId(), it.userId(), it.topic(), it.amount(), it.refund()), channel);
+    /** Returns the lines of a confirmation's receipt. Other emails have none. */
+    public List<OrderLine> lines() {
+        return Objects.requireNonNullElseGet(details.lines(), () -> OrderLines.of(items));
     }
 
     /** Under an id of its own, or the recipient's side would drop it as one that it has. */
@@ -131,7 +145,8 @@ public record Notice(
                 items,
                 refusalCode,
                 request.key(),
-                refund);
+                refund,
+                details);
     }
 
     public static NotificationId id(OrderId order, Topic topic) {

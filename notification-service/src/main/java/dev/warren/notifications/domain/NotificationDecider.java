@@ -12,6 +12,7 @@ import dev.warren.messaging.Decision;
 import dev.warren.messaging.Decision.Contradiction;
 import dev.warren.messaging.Decision.Decided;
 import dev.warren.messaging.Decision.Ignored;
+import dev.warren.notifications.domain.Details.Shipment;
 import dev.warren.notifications.domain.NotificationInput.AboutMail;
 import dev.warren.notifications.domain.NotificationInput.ContactHeard;
 import dev.warren.notifications.domain.NotificationInput.Further;
@@ -19,6 +20,7 @@ import dev.warren.notifications.domain.NotificationInput.OrderCancelled;
 import dev.warren.notifications.domain.NotificationInput.OrderConfirmed;
 import dev.warren.notifications.domain.NotificationInput.PaymentNews;
 import dev.warren.notifications.domain.NotificationInput.RefundCancelled;
+import dev.warren.notifications.domain.NotificationInput.Shipped;
 import dev.warren.notifications.domain.NotificationInput.UserErased;
 import dev.warren.notifications.domain.NotificationInput.UserNotFound;
 import java.time.Duration;
@@ -28,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
 /** Takes each input to the notifications that it is about; {@link NotificationTable} decides what becomes of each. */
@@ -54,7 +57,11 @@ public final class NotificationDecider implements Decider<UserId, Recipient, Not
             case UserEvent.UserErased it -> new UserErased(it.userId());
             case OrderEvent.OrderConfirmed it ->
                 new OrderConfirmed(
-                        it.orderId(), it.userId(), it.total(), Objects.requireNonNullElse(it.items(), List.of()));
+                        it.orderId(),
+                        it.userId(),
+                        it.total(),
+                        Objects.requireNonNullElse(it.items(), List.of()),
+                        new Details(it.lines(), it.reference(), it.locale(), it.addressId(), null));
             case OrderEvent.OrderCancelled it ->
                 new OrderCancelled(
                         it.orderId(),
@@ -62,7 +69,18 @@ public final class NotificationDecider implements Decider<UserId, Recipient, Not
                         it.total(),
                         it.reason(),
                         Boolean.TRUE.equals(it.byStaff()),
-                        refusalCode(headers));
+                        refusalCode(headers),
+                        Details.of(it.reference(), it.locale()));
+            case OrderEvent.OrderShipped it -> {
+                var shipment = new Shipment(it.items(), it.tracking(), false);
+                var details = new Details(null, it.reference(), it.locale(), it.addressId(), shipment);
+                yield shipped(it, sequence, it.total(), details);
+            }
+            case OrderEvent.ShipmentCorrected it -> {
+                var shipment = new Shipment(it.items(), it.tracking(), true);
+                var details = new Details(null, it.reference(), it.locale(), it.addressId(), shipment);
+                yield shipped(it, sequence, it.total(), details);
+            }
             case OrderEvent.FreeOrderConfirmed it ->
                 new OrderConfirmed(it.orderId(), it.userId(), it.total(), it.items());
             case OrderEvent.FreeOrderCancelled it ->
@@ -73,10 +91,17 @@ public final class NotificationDecider implements Decider<UserId, Recipient, Not
                         it.reason(),
                         Boolean.TRUE.equals(it.byStaff()),
                         refusalCode(headers));
-            case PaymentStep.PaymentSettling it -> news(it, Topic.Kind.PAYMENT_SETTLING, sequence, null);
+            case PaymentStep.PaymentSettling it ->
+                new PaymentNews(
+                        it.orderId(),
+                        it.userId(),
+                        new Topic(Topic.Kind.PAYMENT_SETTLING, sequence, 0),
+                        it.amount(),
+                        null,
+                        Details.of(it.reference(), it.locale()));
             case PaymentStep.RefundSucceeded it ->
-                news(it, Topic.Kind.REFUND_SUCCEEDED, sequence, it.providerReference());
-            case PaymentStep.RefundFailed it -> news(it, Topic.Kind.REFUND_FAILED, sequence, it.providerReference());
+                refund(it, Topic.Kind.REFUND_SUCCEEDED, sequence, it.providerReference());
+            case PaymentStep.RefundFailed it -> refund(it, Topic.Kind.REFUND_FAILED, sequence, it.providerReference());
             case PaymentStep.RefundCancelled it ->
                 new RefundCancelled(
                         it.orderId(),
@@ -87,9 +112,9 @@ public final class NotificationDecider implements Decider<UserId, Recipient, Not
             default ->
                 throw new IllegalArgumentException("notification-service does not consume "
                         + event.getClass().getSimpleName()
-                        + "; it consumes only user events, OrderConfirmed, OrderCancelled,"
-                        + " FreeOrderConfirmed, FreeOrderCancelled, PaymentSettling, RefundSucceeded, RefundFailed"
-                        + " and RefundCancelled");
+                        + "; it consumes only user events, OrderConfirmed, OrderCancelled, OrderShipped,"
+                        + " ShipmentCorrected, FreeOrderConfirmed, FreeOrderCancelled, PaymentSettling,"
+                        + " RefundSucceeded, RefundFailed and RefundCancelled");
         };
     }
 
@@ -99,8 +124,13 @@ public final class NotificationDecider implements Decider<UserId, Recipient, Not
         return code != null && code.matches(ApprovalEvent.NAME) ? code : null;
     }
 
-    private static NotificationInput news(PaymentStep it, Topic.Kind kind, long sequence, @Nullable String refund) {
-        return new PaymentNews(it.orderId(), it.userId(), new Topic(kind, sequence, 0), it.amount(), refund);
+    private static NotificationInput shipped(OrderEvent it, long sequence, Money total, Details details) {
+        return new Shipped(it.orderId(), it.userId(), new Topic(Topic.Kind.ORDER_SHIPPED, sequence, 0), total, details);
+    }
+
+    private static NotificationInput refund(PaymentStep it, Topic.Kind kind, long sequence, @Nullable String refund) {
+        var topic = new Topic(kind, sequence, 0);
+        return new PaymentNews(it.orderId(), it.userId(), topic, it.amount(), refund, Details.NONE);
     }
 
     @Override

@@ -54,13 +54,22 @@ public sealed interface NotificationInput {
     /** A further mail is wanted. */
     sealed interface Further extends AboutMail {}
 
-    /** @param refund as {@link Notice#refund} */
+    /**
+     * A payment is waiting for the bank, or a refund has ended.
+     *
+     * @param refund as {@link Notice#refund}
+     */
     record PaymentNews(
             OrderId orderId,
             UserId userId,
             Topic topic,
             Money amount,
-            @Nullable String refund) implements Further {}
+            @Nullable String refund,
+            Details details)
+            implements Further {}
+
+    /** Units were shipped, or the tracking of a shipment was corrected. */
+    record Shipped(OrderId orderId, UserId userId, Topic topic, Money total, Details details) implements Further {}
 
     /** The shop has cancelled a refund. It is recorded as a failed refund whose email is skipped. */
     record RefundCancelled(OrderId orderId, UserId userId, Topic topic, Money amount, String refund)
@@ -84,7 +93,12 @@ public sealed interface NotificationInput {
     }
 
     /** @param items empty if the event does not list them */
-    record OrderConfirmed(OrderId orderId, UserId userId, Money total, List<OrderItem> items) implements OrderNews {
+    record OrderConfirmed(OrderId orderId, UserId userId, Money total, List<OrderItem> items, Details details)
+            implements OrderNews {
+
+        public OrderConfirmed(OrderId orderId, UserId userId, Money total, List<OrderItem> items) {
+            this(orderId, userId, total, items, Details.NONE);
+        }
 
         public OrderConfirmed(OrderId orderId, UserId userId, Money total) {
             this(orderId, userId, total, List.of());
@@ -98,8 +112,19 @@ public sealed interface NotificationInput {
             Money total,
             CancellationReason reason,
             boolean byStaff,
-            @Nullable String refusalCode)
+            @Nullable String refusalCode,
+            Details details)
             implements OrderNews {
+
+        public OrderCancelled(
+                OrderId orderId,
+                UserId userId,
+                Money total,
+                CancellationReason reason,
+                boolean byStaff,
+                @Nullable String refusalCode) {
+            this(orderId, userId, total, reason, byStaff, refusalCode, Details.NONE);
+        }
 
         public OrderCancelled(OrderId orderId, UserId userId, Money total, CancellationReason reason, boolean byStaff) {
             this(orderId, userId, total, reason, byStaff, null);

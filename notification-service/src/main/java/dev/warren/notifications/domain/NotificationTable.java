@@ -33,6 +33,7 @@ import dev.warren.notifications.domain.NotificationInput.OrderNews;
 import dev.warren.notifications.domain.NotificationInput.PaymentNews;
 import dev.warren.notifications.domain.NotificationInput.RefundCancelled;
 import dev.warren.notifications.domain.NotificationInput.SendAgain;
+import dev.warren.notifications.domain.NotificationInput.Shipped;
 import dev.warren.notifications.domain.NotificationInput.UserNews;
 import dev.warren.notifications.domain.NotificationInput.UserNotFound;
 import java.time.Duration;
@@ -76,7 +77,8 @@ final class NotificationTable {
                 switch (input) {
                     case OrderConfirmed order -> tellUnlessOutdated(Notice.of(order, channel), recipient, now);
                     case OrderCancelled order -> cancel(order, recipient, now);
-                    case PaymentNews news -> tellUnlessOutdated(Notice.of(news, channel), recipient, now);
+                    case PaymentNews news -> tellUnlessOutdated(notice(news, recipient), recipient, now);
+                    case Shipped shipment -> tell(Notice.of(shipment, channel), recipient, now);
                     case RefundCancelled news -> become(new Skipped(Notice.of(news, channel), now));
                     case SendAgain wish -> sendAgain(wish, recipient, now);
                     case UserNews news -> ignore();
@@ -125,6 +127,10 @@ final class NotificationTable {
                     case DeadlinePassed late -> ignore();
                 };
         };
+    }
+
+    private Notice notice(PaymentNews news, Recipient recipient) {
+        return Notice.of(news, channel, recipient.referenceAndLocale(news.orderId()));
     }
 
     private Decision<Notification, Notify> tellUnlessOutdated(Notice notice, Recipient recipient, Instant now) {

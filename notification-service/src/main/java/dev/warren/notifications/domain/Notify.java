@@ -1,9 +1,11 @@
 package dev.warren.notifications.domain;
 
+import dev.warren.events.Address;
 import dev.warren.notifications.domain.NotificationInput.DeadlinePassed;
 import dev.warren.notifications.domain.NotificationInput.MailAccepted;
 import dev.warren.notifications.domain.NotificationInput.UserNotFound;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One attempt to notify a user. It has no address, because only user-service knows the current one.
@@ -14,7 +16,11 @@ import java.time.Instant;
 public record Notify(Notice notice, Instant since, boolean isRetry) {
 
     public SendMail to(String name, String email) {
-        return new SendMail(notice, name, email, since, isRetry);
+        return to(name, email, null);
+    }
+
+    public SendMail to(String name, String email, @Nullable Address deliveryAddress) {
+        return new SendMail(notice, name, email, since, isRetry, deliveryAddress);
     }
 
     public MailAccepted alreadySent() {

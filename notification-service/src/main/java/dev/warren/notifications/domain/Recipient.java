@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,17 @@ public record Recipient(UserId userId, Contact contact, Map<NotificationId, Noti
         return notifications.get(Notice.id(order, topic));
     }
 
+    /** Returns the reference and locale from an order's confirmation or cancellation. A refund's event has neither. */
+    Details referenceAndLocale(OrderId order) {
+        return Stream.of(Topic.ORDER_CONFIRMED, Topic.ORDER_CANCELLED)
+                .flatMap(topic -> Stream.ofNullable(notification(order, topic)))
+                .map(it -> it.notice().details())
+                .map(it -> Details.of(it.reference(), it.locale()))
+                .filter(it -> !it.equals(Details.NONE))
+                .findFirst()
+                .orElse(Details.NONE);
+    }
+
     /** Whether a later event of its order has made an email untrue. {@code ResendRules} has the same rule in SQL. */
     boolean isOutdated(Notice notice) {
         OrderId order = notice.orderId();
@@ -51,7 +63,7 @@ public record Recipient(UserId userId, Contact contact, Map<NotificationId, Noti
             case ORDER_CONFIRMED -> isCancelled;
             case PAYMENT_SETTLING -> isCancelled || notification(order, Topic.ORDER_CONFIRMED) != null;
             case REFUND_SUCCEEDED -> notifications.values().stream().anyMatch(it -> undoes(it.notice(), notice));
-            case ORDER_CANCELLED, REFUND_FAILED -> false;
+            case ORDER_CANCELLED, REFUND_FAILED, ORDER_SHIPPED -> false;
         };
     }
 

@@ -1,5 +1,6 @@
 package dev.warren.notifications.domain;
 
+import dev.warren.events.Address;
 import dev.warren.notifications.domain.Notification.Sending;
 import dev.warren.notifications.domain.NotificationInput.DeadlinePassed;
 import dev.warren.notifications.domain.NotificationInput.MailAccepted;
@@ -8,6 +9,7 @@ import dev.warren.notifications.domain.NotificationInput.MailRefused;
 import dev.warren.notifications.domain.NotificationInput.MailUnknown;
 import java.time.Duration;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A mail to be sent. Sending it again is the same mail with the same Message-ID, which tells the recipient's side that it is.
@@ -15,14 +17,25 @@ import java.time.Instant;
  *
  * @param since when it was asked for the first time
  * @param isRetry whether an earlier attempt has failed
+ * @param deliveryAddress null if the email shows none
  */
-public record SendMail(Notice notice, String name, String email, Instant since, boolean isRetry) {
+public record SendMail(
+        Notice notice,
+        String name,
+        String email,
+        Instant since,
+        boolean isRetry,
+        @Nullable Address deliveryAddress) {
 
     /** Long before anybody else can be asked for it. */
     private static final Duration CERTAIN = Sending.WINDOW.dividedBy(3);
 
     public SendMail(Notice notice, String name, String email, Instant since) {
         this(notice, name, email, since, false);
+    }
+
+    public SendMail(Notice notice, String name, String email, Instant since, boolean isRetry) {
+        this(notice, name, email, since, isRetry, null);
     }
 
     /** Follows from the notification alone, as settings may change between two attempts. */

@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * Which of an order's mails it is.
  *
- * @param step the sequence of the payment's event that it tells of; 0 for the order's own end
+ * @param step the sequence of the event of a payment or shipment; 0 for the order's confirmation or cancellation
  * @param copy 0, or which one it is of those that support has had sent again
  */
 public record Topic(Kind kind, long step, int copy) {
@@ -21,7 +21,8 @@ public record Topic(Kind kind, long step, int copy) {
         ORDER_CANCELLED,
         PAYMENT_SETTLING,
         REFUND_SUCCEEDED,
-        REFUND_FAILED;
+        REFUND_FAILED,
+        ORDER_SHIPPED;
 
         /** The name of its template. */
         @Override

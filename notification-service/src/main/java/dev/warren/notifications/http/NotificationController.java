@@ -89,7 +89,9 @@ final class NotificationController {
     @Get("/{id}/text")
     MailView mailText(String id, Caller caller) throws SQLException {
         Notice notice = own(id, caller);
-        var text = templates.render(notice, users.name(notice.userId()).orElse("…"));
+        var text = users.findForPreview(notice)
+                .map(it -> templates.render(notice, it.name(), it.deliveryAddress()))
+                .orElseGet(() -> templates.render(notice, "…", null));
         return new MailView(text.subject(), text.plain());
     }
 

@@ -2,6 +2,7 @@ package dev.warren.notifications.mail;
 
 import dev.warren.events.ApprovalEvent;
 import dev.warren.events.CancellationReason;
+import dev.warren.notifications.domain.Details.Shipment;
 import dev.warren.notifications.domain.Notice;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,13 @@ enum Phrase {
     REFUSED,
     REFUSED_TIMEOUT,
     REFUND,
-    NOT_CHARGED;
+    NOT_CHARGED,
+    SHIPPED,
+    SHIPMENT_CORRECTED,
+    SHIPPING,
+    FEE,
+    TAX,
+    DISCOUNT;
 
     String file() {
         return "phrase-" + name().toLowerCase(Locale.ROOT).replace('_', '-') + ".txt";
@@ -49,6 +56,10 @@ enum Phrase {
 
     static Phrase payment(Notice notice) {
         return notice.total().isZero() ? FREE : PAID;
+    }
+
+    static Phrase shipment(Shipment shipment) {
+        return shipment.corrected() ? SHIPMENT_CORRECTED : SHIPPED;
     }
 
     /** Returns null for an unknown reason, about which the email then says nothing, in any language. */

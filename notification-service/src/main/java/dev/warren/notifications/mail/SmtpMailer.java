@@ -130,8 +130,8 @@ public final class SmtpMailer implements NotificationChannel {
 
     private MailResult write(SendMail mail) throws MessagingException, UnusableAddressException {
         var to = MailAddresses.recipient(mail.name(), mail.email());
-        var message = MailMessage.of(
-                mail, templates.render(mail.notice(), mail.name()), from, to, sessions.to(to), clock.instant());
+        MailText text = templates.render(mail.notice(), mail.name(), mail.deliveryAddress());
+        var message = MailMessage.of(mail, text, from, to, sessions.to(to), clock.instant());
         try {
             connections.send(message);
         } catch (MessagingException e) {

@@ -2,6 +2,7 @@ package dev.warren.notifications.mail;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.warren.events.OrderEvent;
 import io.micronaut.context.exceptions.ConfigurationException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -9,6 +10,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,12 +24,8 @@ import org.apache.commons.io.input.BOMInputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Reads and checks the shop's own email templates.
- *
- * @param placeholders the placeholders that each file may use
- */
-record TemplateFolder(Path folder, Map<String, Set<String>> placeholders) {
+/** Reads and checks the shop's own email templates. */
+record TemplateFolder(Path folder) {
 
     private static final Logger log = LoggerFactory.getLogger(TemplateFolder.class);
 
@@ -41,46 +39,65 @@ record TemplateFolder(Path folder, Map<String, Set<String>> placeholders) {
     private static final Pattern LIKE_PLACEHOLDER = Pattern.compile("\\{{1,3}\\h*+[\\p{L}_][\\p{L}\\w.\\h-]*+}{1,3}");
 
     /**
-     * Returns the text of each file by its name.
+     * The text of each file by its name.
      *
-     * @throws ConfigurationException with the first file that cannot be used
+     * @param subfolders by their locale
      */
-    Map<String, String> read() {
+    record Texts(Map<String, String> top, Map<String, Map<String, String>> subfolders) {}
+
+    /** @throws ConfigurationException with the first file that cannot be used */
+    Texts read() {
+        if (!Files.isDirectory(folder)) {
+            throw refusal(folder, "is not a folder. Name the folder that contains your templates");
+        }
+        List<Path> entries = entries(folder);
+        // Docker mounts an empty folder in place of one whose path is wrong.
+        if (entries.isEmpty()) {
+            throw refusal(folder, "contains no template. Add one, or remove the setting");
+        }
+        var files = new ArrayList<Path>();
+        var subfolders = new TreeMap<String, Map<String, String>>();
+        for (Path entry : entries) {
+            String name = entry.getFileName().toString();
+            if (!Files.isDirectory(entry)) {
+                files.add(entry);
+            } else if (name.matches(OrderEvent.LOCALE)) {
+                subfolders.put(name, read(entry, entries(entry)));
+            } else {
+                throw refusal(entry, "is not a language's folder. Remove it, or give it a name such as de or pt-BR");
+            }
+        }
+        return new Texts(read(folder, files), subfolders);
+    }
+
+    private static Map<String, String> read(Path parent, List<Path> files) {
         var texts = new TreeMap<String, String>();
-        for (Path file : files()) {
+        for (Path file : files) {
             String name = file.getFileName().toString();
-            Set<String> known = placeholders.get(Phrase.isRefusalFile(name) ? Phrase.REFUSED.file() : name);
+            Set<String> known = TemplateFiles.placeholders(name);
             if (known == null) {
                 throw refusal(
                         file,
                         "is not a template. Remove it, or give it one of these names: "
-                                + String.join(", ", placeholders.keySet()) + ", " + Phrase.refusalFile("CODE"));
+                                + String.join(", ", TemplateFiles.names()) + ", " + Phrase.refusalFile("CODE"));
             }
             String text = text(file);
             requireKnownPlaceholders(file, text, known);
             requireContent(file, text);
             texts.put(name, text);
         }
-        log.info("These email templates come from {}: {}", folder.toAbsolutePath(), String.join(", ", texts.keySet()));
+        log.info("These email templates come from {}: {}", parent.toAbsolutePath(), String.join(", ", texts.keySet()));
         return texts;
     }
 
-    private List<Path> files() {
-        if (!Files.isDirectory(folder)) {
-            throw refusal(folder, "is not a folder. Name the folder that contains your templates");
-        }
-        try (Stream<Path> entries = Files.list(folder)) {
-            List<Path> files = entries.filter(
+    private static List<Path> entries(Path parent) {
+        try (Stream<Path> entries = Files.list(parent)) {
+            return entries.filter(
                             it -> !IGNORED.matcher(it.getFileName().toString()).matches())
                     .sorted()
                     .toList();
-            // Docker mounts an empty folder in place of one whose path is wrong.
-            if (files.isEmpty()) {
-                throw refusal(folder, "contains no template. Add one, or remove the setting");
-            }
-            return files;
         } catch (IOException e) {
-            throw unreadable(folder, e);
+            throw unreadable(parent, e);
         }
     }
 
@@ -133,7 +150,7 @@ record TemplateFolder(Path folder, Map<String, Set<String>> placeholders) {
         if (name.endsWith(".subject.txt") && text.strip().contains("\n")) {
             throw refusal(file, "has several lines, but a subject must have one");
         }
-        if (name.equals(MailTemplates.LAYOUT) && !text.contains("{content}")) {
+        if (name.equals(TemplateFiles.LAYOUT) && !text.contains("{content}")) {
             throw refusal(file, "lacks {content}. Put it where each email's HTML belongs");
         }
     }

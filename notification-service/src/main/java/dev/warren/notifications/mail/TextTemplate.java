@@ -1,5 +1,7 @@
 package dev.warren.notifications.mail;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -26,5 +28,26 @@ record TextTemplate(String text) {
         return PLACEHOLDER
                 .matcher(text)
                 .replaceAll(placeholder -> Matcher.quoteReplacement(values.get(placeholder.group(1))));
+    }
+
+    /** Fills a template that stands within a line. */
+    String words(Map<String, String> values) {
+        return fill(values).strip();
+    }
+
+    /** Ends with one line break, whether the editor added none or several. */
+    String lines(Map<String, String> values) {
+        return fill(values).stripTrailing() + "\n";
+    }
+
+    /** Removes each line that has placeholders, all of which are empty. */
+    TextTemplate withoutEmptyLines(Map<String, String> values) {
+        return new TextTemplate(
+                text.lines().filter(line -> !isEmpty(line, values)).collect(joining("\n")));
+    }
+
+    private static boolean isEmpty(String line, Map<String, String> values) {
+        var placeholders = PLACEHOLDER.matcher(line).results().toList();
+        return !placeholders.isEmpty() && placeholders.stream().allMatch(it -> "".equals(values.get(it.group(1))));
     }
 }

@@ -2,6 +2,8 @@ package dev.warren.notifications.storage;
 
 import static dev.warren.messaging.database.Table.column;
 import static dev.warren.messaging.database.Table.fixed;
+import static dev.warren.notifications.storage.StoredJson.DETAILS;
+import static dev.warren.notifications.storage.StoredJson.ITEMS;
 
 import dev.warren.events.Channel;
 import dev.warren.events.NotificationFailure;
@@ -53,7 +55,8 @@ final class NotificationRows {
                             it -> StoredReason.nearest(it.notice().reason())),
                     fixed("exact_reason", "text", it -> it.notice().reason()),
                     fixed("cancelled_by_staff", "boolean", it -> it.notice().byStaff()),
-                    fixed("items", "text", it -> StoredItems.write(it.notice().items())),
+                    fixed("items", "text", it -> ITEMS.write(it.notice().items())),
+                    fixed("details", "text", it -> DETAILS.write(it.notice().details())),
                     fixed("refusal_code", "text", it -> it.notice().refusalCode()),
                     fixed("resend_key", "uuid", it -> it.notice().resendKey()),
                     fixed("refund_reference", "text", it -> it.notice().refund()),
@@ -151,9 +154,10 @@ final class NotificationRows {
                 Money.ofMinor(CurrencyUnit.of(row.text("currency")), row.number("total_minor")),
                 StoredReason.read(row),
                 row.flag("cancelled_by_staff"),
-                StoredItems.read(row.text("items")),
+                ITEMS.read(row),
                 row.text("refusal_code"),
                 row.id("resend_key"),
-                row.text("refund_reference"));
+                row.text("refund_reference"),
+                DETAILS.read(row));
     }
 }

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A notification to a customer. It contains no name or email address.
  *
- * @param template the email template: order-confirmed, order-cancelled, payment-settling, refund-succeeded or
- *     refund-failed
+ * @param template the email template: order-confirmed, order-cancelled, order-shipped, payment-settling,
+ *     refund-succeeded or refund-failed
  * @param reason why the notification failed; null unless it failed
  * @param sentAt when the notification was sent; null if it was not sent
  * @param updatedAt when the notification entered its current status

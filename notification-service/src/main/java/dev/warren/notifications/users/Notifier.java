@@ -1,15 +1,15 @@
 package dev.warren.notifications.users;
 
 import dev.warren.edge.support.Causes;
-import dev.warren.events.UserId;
-import dev.warren.events.UserLookup;
 import dev.warren.messaging.Effects;
 import dev.warren.messaging.requests.RequestException;
 import dev.warren.messaging.requests.RequestException.Reason;
+import dev.warren.notifications.domain.Notice;
 import dev.warren.notifications.domain.NotificationChannel;
 import dev.warren.notifications.domain.NotificationInput;
 import dev.warren.notifications.domain.Notify;
 import dev.warren.notifications.storage.SentBeforeRestore;
+import dev.warren.notifications.users.UserDirectory.Customer;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -51,12 +51,12 @@ public final class Notifier implements Effects<NotificationInput, Notify> {
 
     @Override
     public NotificationInput perform(Notify effect) {
-        Optional<UserLookup.Found> user;
+        Optional<Customer> customer;
         try {
             if (sent.contains(effect.notice().id())) {
                 return effect.alreadySent();
             }
-            user = findWithRetries(effect.notice().userId());
+            customer = findWithRetries(effect.notice());
         } catch (SQLException e) {
             log.info(
                     "Notification {} is postponed, because the database cannot be read: {}",
@@ -69,16 +69,15 @@ public final class Notifier implements Effects<NotificationInput, Notify> {
             Thread.currentThread().interrupt();
             return effect.postponed();
         }
-        return user.isEmpty()
-                ? effect.userNotFound()
-                : channel.perform(effect.to(user.get().name(), user.get().email()));
+        return customer.map(it -> channel.perform(effect.to(it.name(), it.email(), it.deliveryAddress())))
+                .orElseGet(effect::userNotFound);
     }
 
-    private Optional<UserLookup.Found> findWithRetries(UserId user) throws InterruptedException {
+    private Optional<Customer> findWithRetries(Notice notice) throws InterruptedException {
         long start = System.nanoTime();
         while (true) {
             try {
-                return users.find(user);
+                return users.find(notice);
             } catch (RequestException failure) {
                 if (!NO_REPLY.contains(failure.reason())
                         || System.nanoTime() - start >= RETRY_PERIOD.toNanos()

@@ -61,11 +61,11 @@ final class WebhookChannel implements NotificationChannel {
 
     private String body(SendMail mail) {
         var notice = mail.notice();
-        var words = templates.render(notice, mail.name());
+        var words = templates.render(notice, mail.name(), mail.deliveryAddress());
         var body = JSON.createObjectNode()
                 .put("type", "notification." + notice.topic().toString().replace('-', '_'))
                 .put("timestamp", mail.since().toString());
-        body.putObject("data")
+        var data = body.putObject("data")
                 .put("notificationId", notice.id().toString())
                 .put("orderId", notice.orderId().toString())
                 .put("userId", notice.userId().toString())
@@ -74,8 +74,14 @@ final class WebhookChannel implements NotificationChannel {
                 .put("reason", notice.reason() == null ? null : notice.reason().name())
                 .put("subject", words.subject())
                 .put("text", words.plain())
-                .put("html", words.html())
-                .set("total", JSON.valueToTree(notice.total()));
+                .put("html", words.html());
+        data.set("total", JSON.valueToTree(notice.total()));
+        if (notice.details().reference() instanceof String reference) {
+            data.put("reference", reference);
+        }
+        if (notice.details().locale() instanceof String locale) {
+            data.put("locale", locale);
+        }
         return body.toString();
     }
 

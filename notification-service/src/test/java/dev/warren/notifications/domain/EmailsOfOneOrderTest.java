@@ -98,6 +98,47 @@ class EmailsOfOneOrderTest {
         assertThat(sent).isEmpty();
     }
 
+    @Test
+    void each_shipment_and_correction_gets_one_email_even_after_a_cancellation() {
+        receive(new OrderEvent.OrderCancelled(ORDER, ADA, Fixtures.TOTAL, CancellationReason.BY_STAFF, true), 7);
+        for (int delivery = 0; delivery < 2; delivery++) {
+            receive(Fixtures.corrected(Fixtures.TRACKING), 6);
+            receive(Fixtures.shipped(Fixtures.TRACKING), 5);
+            receive(Fixtures.shipped(Fixtures.TRACKING), 4);
+        }
+
+        assertThat(kinds())
+                .containsExactly(Kind.ORDER_CANCELLED, Kind.ORDER_SHIPPED, Kind.ORDER_SHIPPED, Kind.ORDER_SHIPPED);
+    }
+
+    @Test
+    void an_erased_user_gets_no_email_about_a_shipment() {
+        ada = Fixtures.adaErased();
+        receive(Fixtures.shipped(Fixtures.TRACKING), 4);
+
+        assertThat(sent).isEmpty();
+        assertThat(ada.notifications().values()).singleElement().isInstanceOf(Notification.Failed.class);
+    }
+
+    @Test
+    void every_email_about_a_payment_has_the_reference_and_locale_of_its_order() {
+        var reason = CancellationReason.BY_STAFF;
+        receive(new PaymentStep.PaymentSettling(PAYMENT, ORDER, ADA, TEN, START, "A-1", "de"), 1);
+        receive(new OrderEvent.OrderCancelled(ORDER, ADA, TEN, reason, true, "A-1", "de", null), 4);
+        receive(SUCCEEDED, 2);
+        receive(FAILED, 3);
+
+        assertThat(sent).hasSize(4).map(it -> it.notice().details()).containsOnly(Details.of("A-1", "de"));
+    }
+
+    @Test
+    void the_email_about_a_refund_has_neither_the_lines_nor_the_address_of_the_confirmation() {
+        receive(Fixtures.receipt("de", List.of(Fixtures.goods("TEA", "Tea", 1, "EUR 10", "0.07"))), 3);
+        receive(SUCCEEDED, 2);
+
+        assertThat(sent.getLast().notice().details()).isEqualTo(Details.of(Fixtures.REFERENCE, "de"));
+    }
+
     private void receive(Object event, long sequence) {
         decide(decider.toInput(event, sequence));
     }

@@ -13,8 +13,6 @@ import dev.warren.events.OrderEvent;
 import dev.warren.events.OrderItem;
 import dev.warren.notifications.Fixtures;
 import dev.warren.notifications.domain.Notice;
-import dev.warren.notifications.domain.NotificationDecider;
-import dev.warren.notifications.domain.NotificationInput;
 import dev.warren.notifications.domain.Topic;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +35,7 @@ class MailTextTest {
                 Channel.EMAIL,
                 Fixtures.TOTAL,
                 reason);
-        var text = MailTemplates.bundled().render(notice, "Ada");
+        var text = MailTemplates.bundled().render(notice, "Ada", null);
         assertThat(text.plain())
                 .containsPattern("is cancelled\\.( [A-Z][^.{\n]+\\.)+\n")
                 .doesNotContain(reason.name());
@@ -89,7 +87,7 @@ class MailTextTest {
                 Fixtures.TOTAL.multipliedBy(0),
                 null);
 
-        assertThat(MailTemplates.bundled().render(notice, "Ada").plain())
+        assertThat(MailTemplates.bundled().render(notice, "Ada", null).plain())
                 .contains("nothing to pay")
                 .doesNotContain("payment");
     }
@@ -134,11 +132,7 @@ class MailTextTest {
     }
 
     private static MailText mailAbout(Object event) {
-        var input = new NotificationDecider(Channel.EMAIL, Fixtures.ADDRESS_DEADLINE).toInput(event, 3);
-        var notice = input instanceof NotificationInput.OrderConfirmed it
-                ? Notice.of(it, Channel.EMAIL)
-                : Notice.of((NotificationInput.OrderCancelled) input, Channel.EMAIL);
-        return MailTemplates.bundled().render(notice, "Ada");
+        return MailTemplates.bundled().render(Fixtures.noticeOf(event), "Ada", null);
     }
 
     @Test

@@ -18,9 +18,10 @@ class OwnTemplatesIT {
     @Test
     void the_service_sends_the_templates_that_the_setting_names_and_a_name_stays_text(@TempDir Path folder)
             throws Exception {
-        Files.writeString(folder.resolve("order-confirmed.subject.txt"), "Thanks, {name} ");
+        Files.writeString(folder.resolve("order-confirmed.subject.txt"), "Thanks, {name} for {total} ");
         try (var surroundings = new Infrastructure()) {
-            surroundings.startService(Map.of("notifications.templates", folder.toString()));
+            surroundings.startService(
+                    Map.of("notifications.templates", folder.toString(), "notifications.locale", "en-IE"));
             OrderId order = Infrastructure.newOrder();
             UserId user = Infrastructure.newUser();
             surroundings.register(user, "=?UTF-8?Q?Ada?=");
@@ -29,7 +30,7 @@ class OwnTemplatesIT {
 
             assertThat(surroundings.mailsTo(user))
                     .map(it -> it.subject().replace("\u200B", ""))
-                    .containsExactly("Thanks, =?UTF-8?Q?Ada?=");
+                    .containsExactly("Thanks, =?UTF-8?Q?Ada?= for €42.50");
         }
     }
 }

@@ -35,13 +35,17 @@ class RefusalPhrasesTest {
     }
 
     private MailText render(@Nullable String code) {
-        return new MailTemplates(new MailTemplates.Wording(folder)).render(refused(code), "Ada");
+        return own().render(refused(code), "Ada", null);
+    }
+
+    private MailTemplates own() {
+        return new MailTemplates(new MailTemplates.Wording(folder, null, "UTC"));
     }
 
     @ParameterizedTest
     @CsvSource({"out-of-stock, could not accept it", "timeout, could not confirm it in time"})
     void a_refusal_mentions_neither_staff_nor_money(String code, String phrase) {
-        MailText text = MailTemplates.bundled().render(refused(code), "Ada");
+        MailText text = MailTemplates.bundled().render(refused(code), "Ada", null);
 
         assertThat(text.plain()).contains(phrase).doesNotContain("staff", "refund", "charged");
         assertThat(text.html()).contains(phrase).doesNotContain("staff", "refund", "charged");
@@ -65,9 +69,9 @@ class RefusalPhrasesTest {
         Files.writeString(folder.resolve("phrase-by-staff.txt"), "Wir haben storniert.");
         Files.writeString(folder.resolve("phrase-refund.txt"), "Wir erstatten, was Sie bezahlt haben.");
 
-        for (var templates : List.of(MailTemplates.bundled(), new MailTemplates(new MailTemplates.Wording(folder)))) {
-            assertThat(templates.render(Notice.of((OrderCancelled) input, Channel.EMAIL), "Ada"))
-                    .isEqualTo(templates.render(refused(earlierCode), "Ada"));
+        for (var templates : List.of(MailTemplates.bundled(), own())) {
+            assertThat(templates.render(Notice.of((OrderCancelled) input, Channel.EMAIL), "Ada", null))
+                    .isEqualTo(templates.render(refused(earlierCode), "Ada", null));
         }
     }
 

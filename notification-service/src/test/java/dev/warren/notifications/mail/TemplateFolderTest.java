@@ -53,7 +53,7 @@ class TemplateFolderTest {
     @Test
     void a_copy_of_all_bundled_templates_changes_nothing() {
         assertThat(render(Path.of("src/main/resources/mail"), "Ada"))
-                .isEqualTo(MailTemplates.bundled().render(DECLINED, "Ada"));
+                .isEqualTo(MailTemplates.bundled().render(DECLINED, "Ada", null));
     }
 
     @ParameterizedTest
@@ -108,6 +108,6 @@ class TemplateFolderTest {
     }
 
     private static MailText render(Path templates, String name) {
-        return new MailTemplates(new MailTemplates.Wording(templates)).render(DECLINED, name);
+        return new MailTemplates(new MailTemplates.Wording(templates, null, "UTC")).render(DECLINED, name, null);
     }
 }

@@ -51,6 +51,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.joda.money.Money;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -113,6 +114,26 @@ class RecipientStatesIT {
                         waiting(Notice.of(confirmed, Channel.EMAIL)), waiting(Notice.of(cancelled, Channel.EMAIL))));
 
         assertThat(load(CONFIRMED)).isEqualTo(saved);
+    }
+
+    @Test
+    void a_receipt_and_a_shipment_are_kept_for_a_later_attempt() throws SQLException {
+        var tea = Fixtures.goods("TEA", "茶\"", 3, "KWD 1.250", "0.08875").less(Money.parse("KWD 0.001"));
+        Notice receipt = Fixtures.noticeOf(Fixtures.receipt("de-DE", List.of(tea)));
+        Notice shipment = Fixtures.noticeOf(Fixtures.corrected(Fixtures.TRACKING));
+
+        var saved = save(null, adaWithAddress(sending(receipt), sending(shipment)));
+
+        assertThat(load(new NotificationInput.DeadlinePassed(ORDER, ADA, shipment.topic())))
+                .isEqualTo(saved);
+    }
+
+    @Test
+    void a_notification_without_details_stores_none() throws SQLException {
+        save(null, adaWithAddress(sending(CONFIRMATION)));
+
+        assertThat(Sql.select(connection, "select 1 from notifications where details is null", row -> true))
+                .hasSize(1);
     }
 
     @ParameterizedTest

@@ -7,8 +7,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.warren.events.NotificationEvent;
 import dev.warren.notifications.ChannelContract;
+import dev.warren.notifications.Fixtures;
 import dev.warren.notifications.Infrastructure;
 import dev.warren.notifications.domain.NotificationChannel;
+import dev.warren.notifications.domain.Notify;
 import dev.warren.notifications.domain.SendMail;
 import dev.warren.notifications.domain.SendingRights;
 import dev.warren.notifications.mail.MailTemplates;
@@ -138,6 +140,22 @@ class WebhookChannelIT extends ChannelContract {
         channel(Duration.ofMillis(500), ALONE);
 
         await().atMost(PATIENCE).until(() -> channel.perform(MAIL), MAIL.accepted()::equals);
+    }
+
+    @Test
+    void the_data_has_a_reference_and_a_locale_only_if_the_order_has_them() {
+        var receipt = Fixtures.receipt("de", List.of(Fixtures.goods("TEA", null, 1, "EUR 5", null)));
+        channel(PATIENCE, ALONE).perform(MAIL);
+        channel.perform(
+                new Notify(Fixtures.noticeOf(receipt), now, false).to("Ada", MAIL.email(), Fixtures.DELIVERY_ADDRESS));
+
+        assertThat(receiver.calls.getFirst().body().get("data").fieldNames())
+                .toIterable()
+                .doesNotContain("reference", "locale");
+        var data = receiver.calls.getLast().body().get("data");
+        assertThat(data.path("reference").asText()).isEqualTo(Fixtures.REFERENCE);
+        assertThat(data.path("locale").asText()).isEqualTo("de");
+        assertThat(data.path("text").asText()).contains("Lindenstraße 5");
     }
 
     @Test
