@@ -1,6 +1,8 @@
 package dev.warren.orders.prices;
 
-import dev.warren.events.OrderItem;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.warren.events.ExactRate;
+import dev.warren.events.OrderLine;
 import io.micronaut.core.annotation.Introspected;
 import java.time.Instant;
 import java.util.Comparator;
@@ -14,13 +16,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param from when the price takes effect (inclusive); null if it has no start
  * @param until when the price expires (exclusive); null if it does not expire
+ * @param name the name of the article; omitted if it is unknown
+ * @param taxRate the rate of the tax that the price includes; omitted if it is unknown
  */
 @Introspected
 public record Price(
         String sku,
         Money price,
         @Nullable Instant from,
-        @Nullable Instant until) {
+        @Nullable Instant until,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String name,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ExactRate taxRate) {
     /** The earliest value of {@code from} and {@code until}. */
     public static final Instant EARLIEST = Instant.parse("1900-01-01T00:00:00Z");
 
@@ -46,9 +52,19 @@ public record Price(
 
     /** @throws IllegalArgumentException if no order could hold it */
     public Price {
-        price = new OrderItem(sku, 1, price).unitPrice();
+        price = new OrderLine(OrderLine.Kind.GOODS, sku, name, 1, price, null, taxRate, null).unitPrice();
+        taxRate = taxRate == null ? null : taxRate.normalized();
         requireSupportedYear("from", from);
         requireSupportedYear("until", until);
+    }
+
+    public Price(String sku, Money price, @Nullable Instant from, @Nullable Instant until) {
+        this(sku, price, from, until, null, null);
+    }
+
+    /** Returns this price with another name and tax rate. */
+    public Price with(@Nullable String otherName, @Nullable ExactRate otherRate) {
+        return new Price(sku, price, from, until, otherName, otherRate);
     }
 
     private static void requireSupportedYear(String field, @Nullable Instant time) {
@@ -66,7 +82,13 @@ public record Price(
                 .toList();
     }
 
-    private Instant begins() {
+    /** Returns whether both periods include an instant at or after {@code earliest}. */
+    boolean overlaps(Price other, Instant earliest) {
+        Instant end = ends().isBefore(other.ends()) ? ends() : other.ends();
+        return begins().isBefore(end) && other.begins().isBefore(end) && earliest.isBefore(end);
+    }
+
+    Instant begins() {
         return from == null ? EARLIEST : from;
     }
 

@@ -3,6 +3,7 @@ package dev.warren.orders.prices;
 import com.fasterxml.uuid.NoArgGenerator;
 import dev.warren.edge.paging.Page;
 import dev.warren.edge.paging.PageRequest;
+import dev.warren.events.ExactRate;
 import dev.warren.messaging.States.Change;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Table;
@@ -12,7 +13,10 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.joda.money.CurrencyUnit;
 import org.joda.money.Money;
@@ -29,7 +33,9 @@ public final class Prices {
                             row.text("sku"),
                             Money.ofMinor(CurrencyUnit.of(row.text("currency")), row.number("amount_minor")),
                             notBefore(Price.EARLIEST, row.time("valid_from")),
-                            notBefore(Price.EARLIEST.plusSeconds(1), row.time("valid_until")))),
+                            notBefore(Price.EARLIEST.plusSeconds(1), row.time("valid_until")),
+                            row.text("name"),
+                            rate(row.text("tax_rate")))),
             Table.fixed("id", "uuid", Stored::id),
             Table.fixed("sku", "text", it -> it.price().sku()),
             Table.fixed(
@@ -38,7 +44,9 @@ public final class Prices {
                     it -> it.price().price().getCurrencyUnit().getCode()),
             Table.fixed("amount_minor", "bigint", it -> it.price().price().getAmountMinorLong()),
             Table.fixed("valid_from", "timestamptz", it -> it.price().from()),
-            Table.fixed("valid_until", "timestamptz", it -> it.price().until()));
+            Table.fixed("valid_until", "timestamptz", it -> it.price().until()),
+            Table.fixed("name", "text", it -> it.price().name()),
+            Table.fixed("tax_rate", "text", it -> Objects.toString(it.price().taxRate(), null)));
 
     private static final String IN_EFFECT = "tstzrange(valid_from, valid_until) @> ?::timestamptz";
 
@@ -57,6 +65,10 @@ public final class Prices {
     /** The table can contain times in 1899, which a {@link Price} cannot. Moving them to 1900 affects no order. */
     private static @Nullable Instant notBefore(Instant earliest, @Nullable Instant time) {
         return time != null && time.isBefore(Price.EARLIEST) ? earliest : time;
+    }
+
+    private static @Nullable ExactRate rate(@Nullable String text) {
+        return text == null ? null : ExactRate.parse(text);
     }
 
     public boolean exist() throws SQLException {
@@ -92,14 +104,24 @@ public final class Prices {
         return Page.of(rows, page, Stored::id).map(Stored::price);
     }
 
-    /** All prices of these articles give way to the new ones, at once. */
+    /**
+     * Replaces all prices of these articles in one transaction. A price without a name or tax rate inherits it.
+     *
+     * @throws Inheritance.AmbiguousRateException if a price cannot inherit its rate; nothing is changed
+     */
     public void replace(List<String> skus, List<Price> prices) throws SQLException {
         Sql.transact(database, transaction -> {
             Sql.update(transaction, "lock table prices in share row exclusive mode");
-            Sql.update(transaction, "delete from prices where sku = any(?)", Sql.array("text", skus, it -> it));
+            var articles = Sql.array("text", skus, it -> it);
+            Map<String, List<Price>> stored = TABLE.select(transaction, "sku = any(?)", articles).stream()
+                    .map(Stored::price)
+                    .collect(Collectors.groupingBy(Price::sku));
+            Instant now = clock.instant();
+            Sql.update(transaction, "delete from prices where sku = any(?)", articles);
             TABLE.save(
                     transaction,
                     prices.stream()
+                            .map(it -> Inheritance.complete(it, stored.getOrDefault(it.sku(), List.of()), now))
                             .map(it -> new Change<>(null, new Stored(ids.generate(), it)))
                             .toList());
             return true;
