@@ -2,10 +2,14 @@ package dev.warren.orders;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Delivery;
+import dev.warren.events.Address;
+import dev.warren.events.AddressLookup;
+import dev.warren.events.AddressStore;
 import dev.warren.events.Catalogue;
 import dev.warren.events.PaymentHolds;
 import dev.warren.events.Search;
 import dev.warren.events.ShopEvents;
+import dev.warren.events.UserId;
 import dev.warren.events.UserLookup;
 import dev.warren.internal.amqp.Definitions;
 import dev.warren.local.Await;
@@ -27,6 +31,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The service in this process, on a real broker and a real database of its own, as its users and its neighbours see it. */
@@ -107,6 +112,25 @@ public final class RunningOrderService extends TestInfrastructure {
     /** From now on somebody says who users are, until closed. */
     public Somebody somebodyAnswers(Handler<UserLookup, UserLookup.Found> handler) {
         return Somebody.on(vhost(), Catalogue.USER_LOOKUP, handler);
+    }
+
+    /** Until it is closed, a fake user-service keeps the addresses of the known users in this map, by their ID. */
+    public Somebody somebodyKeepsAddresses(Map<UUID, Address> addresses, Predicate<UserId> isKnown) {
+        Handler<AddressStore, AddressStore.Stored> store = asked -> {
+            if (!isKnown.test(asked.userId())) {
+                return new AddressStore.Stored(null);
+            }
+            var id = new UUID(asked.userId().hashCode(), asked.address().hashCode());
+            addresses.put(id, asked.address());
+            return new AddressStore.Stored(id);
+        };
+        return Somebody.on(
+                vhost(),
+                List.of(
+                        Somebody.answer(Catalogue.ADDRESS_STORE, store),
+                        Somebody.answer(
+                                Catalogue.ADDRESS_LOOKUP,
+                                asked -> new AddressLookup.Found(addresses.get(asked.addressId())))));
     }
 
     public Somebody somebodyAnswersHolds(Handler<PaymentHolds, PaymentHolds.Found> handler) {

@@ -24,7 +24,14 @@ import java.util.Set;
 public final class Somebody implements AutoCloseable {
 
     static final Participant INSTEAD_OF_USER_SERVICE = new Participant(
-            "user-service", "user", Set.of(), Set.of(Catalogue.USER_LOOKUP.name(), Catalogue.USER_SEARCH.name()));
+            "user-service",
+            "user",
+            Set.of(),
+            Set.of(
+                    Catalogue.USER_LOOKUP.name(),
+                    Catalogue.USER_SEARCH.name(),
+                    Catalogue.ADDRESS_STORE.name(),
+                    Catalogue.ADDRESS_LOOKUP.name()));
 
     static final Participant INSTEAD_OF_PAYMENT_SERVICE =
             new Participant("payment-service", "payment", Set.of(), Set.of(Catalogue.PAYMENT_HOLDS.name()));
@@ -38,16 +45,25 @@ public final class Somebody implements AutoCloseable {
     }
 
     static <Q, A> Somebody on(TestVhost vhost, RequestType<Q, A> type, Handler<Q, A> handler) {
+        return on(vhost, List.of(answer(type, handler)));
+    }
+
+    static <Q, A> Answer<Q, A> answer(RequestType<Q, A> type, Handler<Q, A> handler) {
+        return new Answer<>(new Request<>(type.name(), type.question(), type.answer()), handler);
+    }
+
+    /** The requests of one service share a queue, so one server must answer all that a test sends. */
+    static Somebody on(TestVhost vhost, List<Answer<?, ?>> answers) {
         var links = new BrokerConnections(link(vhost), link(vhost));
         links.publishing().start();
         links.consuming().start();
-        var answer = new Answer<>(new Request<>(type.name(), type.question(), type.answer()), handler);
-        String noun = type.name().substring(0, type.name().indexOf('.'));
+        List<String> names = answers.stream().map(it -> it.request().name()).toList();
+        String noun = names.getFirst().substring(0, names.getFirst().indexOf('.'));
         var answering = new RequestServer(
-                new Participant(noun + "-service", noun, Set.of(), Set.of(type.name())),
+                new Participant(noun + "-service", noun, Set.of(), Set.copyOf(names)),
                 links,
                 new Formats(ContractModule.forEvents()),
-                List.of(answer),
+                answers,
                 new RequestSettings(1, 4),
                 Tracing.none());
         answering.start();

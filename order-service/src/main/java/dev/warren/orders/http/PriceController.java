@@ -6,8 +6,10 @@ import dev.warren.edge.problem.Codes;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
+import dev.warren.events.ExactRate;
 import dev.warren.orders.placing.OrderRequest;
 import dev.warren.orders.placing.Pricing;
+import dev.warren.orders.prices.Inheritance.AmbiguousRateException;
 import dev.warren.orders.prices.Price;
 import dev.warren.orders.prices.Prices;
 import io.micronaut.core.annotation.Introspected;
@@ -50,6 +52,8 @@ class PriceController {
     /**
      * @param from when the price takes effect (inclusive); if omitted, it has no start
      * @param until when the price expires (exclusive); if omitted, it does not expire
+     * @param name the name of the article; if omitted, the stored name is kept
+     * @param taxRate the rate of the tax that the price includes; if omitted, the stored rate is kept
      */
     @Introspected
     record NewPrice(
@@ -59,7 +63,12 @@ class PriceController {
 
             @NotNull(message = OrderRequest.PRESENT) Money price,
             @Nullable @Schema(format = "date-time") String from,
-            @Nullable @Schema(format = "date-time") String until) {}
+            @Nullable @Schema(format = "date-time") String until,
+
+            @Nullable @Pattern(regexp = OrderRequest.TEXT, message = OrderRequest.TEXT_RULE)
+            String name,
+
+            @Nullable ExactRate taxRate) {}
 
     @Introspected
     record NewPrices(
@@ -85,7 +94,8 @@ class PriceController {
     @ApiResponse(responseCode = "204", description = "The prices are saved.")
     @ApiResponse(
             responseCode = "409",
-            description = "Validity periods overlap, or one does not end after it starts. No price was changed.")
+            description = "Validity periods overlap, one does not end after it starts, or a price has no tax rate and"
+                    + " replaces prices with different ones. No price was changed.")
     HttpResponse<?> setPrices(@Body @Valid NewPrices body) throws SQLException {
         var all = body.prices().stream().map(PriceController::price).toList();
         Price.contradiction(all).ifPresent(it -> {
@@ -105,7 +115,8 @@ class PriceController {
 
     private static Price price(NewPrice it) {
         try {
-            return new Price(it.sku(), it.price(), time("from", it.from()), time("until", it.until()));
+            return new Price(
+                    it.sku(), it.price(), time("from", it.from()), time("until", it.until()), it.name(), it.taxRate());
         } catch (IllegalArgumentException e) {
             throw ProblemException.invalid("prices", it.sku(), "of %s: %s".formatted(it.sku(), e.getMessage()));
         }
@@ -123,7 +134,11 @@ class PriceController {
     }
 
     private HttpResponse<?> replace(List<String> skus, List<Price> all) throws SQLException {
-        prices.replace(skus, all);
+        try {
+            prices.replace(skus, all);
+        } catch (AmbiguousRateException e) {
+            throw new ProblemException(HttpStatus.CONFLICT, Codes.CONFLICT, e.getMessage() + ". Send its taxRate");
+        }
         pricing.listChanged();
         return HttpResponse.noContent();
     }

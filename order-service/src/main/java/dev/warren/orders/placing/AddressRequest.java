@@ -1,6 +1,8 @@
 package dev.warren.orders.placing;
 
 import static dev.warren.orders.placing.OrderRequest.PRESENT;
+import static dev.warren.orders.placing.OrderRequest.TEXT;
+import static dev.warren.orders.placing.OrderRequest.TEXT_RULE;
 
 import dev.warren.events.Address;
 import dev.warren.orders.placing.Countries.Country;
@@ -46,9 +48,6 @@ public record AddressRequest(
 
         @Nullable @Pattern(regexp = TEXT, message = TEXT_RULE)
         String phone) {
-
-    static final String TEXT = "(?s)(?=.{1,200}\\z)[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*";
-    static final String TEXT_RULE = "must be 1 to 200 characters, not blank, without control characters";
 
     /** Converts a request that has been validated. */
     public Address toAddress() {

@@ -6,6 +6,7 @@ import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.context.annotation.Context;
 import io.micronaut.context.exceptions.ConfigurationException;
 import io.micronaut.core.bind.annotation.Bindable;
+import io.micronaut.http.HttpStatus;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
@@ -22,12 +23,15 @@ import org.jspecify.annotations.Nullable;
  *     0 s, only staff can cancel a confirmed order
  * @param returnUrls the URLs that an order may name as its {@code returnUrl}, separated by commas. Each also allows
  *     the paths below it, and any query
+ * @param backendOnly whether only an operator's token may place orders. Set it if your backend adds shipping or tax,
+ *     which a customer could otherwise avoid by ordering directly
  */
 @Context
 @ConfigurationProperties("orders")
 public record CheckoutRules(
         @Bindable(defaultValue = "0s") Duration cancellationWindow,
-        @Nullable List<String> returnUrls) {
+        @Nullable List<String> returnUrls,
+        @Bindable(defaultValue = "false") boolean backendOnly) {
 
     /** Browsers resolve these segments, also if they are encoded, and so would leave the allowed path. */
     private static final Pattern DOT_SEGMENT = Pattern.compile("(^|[/\\\\])\\.\\.?([/\\\\;]|$)");
@@ -43,6 +47,38 @@ public record CheckoutRules(
                                 + " https://shop.example/checkout, but contained " + url);
             }
         }
+    }
+
+    /** @throws ProblemException 403 if customers may not order, or the request has a field that is the backend's */
+    void requireAllowedForCustomer(OrderRequest request) {
+        if (backendOnly) {
+            throw new ProblemException(
+                    HttpStatus.FORBIDDEN,
+                    "FORBIDDEN",
+                    "A customer's token cannot place an order, because orders.backend-only is true. Order through"
+                            + " the shop's backend");
+        }
+        for (int i = 0; i < request.items().size(); i++) {
+            OrderRequest.Item item = request.items().get(i);
+            if (item.taxRate() != null) {
+                throw forbidden("items[%s].taxRate".formatted(i), item.taxRate());
+            }
+            if (item.name() != null) {
+                throw forbidden("items[%s].name".formatted(i), null);
+            }
+        }
+        if (!request.allCharges().isEmpty()) {
+            throw forbidden("charges", null);
+        }
+        if (!request.allDiscounts().isEmpty()) {
+            throw forbidden("discounts", null);
+        }
+    }
+
+    private static ProblemException forbidden(String field, @Nullable Object value) {
+        return new ProblemException(
+                        HttpStatus.FORBIDDEN, "FORBIDDEN", field + " cannot be set with a customer's token. Omit it")
+                .at(field, value);
     }
 
     /** @throws ProblemException 400 if the URL is present and not allowed */

@@ -3,13 +3,17 @@ package dev.warren.orders.placing;
 import dev.warren.edge.problem.Codes;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.events.ApprovalEvent;
+import dev.warren.events.ExactRate;
 import dev.warren.events.InvalidFieldException;
+import dev.warren.events.OrderEvent;
 import dev.warren.events.OrderEvent.FreeOrderConfirmed;
 import dev.warren.events.OrderEvent.OrderPlaced;
+import dev.warren.events.OrderEvent.Placement;
 import dev.warren.events.OrderId;
 import dev.warren.events.OrderItem;
+import dev.warren.events.OrderLine;
+import dev.warren.events.OrderLines;
 import dev.warren.events.PaymentMethod;
-import dev.warren.events.TaxRate;
 import dev.warren.events.UserId;
 import dev.warren.orders.placing.Countries.Country;
 import dev.warren.orders.saga.Purchase;
@@ -24,8 +28,6 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.IntFunction;
-import java.util.stream.IntStream;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
@@ -35,16 +37,21 @@ import org.jspecify.annotations.Nullable;
  * @param userId the id of a registered user, as returned by {@code POST /users}; the example's id is made up
  * @param paymentMethod the payment provider's token, such as the ID of a Stripe ConfirmationToken or PaymentMethod;
  *     required unless the total is zero
- * @param deliveryCountry the destination country as an ISO 3166-1 alpha-2 code; {@code ZZ} (unknown) if omitted
+ * @param deliveryCountry the destination country as an ISO 3166-1 alpha-2 code. If omitted, it is the country of the
+ *     address, or else {@code ZZ} (unknown)
  * @param returnUrl the page to which the customer returns after authenticating the payment. It must be allowed by
  *     {@code orders.return-urls}, and it must not contain personal data; the shop's default if omitted
  * @param reference your own cart or order number. It need not be unique, and it must not contain personal data
+ * @param locale the customer's language for emails, such as {@code de} or {@code de-DE}; the shop's if omitted
+ * @param charges shipping, fees and added tax. They are numbered after the items, and there can be 100 lines in all.
+ *     A customer's token cannot set them
+ * @param discounts an order with a discount can have 50 lines. A customer's token cannot set them
  */
 @Introspected
 public record OrderRequest(
         @NotNull(message = PRESENT) UserId userId,
 
-        @NotNull(message = PRESENT) @ArraySchema(minItems = 1, maxItems = OrderRequest.MOST_ITEMS)
+        @NotNull(message = PRESENT) @ArraySchema(minItems = 1, maxItems = OrderLines.MOST_LINES)
         List<@NotNull(message = PRESENT) @Valid Item> items,
 
         @Nullable @Pattern(regexp = "[A-Za-z0-9_]{1,64}", message = "must be 1 to 64 of A-Z, a-z, 0-9 and _")
@@ -56,21 +63,40 @@ public record OrderRequest(
         @Nullable String returnUrl,
 
         @Nullable @Pattern(regexp = ApprovalEvent.REFERENCE, message = REFERENCE_RULE)
-        String reference) {
+        String reference,
+
+        @Nullable @Pattern(regexp = OrderEvent.LOCALE, message = "must be a language tag such as \"de\" or \"de-DE\"")
+        String locale,
+
+        @Nullable @Valid AddressRequest deliveryAddress,
+
+        @Nullable @ArraySchema(maxItems = OrderRequest.MOST_CHARGES)
+        List<@NotNull(message = PRESENT) @Valid Charge> charges,
+
+        @Nullable @ArraySchema(maxItems = OrderRequest.MOST_DISCOUNTS)
+        List<@NotNull(message = PRESENT) @Valid Discount> discounts) {
 
     public static final String SKU = "(?s)(?=.{1,64}\\z)[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*";
     public static final String SKU_RULE = "must be 1 to 64 characters, not blank, without control characters";
+    public static final String TEXT = "(?s)(?=.{1,200}\\z)[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*";
+    public static final String TEXT_RULE = "must be 1 to 200 characters, not blank, without control characters";
     public static final String REFERENCE_RULE = "must be 1 to 64 printable ASCII characters";
     public static final String PRESENT = "must be present";
-    static final int MOST_ITEMS = 100;
+    static final int MOST_CHARGES = 10;
+
+    /** A discounted line can become two items of an event, which holds 100. */
+    static final int MOST_DISCOUNTED_LINES = OrderLines.MOST_LINES / 2;
+
+    static final int MOST_DISCOUNTS = MOST_DISCOUNTED_LINES + 1;
 
     /**
      * @param unitPrice the price of one unit, which may be zero. If there is a price list, and always with a
      *     customer's token, this is only the price that the customer expects, and it may be omitted
-     * @param taxRate the share of the price that is tax, for information only; 0 if omitted. A customer's token
-     *     cannot set it
+     * @param taxRate the rate of the tax that the price includes. If omitted, it is the price list's, or else unknown.
+     *     A customer's token cannot set it
      * @param overridePrice whether {@code unitPrice} applies instead of the price list. It needs an operator's token,
      *     and is an unknown field unless {@code orders.price-overrides} is true
+     * @param name the name of the article, unless the price list has one. A customer's token cannot set it
      */
     @Introspected
     public record Item(
@@ -79,98 +105,145 @@ public record OrderRequest(
 
             @NotNull(message = PRESENT) @Min(1) @Max(10_000) Integer quantity,
             @Nullable Money unitPrice,
-            @Nullable TaxRate taxRate,
-            @Nullable Boolean overridePrice) {
+            @Nullable ExactRate taxRate,
+            @Nullable Boolean overridePrice,
+
+            @Nullable @Pattern(regexp = TEXT, message = TEXT_RULE)
+            String name) {
 
         boolean overridesList() {
             return Boolean.TRUE.equals(overridePrice);
         }
 
-        OrderItem toOrderItem() {
-            return new OrderItem(
-                    sku, quantity, Objects.requireNonNull(unitPrice), taxRate == null ? TaxRate.ZERO : taxRate);
+        /** The item's own price and rate win. Its name does not, because a backend may forward a browser's items. */
+        Item completed(Money otherPrice, @Nullable ExactRate otherRate, @Nullable String otherName) {
+            return new Item(
+                    sku,
+                    quantity,
+                    unitPrice == null ? otherPrice : unitPrice,
+                    taxRate == null ? otherRate : taxRate,
+                    overridePrice,
+                    otherName == null ? name : otherName);
         }
-    }
 
-    void requireSomeItems() {
-        if (items.isEmpty() || items.size() > MOST_ITEMS) {
-            throw ProblemException.invalid(
-                    "items", items.size(), "must be between 1 and %s but were %s".formatted(MOST_ITEMS, items.size()));
+        /** @throws ProblemException 400 if the item, which has this index, has no price */
+        Money requirePrice(int index) {
+            if (unitPrice == null) {
+                throw missing("items[%s].unitPrice".formatted(index));
+            }
+            return unitPrice;
         }
-    }
-
-    /** Returns a copy in which each item has the price for its index. */
-    OrderRequest priced(IntFunction<Money> price) {
-        var priced = IntStream.range(0, items.size())
-                .mapToObj(i -> new Item(
-                        items.get(i).sku(),
-                        items.get(i).quantity(),
-                        price.apply(i),
-                        items.get(i).taxRate(),
-                        items.get(i).overridePrice()))
-                .toList();
-        return new OrderRequest(userId, priced, paymentMethod, deliveryCountry, returnUrl, reference);
-    }
-
-    /** Whether every item has a price of zero. */
-    boolean isFree() {
-        return items.stream()
-                .allMatch(it -> it.unitPrice() != null && it.unitPrice().isZero());
-    }
-
-    /** @throws ProblemException 400 if the item has no price */
-    Money price(int item) {
-        return required("items[%s].unitPrice".formatted(item), items.get(item).unitPrice());
-    }
-
-    private static <T> T required(String field, @Nullable T value) {
-        if (value == null) {
-            throw new ProblemException(HttpStatus.BAD_REQUEST, Codes.MISSING_FIELD, field + " " + PRESENT)
-                    .at(field, null);
-        }
-        return value;
     }
 
     /**
-     * Converts a priced request whose fields are each valid.
+     * A line that is not goods.
      *
+     * @param kind {@code TAX} is a tax that is added to the prices, such as a sales tax
+     * @param amount what the line adds to the total, which may be zero
+     * @param taxRate the rate that the amount includes, or that a tax adds; unknown if omitted
+     * @param covers only for a tax: the numbers of the lines on which it is levied, from 1; all items if omitted
+     */
+    @Introspected
+    public record Charge(
+            @NotNull(message = PRESENT)
+            @Pattern(regexp = "SHIPPING|FEE|TAX", message = "must be SHIPPING, FEE or TAX")
+            @Schema(allowableValues = {"SHIPPING", "FEE", "TAX"})
+            String kind,
+
+            @NotNull(message = PRESENT) Money amount,
+
+            @Nullable @Pattern(regexp = TEXT, message = TEXT_RULE)
+            String name,
+
+            @Nullable ExactRate taxRate,
+            @Nullable List<@NotNull(message = PRESENT) @Min(1) @Max(OrderLines.MOST_LINES) Integer> covers) {}
+
+    /**
+     * A discount for one line or for the whole order.
+     *
+     * @param amount more than zero; for a line, it is for all its units together
+     * @param line the number of the line, from 1. If omitted, the discount is spread over all items
+     */
+    @Introspected
+    public record Discount(
+            @NotNull(message = PRESENT) Money amount,
+            @Nullable @Min(1) @Max(OrderLines.MOST_LINES) Integer line) {}
+
+    List<Charge> allCharges() {
+        return Objects.requireNonNullElse(charges, List.of());
+    }
+
+    List<Discount> allDiscounts() {
+        return Objects.requireNonNullElse(discounts, List.of());
+    }
+
+    /** @throws ProblemException 400 if there is no item, or a list is too long */
+    void requireWithinLimits() {
+        requireBetween("items", items.size(), 1, OrderLines.MOST_LINES);
+        requireBetween("charges", allCharges().size(), 0, MOST_CHARGES);
+        requireBetween("discounts", allDiscounts().size(), 0, MOST_DISCOUNTS);
+        int lines = items.size() + allCharges().size();
+        int most = allDiscounts().isEmpty() ? OrderLines.MOST_LINES : MOST_DISCOUNTED_LINES;
+        if (lines > most) {
+            throw ProblemException.invalid(
+                    "items",
+                    lines,
+                    "and charges together must be at most %s%s but were %s. Split the order"
+                            .formatted(most, allDiscounts().isEmpty() ? "" : " in an order with a discount", lines));
+        }
+    }
+
+    private static void requireBetween(String field, int size, int min, int max) {
+        if (size < min || size > max) {
+            throw ProblemException.invalid(
+                    field, size, "must be between %s and %s but were %s".formatted(min, max, size));
+        }
+    }
+
+    /**
+     * Converts a request whose fields are each valid. The result has no address yet.
+     *
+     * @param priced the items, completed from the price list or from an earlier order
      * @throws ProblemException 400 if the combination of the fields is invalid
      */
-    Purchase toPurchase(OrderId id, @Nullable String idempotencyKey) {
-        var currency = price(0).getCurrencyUnit();
-        for (int i = 0; i < items.size(); i++) {
-            Money price = price(i);
-            if (price.isNegative()) {
-                throw ProblemException.invalid(
-                        "items[%s].unitPrice.amount".formatted(i),
-                        price.getAmount().toPlainString(),
-                        "must not be negative but was " + price);
-            }
-            if (!price.getCurrencyUnit().equals(currency)) {
-                throw ProblemException.invalid(
-                        "items[%s].unitPrice.currency".formatted(i),
-                        price.getCurrencyUnit().getCode(),
-                        "must be %s as in items[0] but was %s; all items of an order must have the same currency"
-                                .formatted(currency, price.getCurrencyUnit()));
-            }
+    Purchase toPurchase(OrderId id, @Nullable String idempotencyKey, List<Item> priced) {
+        List<OrderLine> lines = LineBuilder.build(priced, allCharges(), allDiscounts());
+        return new Purchase(placement(id, lines), idempotencyKey, reference, lines, locale, null);
+    }
+
+    private Placement placement(OrderId id, List<OrderLine> lines) {
+        List<OrderItem> ordered = OrderLines.items(lines);
+        Money total = OrderLines.total(lines);
+        if (total.isZero()) {
+            return new FreeOrderConfirmed(id, userId, ordered, total, country());
         }
-        String country = deliveryCountry == null ? OrderPlaced.UNKNOWN_COUNTRY : deliveryCountry;
-        var ordered = items.stream().map(Item::toOrderItem).toList();
-        if (isFree()) {
-            return new Purchase(
-                    new FreeOrderConfirmed(id, userId, ordered, OrderItem.total(ordered), country),
-                    idempotencyKey,
-                    reference);
+        if (paymentMethod == null) {
+            throw missing("paymentMethod");
         }
-        var method =
-                PaymentMethod.spelled(required("paymentMethod", paymentMethod)).returningTo(returnUrl);
+        var method = PaymentMethod.spelled(paymentMethod).returningTo(returnUrl);
         try {
-            var placed = new OrderPlaced(id, userId, ordered, OrderItem.total(ordered), method, country);
-            return new Purchase(placed, idempotencyKey, reference);
+            return new OrderPlaced(id, userId, ordered, total, method, country());
         } catch (InvalidFieldException e) {
             // Everything but the total has been validated.
-            throw ProblemException.invalid(
-                    e.field(), OrderItem.total(ordered).getAmount().toPlainString(), e.reason());
+            throw ProblemException.invalid(e.field(), total.getAmount().toPlainString(), e.reason());
         }
+    }
+
+    private String country() {
+        if (deliveryAddress == null) {
+            return Objects.requireNonNullElse(deliveryCountry, OrderPlaced.UNKNOWN_COUNTRY);
+        }
+        if (deliveryCountry != null && !deliveryCountry.equals(deliveryAddress.country())) {
+            throw ProblemException.invalid(
+                    "deliveryCountry",
+                    deliveryCountry,
+                    "must be %s, as in deliveryAddress, but was %s. Omit it"
+                            .formatted(deliveryAddress.country(), deliveryCountry));
+        }
+        return deliveryAddress.country();
+    }
+
+    private static ProblemException missing(String field) {
+        return new ProblemException(HttpStatus.BAD_REQUEST, Codes.MISSING_FIELD, field + " " + PRESENT).at(field, null);
     }
 }

@@ -4,12 +4,15 @@ import com.fasterxml.uuid.NoArgGenerator;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.events.OrderId;
 import dev.warren.orders.customers.Customers;
+import dev.warren.orders.customers.DeliveryAddresses;
 import dev.warren.orders.placing.IdempotentOrders.Placed;
-import dev.warren.orders.placing.Pricing.Priced;
+import dev.warren.orders.placing.OrderRequest.Item;
 import dev.warren.orders.saga.Order;
 import dev.warren.orders.saga.Purchase;
 import jakarta.inject.Singleton;
-import java.util.Objects;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +25,8 @@ public final class Placing {
     private final Pricing pricing;
     private final PriceOverrides overrides;
     private final Customers customers;
+    private final DeliveryAddresses addresses;
+    private final RepeatedOrder repeated;
     private final NoArgGenerator ids;
     private final IdempotentOrders orders;
 
@@ -31,6 +36,8 @@ public final class Placing {
             Pricing pricing,
             PriceOverrides overrides,
             Customers customers,
+            DeliveryAddresses addresses,
+            RepeatedOrder repeated,
             NoArgGenerator ids,
             IdempotentOrders orders) {
         this.rules = rules;
@@ -38,6 +45,8 @@ public final class Placing {
         this.pricing = pricing;
         this.overrides = overrides;
         this.customers = customers;
+        this.addresses = addresses;
+        this.repeated = repeated;
         this.ids = ids;
         this.orders = orders;
     }
@@ -62,28 +71,50 @@ public final class Placing {
         rules.requireAllowed(request.returnUrl());
         openOrders.requireRoom();
         String key = idempotencyKey.get();
-        request.requireSomeItems();
+        request.requireWithinLimits();
 
-        Priced priced = pricing.price(request, key, isCustomer);
-        Order earlier = priced.earlier();
-        Placed placed = earlier == null ? submit(priced.request(), key) : replay(priced.request(), earlier);
+        boolean usesList = pricing.usesList(isCustomer);
+        Optional<Order> earlier = key == null || isSelfContained(request, usesList)
+                ? Optional.empty()
+                : repeated.find(request.userId(), key);
+        if (isCustomer && earlier.isEmpty()) {
+            rules.requireAllowedForCustomer(request);
+        }
+        // A repeated request is not submitted, because its prices are unchecked, and its key could expire in between.
+        Placed placed = earlier.map(it -> new Placed(it, true)).orElseGet(() -> submit(request, key, usesList));
+        if (placed.isReplay()) {
+            repeated.requireSame(request, placed.order().purchase());
+        }
         PriceOverrides.logAuthor(request, operator, placed.order().id());
         return placed;
     }
 
-    private Placed submit(OrderRequest priced, @Nullable String key) {
-        if (priced.isFree()) {
-            // The credit step rejects unknown users, but a free order skips it.
-            customers.requireKnown(priced.userId()).join();
-        }
-        Purchase purchase = priced.toPurchase(new OrderId(ids.generate()), key);
-        pricing.requirePayable(purchase.total());
-        return orders.place(purchase, id -> priced.toPurchase(id, key)).join();
+    /** Such a request depends on no list or stored address, so the submission can find its key without a query. */
+    private static boolean isSelfContained(OrderRequest request, boolean usesList) {
+        return !usesList
+                && request.deliveryAddress() == null
+                && request.items().stream().allMatch(it -> it.unitPrice() != null);
     }
 
-    /** The request is not submitted, because its prices are unchecked, and its key could expire in between. */
-    private static Placed replay(OrderRequest priced, Order earlier) {
-        String key = Objects.requireNonNull(earlier.purchase().idempotencyKey());
-        return IdempotentOrders.replay(earlier, key, id -> priced.toPurchase(id, key));
+    private Placed submit(OrderRequest request, @Nullable String key, boolean usesList) {
+        List<Item> items = usesList ? pricing.listed(request.items()) : request.items();
+        Purchase purchase = request.toPurchase(new OrderId(ids.generate()), key, items);
+        pricing.requirePayable(purchase.total());
+        if (request.deliveryAddress() != null) {
+            // This comes after all other checks, so that a refused order leaves no personal data.
+            purchase = withAddress(purchase, request.deliveryAddress());
+        } else if (purchase.total().isZero()) {
+            // The credit step rejects unknown users, but a free order skips it.
+            customers.requireKnown(request.userId()).join();
+        }
+        return orders.place(purchase).join();
+    }
+
+    private Purchase withAddress(Purchase it, AddressRequest address) {
+        UUID id = addresses
+                .store(it.userId(), address.toAddress())
+                .orElseThrow(() -> ProblemException.invalid(
+                        "userId", it.userId().value(), "must be a registered user but was " + it.userId()));
+        return new Purchase(it.placed(), it.idempotencyKey(), it.reference(), it.exactLines(), it.locale(), id);
     }
 }

@@ -42,7 +42,7 @@ record PriceOverrides(@Bindable(defaultValue = "false") boolean priceOverrides) 
                             item,
                             "needs an operator's token in a secured shop. Omit it to order at the list's price");
                 }
-                request.price(i);
+                item.requirePrice(i);
             }
         }
     }
@@ -59,7 +59,7 @@ record PriceOverrides(@Bindable(defaultValue = "false") boolean priceOverrides) 
                 log.info(
                         "Staff action by {}: the price {} of items[{}] for order {}",
                         operator,
-                        request.price(i),
+                        request.items().get(i).unitPrice(),
                         i,
                         order);
             }

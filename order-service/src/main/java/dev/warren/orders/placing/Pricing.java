@@ -2,21 +2,19 @@ package dev.warren.orders.placing;
 
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.events.Provider;
-import dev.warren.events.TaxRate;
 import dev.warren.messaging.UnavailableException;
+import dev.warren.orders.placing.OrderRequest.Item;
 import dev.warren.orders.prices.Price;
 import dev.warren.orders.prices.Prices;
-import dev.warren.orders.saga.Order;
-import dev.warren.orders.storage.Orders;
 import io.micronaut.http.HttpStatus;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
@@ -27,14 +25,12 @@ public final class Pricing {
     private static final Duration KNOWN_FOR = Duration.ofSeconds(1);
 
     private final Prices prices;
-    private final Orders orders;
     private final Provider provider;
     private @Nullable CompletableFuture<Boolean> hasList;
     private long askedAt;
 
-    Pricing(Prices prices, Orders orders, Provider provider) {
+    Pricing(Prices prices, Provider provider) {
         this.prices = prices;
-        this.orders = orders;
         this.provider = provider;
     }
 
@@ -56,27 +52,31 @@ public final class Pricing {
         }
     }
 
-    /** @param earlier the order that was already placed under the request's key, or null */
-    record Priced(OrderRequest request, @Nullable Order earlier) {}
-
     /** A customer's order is always priced from the list. Other callers name their prices while the list is empty. */
-    Priced price(OrderRequest request, @Nullable String key, boolean isCustomer) {
-        boolean usesList = isCustomer || hasList().join();
-        if (!usesList && request.items().stream().allMatch(it -> it.unitPrice() != null)) {
-            return new Priced(request, null);
-        }
-        try {
-            Optional<Order> earlier = key == null ? Optional.empty() : orders.placedUnder(request.userId(), key);
-            if (earlier.isPresent()) {
-                return new Priced(repeated(request, earlier.get()), earlier.get());
-            }
-            if (isCustomer) {
-                requireNoTaxRate(request);
-            }
-            return new Priced(usesList ? listed(request) : request, null);
-        } catch (SQLException e) {
-            throw unavailable(e);
-        }
+    boolean usesList(boolean isCustomer) {
+        return isCustomer || hasList().join();
+    }
+
+    /**
+     * Completes the items with the current prices, names and tax rates of the list.
+     *
+     * @throws ProblemException 409 if an item has no single price
+     * @throws PriceChanged if an item expects another price
+     */
+    List<Item> listed(List<Item> items) {
+        var currency = items.stream()
+                .map(Item::unitPrice)
+                .filter(Objects::nonNull)
+                .map(Money::getCurrencyUnit)
+                .findFirst();
+        var today = current(items).stream()
+                .filter(it ->
+                        currency.isEmpty() || currency.get().equals(it.price().getCurrencyUnit()))
+                .collect(Collectors.groupingBy(Price::sku));
+        return IntStream.range(0, items.size())
+                .mapToObj(i ->
+                        listed(items.get(i), today.getOrDefault(items.get(i).sku(), List.of()), i))
+                .toList();
     }
 
     /** @throws ProblemException 400 if the payment provider cannot charge this total */
@@ -116,44 +116,19 @@ public final class Pricing {
         return new UnavailableException("the price list cannot be read", Duration.ofSeconds(2), cause);
     }
 
-    /** A repeated request gets the prices of the first one, even if the list has changed since. */
-    private static OrderRequest repeated(OrderRequest request, Order earlier) {
-        var then = earlier.purchase().placed().items();
-        return request.priced(i -> Objects.requireNonNullElse(
-                request.items().get(i).unitPrice(),
-                then.get(Math.min(i, then.size() - 1)).unitPrice()));
-    }
-
-    private static void requireNoTaxRate(OrderRequest request) {
-        for (int i = 0; i < request.items().size(); i++) {
-            if (request.items().get(i).taxRate() instanceof TaxRate rate) {
-                String field = "items[%s].taxRate".formatted(i);
-                throw new ProblemException(
-                                HttpStatus.FORBIDDEN,
-                                "FORBIDDEN",
-                                field + " cannot be set with a customer's token. Omit it")
-                        .at(field, rate.toString());
-            }
+    private List<Price> current(List<Item> items) {
+        try {
+            return prices.current(items.stream().map(Item::sku).toList());
+        } catch (SQLException e) {
+            throw unavailable(e);
         }
     }
 
-    private OrderRequest listed(OrderRequest request) throws SQLException {
-        var items = request.items();
-        var currency = items.stream()
-                .map(OrderRequest.Item::unitPrice)
-                .filter(Objects::nonNull)
-                .map(Money::getCurrencyUnit)
-                .findFirst();
-        var today = prices.current(items.stream().map(OrderRequest.Item::sku).toList()).stream()
-                .filter(it ->
-                        currency.isEmpty() || currency.get().equals(it.price().getCurrencyUnit()))
-                .collect(Collectors.groupingBy(Price::sku));
-        return request.priced(i -> items.get(i).overridesList()
-                ? request.price(i)
-                : only(today.getOrDefault(items.get(i).sku(), List.of()), items.get(i), "items[%s]".formatted(i)));
-    }
-
-    private static Money only(List<Price> today, OrderRequest.Item item, String at) {
+    private static Item listed(Item item, List<Price> today, int index) {
+        if (item.overridesList() && today.size() != 1) {
+            return item;
+        }
+        String at = "items[%s]".formatted(index);
         if (today.size() != 1) {
             throw new ProblemException(
                             HttpStatus.CONFLICT,
@@ -166,10 +141,11 @@ public final class Pricing {
                                             .formatted(item.sku()))
                     .at(at + ".sku", item.sku());
         }
-        Money price = today.getFirst().price();
-        if (item.unitPrice() != null && !item.unitPrice().equals(price)) {
-            throw new PriceChanged(at + ".unitPrice", item.unitPrice(), price);
+        Price listed = today.getFirst();
+        Money expected = item.overridesList() ? null : item.unitPrice();
+        if (expected != null && !expected.equals(listed.price())) {
+            throw new PriceChanged(at + ".unitPrice", expected, listed.price());
         }
-        return price;
+        return item.completed(listed.price(), listed.taxRate(), listed.name());
     }
 }

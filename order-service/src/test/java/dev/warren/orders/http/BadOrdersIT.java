@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.warren.orders.RunningOrderService;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -77,6 +78,19 @@ class BadOrdersIT {
             /paymentMethod              | "VI-A"     | INVALID_VALUE | paymentMethod               | "VI-A"     | must be 1 to 64 of A-Z, a-z, 0-9 and _ but was "VI-A"
             /deliveryCountry            | "de"       | INVALID_VALUE | deliveryCountry             | "de"       | must be the ISO 3166-1 alpha-2 code "DE" but was "de"
             /deliveryCountry            | "QQ"       | INVALID_VALUE | deliveryCountry             | "QQ"       | must be an ISO 3166-1 alpha-2 code such as "DE" but was "QQ"
+            /items/0/taxRate            | "0.0887501" | INVALID_VALUE | items[0].taxRate           | "0.0887501" | at most six decimals
+            /items/0/name               | "A\\nB"    | INVALID_VALUE | items[0].name               |            | without control characters
+            /locale                     | "de_DE"    | INVALID_VALUE | locale                      | "de_DE"    | a language tag
+            /deliveryAddress            | {"name":"Ada","line1":"Weg 1","country":"DE"} | MISSING_FIELD | deliveryAddress.city | | must be present
+            /deliveryAddress            | {"name":"Ada","line1":"Weg 1","city":"Bonn","country":"ZZ"} | INVALID_VALUE | deliveryAddress.country | "ZZ" | ISO 3166-1
+            /charges                    | [null]     | MISSING_FIELD | charges[0]                  |            | must be
+            /charges                    | [{"kind":"FEE"}] | MISSING_FIELD | charges[0].amount     |            | must be present
+            /charges                    | [{"kind":"GOODS","amount":{"amount":"1","currency":"EUR"}}] | INVALID_VALUE | charges[0].kind | "GOODS" | SHIPPING, FEE or TAX
+            /charges                    | [{"kind":"FEE","amount":{"amount":"-1","currency":"EUR"}}] | INVALID_VALUE | charges[0].amount.amount | "-1.00" | must not be negative
+            /charges                    | [{"kind":"TAX","amount":{"amount":"1","currency":"EUR"},"covers":[null]}] | MISSING_FIELD | charges[0].covers[0] | | must be
+            /charges                    | [{"kind":"TAX","amount":{"amount":"1","currency":"EUR"},"covers":[0]}] | INVALID_VALUE | charges[0].covers[0] | 0 | but was 0
+            /discounts                  | [{"line":1}] | MISSING_FIELD | discounts[0].amount       |            | must be present
+            /discounts                  | [{"amount":{"amount":"64.41","currency":"EUR"}}] | INVALID_VALUE | discounts | "64.41" | at most the amount of its items
             /paymentMethod              |            | MISSING_FIELD | paymentMethod               |            | paymentMethod must be present""")
     void a_bad_value_is_refused(String at, String value, String code, String field, String shown, String detail)
             throws IOException {
@@ -113,6 +127,33 @@ class BadOrdersIT {
         String sku = '"' + "A".repeat(65) + '"';
         refuses(with("/items/0/sku", sku), "INVALID_VALUE", "items[0].sku", sku, "1 to 64 characters");
         refuses(Bodies.order(Bodies.items(101)), "INVALID_VALUE", "items", "101", "but were 101");
+    }
+
+    @Test
+    void too_many_lines_charges_or_discounts_are_refused() throws IOException {
+        refuses(orderWith(1, 11, 0), "INVALID_VALUE", "charges", "11", "between 0 and 10");
+        refuses(orderWith(1, 0, 52), "INVALID_VALUE", "discounts", "52", "between 0 and 51");
+        refuses(orderWith(100, 1, 0), "INVALID_VALUE", "items", "101", "at most 100");
+        refuses(orderWith(50, 1, 1), "INVALID_VALUE", "items", "51", "at most 50 in an order with a discount");
+    }
+
+    private static String orderWith(int items, int charges, int discounts) {
+        String cent = "\"amount\":{\"amount\":\"0.01\",\"currency\":\"EUR\"}";
+        return Bodies.with(
+                Bodies.order(Bodies.items(items)),
+                "\"charges\":%s,\"discounts\":%s"
+                        .formatted(
+                                Collections.nCopies(charges, "{\"kind\":\"FEE\"," + cent + "}"),
+                                Collections.nCopies(discounts, "{" + cent + "}")));
+    }
+
+    @Test
+    void an_address_in_another_country_than_the_order_is_refused() throws IOException {
+        String order = Bodies.with(Bodies.anOrder(), """
+                "deliveryCountry": "AT",
+                "deliveryAddress": {"name": "Ada", "line1": "Weg 1", "city": "Bonn", "country": "DE"}""");
+
+        refuses(order, "INVALID_VALUE", "deliveryCountry", "\"AT\"", "must be DE");
     }
 
     private void refuses(String body, String code, String field, String shown, String detail) throws IOException {

@@ -16,7 +16,12 @@ public final class Bodies {
     }
 
     static String withReference(String reference) {
-        return "{\"reference\":\"" + reference + "\"," + anOrder().substring(1);
+        return with(anOrder(), "\"reference\":\"" + reference + '"');
+    }
+
+    /** Adds fields, as in {@code "locale":"de"}, to an order. */
+    static String with(String order, String fields) {
+        return "{" + fields + "," + order.substring(1);
     }
 
     static String order(String items) {

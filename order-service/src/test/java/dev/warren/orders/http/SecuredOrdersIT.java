@@ -68,6 +68,52 @@ class SecuredOrdersIT {
     }
 
     @Test
+    void only_an_operator_adds_names_charges_and_discounts() {
+        String euro = "\"amount\":{\"amount\":\"1.00\",\"currency\":\"EUR\"}";
+        Map.of(
+                        "items[0].name", Bodies.anOrder().replace("{\"sku\"", "{\"name\":\"Tea\",\"sku\""),
+                        "charges", Bodies.with(Bodies.anOrder(), "\"charges\":[{\"kind\":\"FEE\"," + euro + "}]"),
+                        "discounts", Bodies.with(Bodies.anOrder(), "\"discounts\":[{" + euro + "}]"))
+                .forEach((field, order) -> {
+                    JsonNode problem = post("/orders", order, CUSTOMER).problem(403, "FORBIDDEN");
+                    assertThat(problem.get("field").asText()).isEqualTo(field);
+                    post("/orders", order, OPERATOR).json(202);
+                });
+    }
+
+    @Test
+    void a_shop_can_require_that_its_backend_places_the_orders() {
+        var settings = settings();
+        settings.put("orders.backend-only", "true");
+        try (var strict = RunningOrderService.start(settings)) {
+            Answer refused = strict.post("/orders", Bodies.anOrder(), "Authorization", "Bearer " + CUSTOMER);
+
+            assertThat(refused.problem(403, "FORBIDDEN").get("detail").asText()).contains("orders.backend-only");
+            strict.post("/orders", Bodies.anOrder(), "Authorization", "Bearer " + OPERATOR)
+                    .json(202);
+        }
+    }
+
+    @Test
+    void an_overridden_price_keeps_the_name_and_rate_of_the_list() {
+        var settings = settings();
+        settings.put("orders.price-overrides", "true");
+        String[] operator = {"Authorization", "Bearer " + OPERATOR};
+        try (var listed = RunningOrderService.start(settings)) {
+            listed.post("/prices", """
+                    {"prices": [{"sku": "TEAPOT", "price": {"amount": "30.00", "currency": "EUR"},
+                                 "name": "Teapot", "taxRate": "0.19"}]}""", operator);
+
+            String overridden = Bodies.anOrder().replace("{\"sku\"", "{\"overridePrice\":true,\"sku\"");
+            JsonNode order = listed.post("/orders", overridden, operator).json(202);
+
+            assertThat(order.at("/total/amount").asText()).isEqualTo("64.40");
+            assertThat(order.findValuesAsText("name")).containsExactly("Teapot");
+            assertThat(order.findValuesAsText("taxRate")).containsExactly("0", "0.19");
+        }
+    }
+
+    @Test
     void a_customer_can_repeat_an_order_that_was_accepted_with_its_own_prices() {
         String[] operator = {"Authorization", "Bearer " + OPERATOR, "Idempotency-Key", "earlier"};
         String[] customer = {"Authorization", "Bearer " + CUSTOMER, "Idempotency-Key", "earlier"};

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class CheckoutRulesTest {
     private final CheckoutRules rules =
-            new CheckoutRules(Duration.ZERO, List.of("https://shop.example/checkout", "teashop://paid"));
+            new CheckoutRules(Duration.ZERO, List.of("https://shop.example/checkout", "teashop://paid"), false);
 
     @ParameterizedTest
     @ValueSource(
@@ -42,9 +42,10 @@ class CheckoutRulesTest {
 
     @Test
     void without_a_list_no_return_url_is_allowed_and_a_malformed_list_prevents_the_start() {
-        assertThatThrownBy(() -> new CheckoutRules(Duration.ZERO, null).requireAllowed("https://shop.example/"))
+        assertThatThrownBy(() ->
+                        new CheckoutRules(Duration.ZERO, null, false).requireAllowed("https://shop.example/"))
                 .hasMessageContaining("orders.return-urls");
-        assertThatThrownBy(() -> new CheckoutRules(Duration.ZERO, List.of("shop.example")))
+        assertThatThrownBy(() -> new CheckoutRules(Duration.ZERO, List.of("shop.example"), false))
                 .hasMessageContaining("contained shop.example");
     }
 }
