@@ -176,13 +176,16 @@ class OrderController {
         return accepted(caller, id, new ResendRequest(new OrderId(Ids.parse("id", id))));
     }
 
-    /** Returns the current state of an order. */
+    /** Returns the current state of an order. A warehouse's token finds only confirmed orders. */
     @Get("/{id}")
-    @Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR, Roles.READER})
+    @Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR, Roles.READER, Roles.WAREHOUSE})
     @UnlessKnown
     @ExecuteOn(TaskExecutors.BLOCKING)
     HttpResponse<OrderView> order(HttpRequest<?> http, String id, Caller caller) throws SQLException {
         Order order = own(new OrderId(Ids.parse("id", id)), caller);
+        if (caller.roles().contains(Roles.WAREHOUSE) && !(order instanceof Order.Confirmed)) {
+            throw unknown(id);
+        }
         OrderView view = views.of(order, caller);
         return Conditional.answer(http, view.version(order), view);
     }
