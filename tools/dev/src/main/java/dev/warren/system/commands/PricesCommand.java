@@ -38,7 +38,7 @@ public final class PricesCommand extends CommandGroup {
                             paramLabel = "FILE",
                             description =
                                     "A CSV or .xlsx file with the columns sku and amount, and optionally currency,"
-                                            + " from and until.")
+                                            + " from, until, name and tax_rate.")
                     Path file,
             @Option(names = "--dry-run", description = "Print the parsed prices without importing them.") boolean dry,
             @Option(names = "--remove-others", description = "Remove the prices of all SKUs that are not in the file.")
@@ -73,6 +73,18 @@ public final class PricesCommand extends CommandGroup {
                     @Nullable
                     String amountColumn,
             @Option(
+                            names = "--name-column",
+                            paramLabel = "HEADING",
+                            description = "Read the names of the articles from the column with this heading.")
+                    @Nullable
+                    String nameColumn,
+            @Option(
+                            names = "--tax-column",
+                            paramLabel = "HEADING",
+                            description = "Read the tax rates, as percentages, from the column with this heading.")
+                    @Nullable
+                    String taxColumn,
+            @Option(
                             names = "--sheet",
                             paramLabel = "NAME",
                             description = "Read this sheet of a workbook that has several with prices.")
@@ -95,7 +107,7 @@ public final class PricesCommand extends CommandGroup {
         if (keepMissing && removeMissing) {
             throw new LocalException("BAD_OPTION", "choose either --keep-missing or --remove-missing");
         }
-        var named = new NamedColumns(skuColumn, amountColumn);
+        var named = new NamedColumns(skuColumn, amountColumn, nameColumn, taxColumn);
         var contents = new PriceFile(
                         zone, ignored == null ? List.of() : ignored, named, sheet, currency, encoding, err()::println)
                 .read(file);

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -31,6 +32,9 @@ final class Columns {
     private final List<String> confirmed;
     private final NamedColumns named;
     private final Map<Field, Integer> indexes = new EnumMap<>(Field.class);
+    /** The columns that have the heading of a field, but are not read unless the user names them. */
+    private final Map<Field, Integer> unclear = new EnumMap<>(Field.class);
+
     private final Map<Integer, Heading> headings = new HashMap<>();
     private final String currencyOfHeading;
 
@@ -57,6 +61,8 @@ final class Columns {
                     "the heading \"%s\" may scale the amounts. Give the full price of one article, under a heading without a number."
                             .formatted(amounts));
         }
+        withdrawUnless(Field.NAME, this::holdsNames);
+        withdrawUnless(Field.TAX_RATE, this::holdsPercentages);
     }
 
     private void assign(Field field) throws IOException {
@@ -67,12 +73,42 @@ final class Columns {
         List<Integer> standard =
                 all.stream().filter(it -> heading(it).isStandardName(field)).toList();
         List<Integer> best = standard.isEmpty() ? all : standard;
+        String chosen = named.headingOf(field);
+        if (field.isInherited() && chosen != null && best.isEmpty()) {
+            throw new IOException("the header has no column \"%s\" for %s, or it is ignored. The headings are %s."
+                    .formatted(chosen, field, table.headings()));
+        }
+        if (field == Field.NAME && chosen == null && best.size() > 1) {
+            unclear.put(field, best.getFirst());
+            return;
+        }
         if (best.size() > 1) {
             throw new IOException(
                     "the header has more than one column for %s: %s. Remove all but one, or use --ignore-column."
                             .formatted(field, names(best)));
         }
         best.forEach(it -> indexes.put(field, it));
+    }
+
+    /** A column that only has the right heading is treated like any other column, and the stored values are kept. */
+    private void withdrawUnless(Field field, IntPredicate isClear) {
+        Integer column = indexes.get(field);
+        if (column != null && named.headingOf(field) == null && !areThoseOfExport() && !isClear.test(column)) {
+            unclear.put(field, column);
+            indexes.remove(field);
+        }
+    }
+
+    /** A name such as "Tea, on sale until 02.03.2027" must not hide that a price is limited. */
+    private boolean holdsNames(int column) {
+        return Resemblance.of(name(column), column, rowsWithValues(), row -> cell(row, Field.AMOUNT), false)
+                .isEmpty();
+    }
+
+    /** Bare numbers can be fractions or the codes of tax classes. */
+    private boolean holdsPercentages(int column) {
+        return name(column).contains("%")
+                || table.rows().stream().anyMatch(it -> it.cell(column).text().endsWith("%"));
     }
 
     private int require(Field field) throws IOException {
@@ -106,10 +142,11 @@ final class Columns {
         return heading(column).names(Field.AMOUNT) ? "" : name(column);
     }
 
-    /** Returns the cells of a row, except in the columns that the user wants to ignore. */
+    /** Returns the cells of a row, except in ignored columns and the names in an export, which label no total. */
     List<Cell> considered(Row row) {
+        int exportedNames = areThoseOfExport() ? indexes.getOrDefault(Field.NAME, -1) : -1;
         return row.cells().keySet().stream()
-                .filter(it -> !isConfirmed(it))
+                .filter(it -> !isConfirmed(it) && it != exportedNames)
                 .map(row::cell)
                 .toList();
     }
@@ -128,15 +165,23 @@ final class Columns {
     }
 
     boolean areThoseOfExport() {
-        return table.headings().equals(List.of("sku", "currency", "amount", "from", "until"));
+        return table.headings().equals(PriceFile.HEADINGS) || table.headings().equals(PriceFile.ALL_HEADINGS);
+    }
+
+    /** Returns an empty text if the table lacks the column. */
+    String headingOf(Field field) {
+        Integer column = indexes.get(field);
+        return column == null ? "" : name(column);
     }
 
     String amountHeading() {
-        return name(indexes.getOrDefault(Field.AMOUNT, 0));
+        return headingOf(Field.AMOUNT);
     }
 
     boolean repeatsHeader(Row row) {
-        return indexes.values().stream()
+        return indexes.entrySet().stream()
+                .filter(it -> !it.getKey().isInherited())
+                .map(Map.Entry::getValue)
                 .allMatch(it -> row.cell(it).plain().equals(table.headings().get(it)));
     }
 
@@ -196,6 +241,8 @@ final class Columns {
                 notes.accept("Reading column \"%s\" as %s.".formatted(name(index), field));
             }
         });
+        unclear.forEach((field, index) -> notes.accept("Not reading column \"%s\" as %s. To read it, %s."
+                .formatted(name(index), field, remedy(field, index))));
         var ignored = new TreeSet<Integer>();
         IntStream.range(0, table.headings().size())
                 .filter(it -> !table.headings().get(it).isEmpty())
@@ -205,14 +252,7 @@ final class Columns {
         if (!ignored.isEmpty()) {
             notes.accept("Ignored columns: %s.".formatted(names(List.copyOf(ignored))));
         }
-        // A row with several cells may be a price in the wrong columns.
-        List<Row> rows = table.rows().stream()
-                .filter(it -> !isLayout(it)
-                        || it.cells().values().stream()
-                                        .filter(cell -> cell.type() != Type.MERGED)
-                                        .count()
-                                > 1)
-                .toList();
+        List<Row> rows = rowsWithValues();
         boolean lacksCurrency = !indexes.containsKey(Field.CURRENCY)
                 && CurrencySigns.identify(currencyOfHeading).isEmpty();
         boolean isVague = heading(indexes.getOrDefault(Field.AMOUNT, 0)).isVagueAmount();
@@ -236,6 +276,23 @@ final class Columns {
             }
         }
         return errors;
+    }
+
+    private String remedy(Field field, int column) {
+        return field == Field.NAME
+                ? "add --name-column '%s'".formatted(name(column).replace("'", "'\\''"))
+                : "write the rates as percentages, such as 19%, or add % to the heading";
+    }
+
+    /** A row with several cells may be a price in the wrong columns. */
+    private List<Row> rowsWithValues() {
+        return table.rows().stream()
+                .filter(it -> !isLayout(it)
+                        || it.cells().values().stream()
+                                        .filter(cell -> cell.type() != Type.MERGED)
+                                        .count()
+                                > 1)
+                .toList();
     }
 
     private Heading heading(int column) {

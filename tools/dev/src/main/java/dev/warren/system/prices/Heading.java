@@ -55,7 +55,10 @@ record Heading(String letters, String currency) {
                 "until|to|end",
                 "(date|price)?(valid|validity|effective|active)?(until|till?|to|through|thru|ends?|ending"
                         + "|expires|expiry|expiration)(date|time)?(at|on)?|lastday|(gue?ltig)?bis|ende|enddatum"
-                        + "|(datede|fecha(de)?)?fin|valable(jusqu)?au|(valido)?hasta|valido(fino)?al|(geldig)?tot");
+                        + "|(datede|fecha(de)?)?fin|valable(jusqu)?au|(valido)?hasta|valido(fino)?al|(geldig)?tot"),
+        NAME("name", "(product|item|article|artikel|produkt)name|(artikel|produkt)?bezeichnung"),
+        /** "Tax" and "VAT" alone can also be amounts or tax classes. */
+        TAX_RATE("taxrate", "(vatrate|(mwst|ust|(mehrwert|umsatz)?steuer)satz|taxrate)(in)?");
 
         private final Pattern standard;
         private final Pattern synonyms;
@@ -63,6 +66,11 @@ record Heading(String letters, String currency) {
         Field(String standard, String synonyms) {
             this.standard = Pattern.compile("(valid)?(" + standard + ")(date)?");
             this.synonyms = Pattern.compile(synonyms);
+        }
+
+        /** Returns whether a price keeps its stored value if a file lacks this field. */
+        boolean isInherited() {
+            return this == NAME || this == TAX_RATE;
         }
 
         @Override

@@ -8,21 +8,30 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The headings that the user has named for the two required columns. Case and spacing do not matter.
+ * The headings that the user has named for columns. Case and spacing do not matter.
  *
  * @param sku null to recognize the heading
  * @param amount null to recognize the heading
+ * @param name null to recognize the heading
+ * @param taxRate null to recognize the heading
  */
-public record NamedColumns(@Nullable String sku, @Nullable String amount) {
+public record NamedColumns(
+        @Nullable String sku,
+        @Nullable String amount,
+        @Nullable String name,
+        @Nullable String taxRate) {
     static final NamedColumns NONE = new NamedColumns(null, null);
+
+    NamedColumns(@Nullable String sku, @Nullable String amount) {
+        this(sku, amount, null, null);
+    }
 
     /** Returns whether a column with this heading holds the field. A named heading holds no other field. */
     boolean names(String heading, Field field) {
         String named = headingOf(field);
         return named != null
                 ? matches(named, heading)
-                : !matches(sku, heading)
-                        && !matches(amount, heading)
+                : Stream.of(sku, amount, name, taxRate).noneMatch(it -> matches(it, heading))
                         && Heading.of(spaced(heading)).names(field);
     }
 
@@ -51,10 +60,13 @@ public record NamedColumns(@Nullable String sku, @Nullable String amount) {
         return named == null ? field.toString() : '"' + named + '"';
     }
 
-    private @Nullable String headingOf(Field field) {
+    @Nullable
+    String headingOf(Field field) {
         return switch (field) {
             case SKU -> sku;
             case AMOUNT -> amount;
+            case NAME -> name;
+            case TAX_RATE -> taxRate;
             case CURRENCY, FROM, UNTIL -> null;
         };
     }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param zone the time zone of the file's days; the day {@code until} is the last on which a price applies
  * @param ignoredColumns the headings of columns to ignore, even if they look like dates or prices
- * @param namedColumns the headings of the SKUs and the amounts, where the user has named them
+ * @param namedColumns the headings that the user has named
  * @param sheet the name of the sheet to read, or null for the only one with prices
  * @param currency the code of the currency for amounts that have none or an ambiguous sign, or null
  * @param encoding of a CSV file without a byte order mark
@@ -38,6 +38,11 @@ public record PriceFile(
         Charset encoding,
         Consumer<String> notes) {
     private static final int MAX_BYTES = 5_000_000;
+
+    /** The header of an export without names and tax rates. */
+    static final List<String> HEADINGS = List.of("sku", "currency", "amount", "from", "until");
+
+    static final List<String> ALL_HEADINGS = List.of("sku", "currency", "amount", "from", "until", "name", "tax_rate");
 
     /** @param passedOver the texts in headings, notes, totals and other visible sheets, which may be SKUs */
     public record Contents(List<Price> prices, Set<String> passedOver) {}
@@ -81,16 +86,19 @@ public record PriceFile(
     }
 
     public static void write(List<Price> prices, ZoneId zone, Appendable to) throws IOException {
-        to.append("sku,currency,amount,from,until\r\n");
+        List<String> headings =
+                prices.stream().allMatch(it -> it.name() == null && it.taxRate() == null) ? HEADINGS : ALL_HEADINGS;
+        to.append(String.join(",", headings)).append("\r\n");
         for (Price it : Price.sorted(prices)) {
-            to.append(String.join(
-                            ",",
-                            Skus.write(it.sku()),
-                            it.price().getCurrencyUnit().getCode(),
-                            it.price().getAmount().toPlainString(),
-                            Dates.format(it.from(), false, zone),
-                            Dates.format(it.until(), true, zone)))
-                    .append("\r\n");
+            List<String> cells = List.of(
+                    Skus.write(it.sku()),
+                    it.price().getCurrencyUnit().getCode(),
+                    it.price().getAmount().toPlainString(),
+                    Dates.format(it.from(), false, zone),
+                    Dates.format(it.until(), true, zone),
+                    it.name() == null ? "" : Skus.write(it.name()),
+                    it.taxRate() == null ? "" : Rates.write(it.taxRate()));
+            to.append(String.join(",", cells.subList(0, headings.size()))).append("\r\n");
         }
         if (to instanceof Flushable buffered) {
             buffered.flush();

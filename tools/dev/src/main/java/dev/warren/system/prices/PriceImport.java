@@ -1,6 +1,8 @@
 package dev.warren.system.prices;
 
 import dev.warren.local.errors.LocalException;
+import dev.warren.orders.prices.Inheritance;
+import dev.warren.orders.prices.Inheritance.AmbiguousRateException;
 import dev.warren.orders.prices.Price;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,9 +31,15 @@ public final class PriceImport {
         /** Returns a line for each price that is removed or added. */
         List<String> lines() {
             return Stream.concat(
-                            difference(before, after).map(it -> "Removed: " + it),
-                            difference(after, before).map(it -> "Added:   " + it))
+                            difference(before, after).map(it -> "Removed: " + describe(it)),
+                            difference(after, before).map(it -> "Added:   " + describe(it)))
                     .toList();
+        }
+
+        private static String describe(Price it) {
+            return it
+                    + (it.name() == null ? "" : ", named \"" + it.name() + '"')
+                    + (it.taxRate() == null ? "" : ", with " + Rates.percentage(it.taxRate()) + " tax");
         }
 
         private static Stream<Price> difference(List<Price> all, List<Price> except) {
@@ -45,7 +53,8 @@ public final class PriceImport {
     /**
      * Returns the file's articles whose prices change, in the order of the file.
      *
-     * @throws LocalException {@code PRICES_MISSING} if a price would be lost and the user has not chosen
+     * @throws LocalException {@code PRICES_MISSING} if a price would be lost and the user has not chosen, or
+     *     {@code PRICES_AMBIGUOUS} if a price has no tax rate and replaces prices with different ones
      */
     static List<Change> changes(List<Price> listed, List<Price> file, Missing missing, Instant now) {
         Map<String, List<Price>> current = bySku(listed);
@@ -57,7 +66,8 @@ public final class PriceImport {
                     .flatMap(it -> uncovered(it, imported, now).stream())
                     .toList();
             lost.addAll(uncovered);
-            var after = new LinkedHashSet<>(imported);
+            var after = new LinkedHashSet<Price>();
+            imported.forEach(it -> after.add(completed(it, before, now)));
             if (missing == Missing.KEEP) {
                 after.addAll(uncovered);
             }
@@ -75,15 +85,27 @@ public final class PriceImport {
         return changes;
     }
 
+    /** The shop would do the same, but could then refuse a request in the middle of the import. */
+    private static Price completed(Price price, List<Price> before, Instant now) {
+        try {
+            return Inheritance.complete(price, before, now);
+        } catch (AmbiguousRateException e) {
+            throw new LocalException(
+                    "PRICES_AMBIGUOUS",
+                    "nothing was imported. %s. Give its rate in a column tax_rate.".formatted(e.getMessage()),
+                    e);
+        }
+    }
+
     /**
      * Exports of other systems write zero for a price that nobody has entered, and a free order is confirmed at once.
      *
      * @throws LocalException {@code PRICES_FREE} if the file has a price of zero that the list does not have yet
      */
     static void requireNothingNewIsFree(List<Price> listed, List<Price> file) {
-        Set<Price> known = Set.copyOf(listed);
+        Set<Price> known = listed.stream().map(it -> it.with(null, null)).collect(Collectors.toSet());
         List<Price> free = file.stream()
-                .filter(it -> it.price().isZero() && !known.contains(it))
+                .filter(it -> it.price().isZero() && !known.contains(it.with(null, null)))
                 .toList();
         if (!free.isEmpty()) {
             throw refusal(
@@ -124,7 +146,9 @@ public final class PriceImport {
                     old.sku(),
                     old.price(),
                     start.equals(Instant.MIN) ? null : start,
-                    end.equals(Instant.MAX) ? null : end));
+                    end.equals(Instant.MAX) ? null : end,
+                    old.name(),
+                    old.taxRate()));
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.warren.system.prices;
 
+import dev.warren.events.ExactRate;
+import dev.warren.orders.placing.OrderRequest;
 import dev.warren.orders.prices.Price;
 import dev.warren.system.prices.Amounts.Written;
 import dev.warren.system.prices.Heading.Field;
@@ -16,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.joda.money.CurrencyUnit;
@@ -25,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 /** Reads the rows of one table. Each becomes a price, is reported as passed over, or is an error. */
 final class PriceRows {
     private static final int MAX_REPORTED_ERRORS = 20;
+    private static final Pattern VALID_NAME = Pattern.compile(OrderRequest.TEXT);
+    private static final Pattern LINE_BREAK = Pattern.compile("\\p{Cc}+");
 
     private final Table table;
     private final PriceFile file;
@@ -187,12 +192,31 @@ final class PriceRows {
                 sku,
                 money,
                 columns.<@Nullable Instant>read(row, Field.FROM, cell -> dates.time(cell.plain(), false)),
-                columns.<@Nullable Instant>read(row, Field.UNTIL, cell -> dates.time(cell.plain(), true)));
+                columns.<@Nullable Instant>read(row, Field.UNTIL, cell -> dates.time(cell.plain(), true)),
+                name(row),
+                columns.<@Nullable ExactRate>read(
+                        row, Field.TAX_RATE, cell -> Rates.read(cell, columns.headingOf(Field.TAX_RATE))));
         if (amount.type() == Type.NUMBER && new BigDecimal(amount.stored()).compareTo(money.getAmount()) != 0) {
             note("Reading %s as %s, as it is shown. It holds %s."
                     .formatted(columns.position(row, Field.AMOUNT), money.getAmount(), amount.stored()));
         }
         return price;
+    }
+
+    /** An unusable name is no reason to refuse the prices. */
+    private @Nullable String name(Row row) {
+        Cell cell = columns.cell(row, Field.NAME);
+        if (cell.text().isEmpty()) {
+            return null;
+        }
+        String name = Skus.unescape(LINE_BREAK.matcher(cell.text()).replaceAll(" "));
+        if ((cell.type() == Type.TEXT || cell.type() == Type.NUMBER)
+                && VALID_NAME.matcher(name).matches()) {
+            return name;
+        }
+        note("Not reading the name in %s, which is not a text of at most 200 characters."
+                .formatted(columns.position(row, Field.NAME)));
+        return null;
     }
 
     private void note(String sentence) {

@@ -4,6 +4,7 @@ import static dev.warren.system.launcher.Asking.done;
 import static dev.warren.system.launcher.Asking.parameter;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -13,6 +14,7 @@ import dev.warren.system.load.Edge;
 import dev.warren.system.prices.PriceFile.Contents;
 import dev.warren.system.prices.PriceImport.Change;
 import dev.warren.system.prices.PriceImport.Missing;
+import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,8 +29,8 @@ import java.util.function.Consumer;
  * @param notes receives a sentence about each article that was kept although others were removed
  */
 public record ShopPrices(Edge shop, Consumer<String> report, Consumer<String> notes) {
-    /** So many of the longest prices fit into a request. */
-    private static final int AT_ONCE = 60;
+    /** A request can have 64 KiB. */
+    private static final int BYTES_AT_ONCE = 60_000;
 
     private static final ObjectMapper JSON = JsonMapper.builder()
             .addModule(ContractModule.forEvents())
@@ -50,7 +52,8 @@ public record ShopPrices(Edge shop, Consumer<String> report, Consumer<String> no
     /**
      * @param removesOthers whether to remove the articles that are not in the file
      * @param allowsFree whether the file may add a price of zero
-     * @throws dev.warren.local.errors.LocalException {@code PRICES_MISSING} or {@code PRICES_FREE}, before any change
+     * @throws dev.warren.local.errors.LocalException {@code PRICES_MISSING}, {@code PRICES_FREE} or
+     *     {@code PRICES_AMBIGUOUS}, before any change
      */
     public void importFrom(Contents file, Missing missing, boolean removesOthers, boolean allowsFree) {
         List<Price> listed = all();
@@ -88,15 +91,24 @@ public record ShopPrices(Edge shop, Consumer<String> report, Consumer<String> no
         var batch = new ArrayList<Change>();
         int size = 0;
         for (Change change : changes) {
-            if (size + change.after().size() > AT_ONCE) {
+            int bytes = bytes(change.after());
+            if (size + bytes > BYTES_AT_ONCE) {
                 send(batch);
                 batch.clear();
                 size = 0;
             }
             batch.add(change);
-            size += change.after().size();
+            size += bytes;
         }
         send(batch);
+    }
+
+    private static int bytes(List<Price> prices) {
+        try {
+            return JSON.writeValueAsBytes(prices).length;
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private void send(List<Change> batch) {

@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 /**
  * Writes SKUs so that a spreadsheet keeps them as text, and reads them back. An apostrophe protects a SKU that would
  * become a formula, a number or a date, that would lose a space at either end, or that looks like the label of a total.
+ * The names of articles are protected in the same way.
  */
 final class Skus {
     private static final String BLANK = "[\\p{Z}\\p{Cf}]";

@@ -64,11 +64,11 @@ class ColumnsTest {
         assertThat(
                         read(
                                 "Spring list\nItem code;sku;currency;amount;Stock;;Name;Empty\nJ-1;JAM;EUR;4;12;x;Marmalade 450 g"))
-                .containsExactly(JAM);
+                .containsExactly(JAM.with("Marmalade 450 g", null));
         assertThat(notes)
                 .containsExactly(
                         "Passed over line 1, which is above the header: \"Spring list\".",
-                        "Ignored columns: \"Item code\", \"Stock\", \"#6\", \"Name\", \"Empty\".");
+                        "Ignored columns: \"Item code\", \"Stock\", \"#6\", \"Empty\".");
     }
 
     @ParameterizedTest

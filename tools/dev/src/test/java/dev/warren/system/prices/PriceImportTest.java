@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.events.ExactRate;
 import dev.warren.orders.prices.Price;
 import java.time.Instant;
 import java.util.List;
@@ -73,6 +74,42 @@ class PriceImportTest {
         assertThat(changes).hasSize(1);
         assertThat(changes.getFirst().lines())
                 .containsExactly("Removed: TEA at EUR 10.00", "Added:   TEA at EUR 11.00");
+    }
+
+    @Test
+    void a_file_without_names_or_rates_keeps_the_stored_ones() {
+        Price named = EUROS.with("Tea", ExactRate.parse("0.07"));
+        Price free = tea("EUR 0.00", null, null);
+
+        assertThat(PriceImport.changes(List.of(named), List.of(EUROS), REFUSE, NOW))
+                .isEmpty();
+        assertThat(after(named, SALE, KEEP))
+                .hasSize(3)
+                .allSatisfy(it -> assertThat(it).isEqualTo(it.with(named.name(), named.taxRate())));
+        assertThatNoException()
+                .isThrownBy(() -> PriceImport.requireNothingNewIsFree(List.of(free.with("Tea", null)), List.of(free)));
+    }
+
+    @Test
+    void a_changed_rate_is_reported() {
+        Price named = EUROS.with("Tea", ExactRate.parse("0.07"));
+
+        var changes = PriceImport.changes(List.of(named), List.of(EUROS.with(null, ExactRate.ZERO)), REFUSE, NOW);
+
+        assertThat(changes.getFirst().lines())
+                .containsExactly(
+                        "Removed: TEA at EUR 10.00, named \"Tea\", with 7% tax",
+                        "Added:   TEA at EUR 10.00, named \"Tea\", with 0% tax");
+    }
+
+    @Test
+    void a_price_without_a_rate_cannot_replace_prices_with_different_ones() {
+        List<Price> listed = List.of(
+                tea("EUR 10.00", null, MARCH).with(null, ExactRate.parse("0.07")),
+                tea("EUR 10.00", MARCH, null).with(null, ExactRate.parse("0.19")));
+
+        assertThatThrownBy(() -> PriceImport.changes(listed, List.of(EUROS), REFUSE, NOW))
+                .hasMessageContainingAll("PRICES_AMBIGUOUS", "0.07, 0.19", "tax_rate");
     }
 
     private static List<Price> after(Price listed, Price imported, PriceImport.Missing missing) {

@@ -91,6 +91,22 @@ class ShopPricesTest extends PriceFileFixture {
     }
 
     @Test
+    void prices_with_the_longest_names_are_sent_in_requests_that_the_shop_accepts() throws IOException {
+        var csv = new StringBuilder("sku,currency,amount,name,tax_rate\n");
+        for (int i = 0; i < 150; i++) {
+            csv.append("POT-%s,EUR,30.00,%s,19%%\n".formatted(i, "茶".repeat(200)));
+        }
+        read(csv.toString());
+
+        prices.importFrom(contents, REFUSE, false, false);
+
+        assertThat(changes).hasSize(2).allSatisfy(it -> {
+            assertThat(it).contains("茶", "\"taxRate\":\"0.19\"");
+            assertThat(it.getBytes(UTF_8)).hasSizeLessThan(64 * 1024);
+        });
+    }
+
+    @Test
     void other_articles_are_removed_on_request_unless_the_file_mentions_them() throws IOException {
         read("sku,currency,amount\nMUG\nJAM,EUR,4.00");
 

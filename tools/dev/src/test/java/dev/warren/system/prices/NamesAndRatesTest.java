@@ -1,0 +1,128 @@
+package dev.warren.system.prices;
+
+import static dev.warren.system.prices.RawWorkbook.Value.number;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.warren.events.ExactRate;
+import dev.warren.orders.prices.Price;
+import java.io.IOException;
+import java.time.ZoneOffset;
+import java.util.List;
+import org.joda.money.Money;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class NamesAndRatesTest extends PriceFileFixture {
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            tax_rate        | 19%     | 0.19
+            Tax rate        | 8,875 % | 0.08875
+            VAT rate (%)    | 5.5     | 0.055
+            MwSt-Satz       | 7,00%   | 0.07
+            Steuersatz in % | 0       | 0
+            """)
+    void a_percentage_under_a_clear_heading_is_read_exactly(String heading, String cell, String rate)
+            throws IOException {
+        assertThat(readOne(heading, cell).taxRate()).hasToString(rate);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Tax      | 19%
+            VAT      | 19%
+            Tax rate | 0.19
+            VAT rate | 2
+            VAT rate | reduced
+            """)
+    void a_column_that_can_be_mistaken_is_reported_and_not_read(String heading, String cell) throws IOException {
+        assertThat(readOne(heading, cell).taxRate()).isNull();
+        assertThat(notes).contains("Ignored columns: \"%s\".".formatted(heading));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            VAT   | 19
+            VAT   | 0.19
+            VAT % | 0.19
+            VAT   | 100%
+            VAT   | -7%
+            VAT   | 8.87501%
+            VAT   | 1,90 €
+            """)
+    void a_named_column_must_hold_percentages(String heading, String cell) {
+        named = new NamedColumns(null, null, null, heading);
+
+        assertThatThrownBy(() -> readOne(heading, cell)).hasMessageContainingAll("line 2: tax_rate must", cell);
+    }
+
+    @Test
+    void named_columns_are_read_and_must_exist() throws IOException {
+        named = new NamedColumns(null, null, "Titre", "TVA");
+
+        read("sku;Price (€);Name;Titre;TVA\nTEA;10;x;Thé vert;5,5 %");
+        assertThat(contents.prices()).containsExactly(price("TEA", "10.00", "Thé vert", "0.055"));
+        assertThatThrownBy(() -> readOne("Titre", "Thé")).hasMessageContaining("no column \"TVA\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.08875, 0.00%", "0.08875, 0%", "8.875, 0.0\\%", "8.875, 0.0"})
+    void a_rate_that_a_workbook_shows_rounded_stays_exact(double stored, String format) throws IOException {
+        read(new RawWorkbook().row("SKU", "Price (€)", "Tax rate %").row("TEA", 10, number(stored, format)));
+
+        assertThat(contents.prices().getFirst().taxRate()).hasToString("0.08875");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Name", "Product name", "Bezeichnung"})
+    void a_name_is_read_as_one_line(String heading) throws IOException {
+        assertThat(readOne(heading, "\"Green\ntea\"").name()).isEqualTo("Green tea");
+    }
+
+    @Test
+    void a_name_that_is_too_long_or_has_a_rival_column_does_not_stop_the_import() throws IOException {
+        assertThat(readOne("Name", "x".repeat(201)).name()).isNull();
+        assertThat(readOne("Item name;Product name", "Tea;Green tea").name()).isNull();
+        assertThat(notes)
+                .anyMatch(it -> it.startsWith("Not reading the name in line 2"))
+                .anyMatch(it -> it.endsWith("add --name-column 'Item name'."));
+    }
+
+    @Test
+    void a_name_with_a_date_is_read_only_if_the_user_names_its_column() throws IOException {
+        assertThatThrownBy(() -> readOne("Name", "Tea until 02.03.2027")).hasMessageContaining("looks like dates");
+
+        named = new NamedColumns(null, null, "Name", null);
+        assertThat(readOne("Name", "Tea until 02.03.2027").name()).isEqualTo("Tea until 02.03.2027");
+    }
+
+    @Test
+    void an_export_is_safe_in_a_spreadsheet_and_is_imported_unchanged() throws IOException {
+        List<Price> prices = List.of(
+                price("A", "4.00", "=1+1", "0.08875"),
+                price("B", "5.00", "Tickets, \"24.12.2027\"", "0.1"),
+                price("C", "9.00", "Kit Total", "0"),
+                price("D", "3.00", null, null));
+        var csv = new StringBuilder();
+
+        PriceFile.write(prices, ZoneOffset.UTC, csv);
+        read(csv.toString());
+
+        assertThat(csv)
+                .startsWith("sku,currency,amount,from,until,name,tax_rate\r\nA,EUR,4.00,,,\"'=1+1\",'8.875%\r\n");
+        assertThat(contents.prices()).isEqualTo(prices);
+    }
+
+    private Price readOne(String heading, String cell) throws IOException {
+        read("sku;currency;price;%s\nTEA;EUR;1000;%s".formatted(heading, cell));
+        return contents.prices().getFirst();
+    }
+
+    private static Price price(String sku, String euros, String name, String rate) {
+        return new Price(
+                sku, Money.parse("EUR " + euros), null, null, name, rate == null ? null : ExactRate.parse(rate));
+    }
+}
