@@ -225,7 +225,7 @@ final class Customers {
             ask(
                     edge,
                     new Call.Place(user.value(), key, amount),
-                    new IdempotentOrders(edge.commands()).place(purchase.apply(new OrderId(world.newId())), purchase),
+                    new IdempotentOrders(edge.commands()).place(purchase.apply(new OrderId(world.newId()))),
                     Placed::order);
         }
 
