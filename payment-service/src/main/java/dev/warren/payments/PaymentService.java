@@ -9,6 +9,7 @@ import dev.warren.edge.problem.Ids;
 import dev.warren.events.Catalogue;
 import dev.warren.events.ContractModule;
 import dev.warren.events.EventContract;
+import dev.warren.events.OrderEvent.ItemsReturned;
 import dev.warren.events.OrderEvent.OrderCancelled;
 import dev.warren.events.OrderEvent.PaymentRequested;
 import dev.warren.events.PaymentEvent;
@@ -39,7 +40,7 @@ public final class PaymentService {
 
     public static final ServiceDescription DESCRIPTION = new ServiceDescription(() -> Warren.service("payment-service")
             .publishes(PaymentEvent.class)
-            .consumes(PaymentRequested.class, OrderCancelled.class));
+            .consumes(PaymentRequested.class, OrderCancelled.class, ItemsReturned.class));
 
     public static void main(String[] arguments) {
         Micronaut.run(PaymentService.class, arguments);

@@ -110,6 +110,10 @@ public final class Fixtures {
         return after(aCapturedPayment(), dispute(null));
     }
 
+    public static PaymentInput returned(int number, Money refund) {
+        return new PaymentInput.ItemsReturned(ORDER, USER, TOTAL, number, refund);
+    }
+
     public static PaymentInput capture(CaptureAnswer answer) {
         return new CaptureAnswered(ORDER, 1, answer);
     }

@@ -7,6 +7,8 @@ import dev.warren.events.CancellationReason;
 import dev.warren.events.Event;
 import dev.warren.events.OrderEvent;
 import dev.warren.events.OrderId;
+import dev.warren.events.ReturnedUnits;
+import dev.warren.events.StockUnits;
 import dev.warren.events.UserId;
 import dev.warren.internal.amqp.Definitions;
 import dev.warren.internal.events.EventMessages;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.joda.money.Money;
 
 /** A broker and a database for one running payment-service, and an order-service that asks and listens. */
 public final class Infrastructure extends TestInfrastructure {
@@ -62,6 +65,16 @@ public final class Infrastructure extends TestInfrastructure {
 
     public void cancel(OrderId order) {
         publish(new OrderEvent.OrderCancelled(order, Fixtures.USER, Fixtures.TOTAL, CancellationReason.BY_CUSTOMER), 3);
+    }
+
+    /** Returns one shipped unit, which is worth the refund. */
+    public void returnUnit(OrderId order, int number, Money refund) {
+        var items = List.of(new ReturnedUnits(1, "TEA", 1, true, refund));
+        var units = new StockUnits(number + 1, List.of(new StockUnits.Article("TEA", 0, 3)));
+        publish(
+                new OrderEvent.ItemsReturned(
+                        order, Fixtures.USER, Fixtures.TOTAL, number, items, false, refund, units, null),
+                4 + number);
     }
 
     private void publish(Event event, long sequence) {

@@ -15,6 +15,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
+import org.joda.money.Money;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,6 +42,24 @@ class PaymentServiceIT {
 
         awaitEvents(order, "payment.captured.v1 1");
         assertThat(ledger(order)).isEqualTo("CAPTURE 4250");
+    }
+
+    @Test
+    void each_return_is_refunded_as_far_as_the_payment_lasts() throws Exception {
+        OrderId order = Infrastructure.newOrder();
+        surroundings.requestPayment(order, "pm_card_visa");
+        awaitEvents(order, "payment.captured.v1 1");
+        String refunds = """
+                select string_agg(right(key, 10) || ' ' || amount, ', ' order by key) from refunds
+                where order_id = '%s' and status = 'SUCCEEDED'""";
+
+        surroundings.returnUnit(order, 1, Money.parse("EUR 30"));
+        await().until(() -> "return-1-1 30.00".equals(text(refunds, order)));
+        surroundings.returnUnit(order, 2, Money.parse("EUR 30"));
+
+        await().until(() -> "return-1-1 30.00, return-2-1 12.50".equals(text(refunds, order)));
+        assertThat(text("select status from payments where order_id = '%s'", order))
+                .isEqualTo("REFUNDED");
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.warren.payments.domain.Bill;
 import dev.warren.payments.domain.ProviderCall.Cancel;
 import dev.warren.payments.domain.ProviderCall.Capture;
 import dev.warren.payments.domain.ProviderCall.GiveBack;
+import dev.warren.payments.domain.ReturnKey;
 import dev.warren.payments.provider.CaptureAnswer;
 import dev.warren.payments.provider.CaptureAnswer.Adopted;
 import dev.warren.payments.provider.CaptureAnswer.Held;
@@ -65,10 +66,17 @@ public final class Adoption {
 
     /** The provider's records have the refund's key for longer than it honors the key. */
     public Refund refund(GiveBack call) {
-        Optional<Refund> made = lost.mayAffect(call.orderId())
-                ? provider.look(call.captureReference()).refund(call.key())
-                : Optional.empty();
-        return made.orElseGet(() -> provider.refund(call.key(), call.captureReference(), call.amount()));
+        Returns made = lost.mayAffect(call.orderId()) ? provider.look(call.captureReference()) : Returns.NONE;
+        return made.refund(call.key())
+                .or(() -> withdrawnEarlier(call, made))
+                .orElseGet(() -> provider.refund(call.key(), call.captureReference(), call.amount()));
+    }
+
+    /** A withdrawn refund leaves no record at the provider. Only the next refund of the same return reveals it. */
+    private static Optional<Refund> withdrawnEarlier(GiveBack call, Returns made) {
+        return ReturnKey.parse(call.key())
+                .filter(key -> key.isSupersededIn(made))
+                .map(key -> new Refund(call.key(), call.amount(), Refund.RefundStatus.WITHDRAWN, null));
     }
 
     private CaptureAnswer open(Capture call) {

@@ -3,6 +3,7 @@ package dev.warren.payments.domain;
 import dev.warren.payments.provider.CaptureAnswer.Stage;
 import dev.warren.payments.provider.DeclineReason;
 import java.time.Instant;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,18 @@ public record Attempt(
 
     public static Attempt first(Bill bill) {
         return new Attempt(1, bill.method(), Stage.PROVIDER, null, null);
+    }
+
+    /**
+     * Returns the method that paid, or null for the first attempt, whose method the order already has.
+     *
+     * @param reported the provider's answer, which counts because an earlier attempt can still be authenticated
+     */
+    @Nullable
+    String paidWith(@Nullable String reported) {
+        String paid = Objects.requireNonNullElse(reported, method);
+        // An ID that the event cannot carry must not keep the capture from being recorded.
+        return number > 1 && paid.matches("\\w{1,64}") ? paid : null;
     }
 
     boolean isAbandoned(Instant now) {

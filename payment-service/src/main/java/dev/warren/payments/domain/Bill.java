@@ -13,7 +13,12 @@ import java.util.UUID;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
-/** What is to be paid, by whom and how: fixed from the request on. */
+/**
+ * What is to be paid, by whom and how: fixed from the request on.
+ *
+ * @param reference the shop's own cart or order number; null if the order has none
+ * @param locale the customer's language; null if the order has none
+ */
 public record Bill(
         PaymentId paymentId,
         OrderId orderId,
@@ -22,7 +27,9 @@ public record Bill(
         String method,
         Instant requestedAt,
         @Nullable String returnUrl,
-        @Nullable String checkoutHash) {
+        @Nullable String checkoutHash,
+        @Nullable String reference,
+        @Nullable String locale) {
 
     public static Bill of(PaymentRequested order, Instant now) {
         return new Bill(
@@ -33,7 +40,9 @@ public record Bill(
                 order.method(),
                 now,
                 order.returnUrl(),
-                order.checkoutHash());
+                order.checkoutHash(),
+                order.reference(),
+                order.locale());
     }
 
     /** Of the first refund that a cancellation asks for; the keys of all others begin so. */

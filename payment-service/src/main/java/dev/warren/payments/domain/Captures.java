@@ -52,7 +52,14 @@ record Captures(ProviderTerms terms) {
         Instant until =
                 now.plus(action == null || stage == Stage.INSTRUCTIONS ? terms.bankWait() : terms.customerWait());
         PaymentStep step = action == null
-                ? new PaymentStep.PaymentSettling(bill.paymentId(), bill.orderId(), bill.userId(), bill.amount(), until)
+                ? new PaymentStep.PaymentSettling(
+                        bill.paymentId(),
+                        bill.orderId(),
+                        bill.userId(),
+                        bill.amount(),
+                        until,
+                        bill.reference(),
+                        bill.locale())
                 : new PaymentStep.ActionRequired(
                         bill.paymentId(), bill.orderId(), bill.userId(), bill.amount(), action, until);
         return rest(enter(it, answer, until, it.sequence() + 1, now), now).publish(step, it.sequence() + 1, now);
@@ -162,7 +169,8 @@ record Captures(ProviderTerms terms) {
                 it.reference(),
                 it.bill().returnUrl(),
                 attempt.stage() != Stage.PROVIDER,
-                it.bill().checkoutHash());
+                it.bill().checkoutHash(),
+                it.bill().reference());
         return Decision.<Payment, ProviderCall>become(it)
                 .perform(
                         it.reference() != null && isOver(it, now)

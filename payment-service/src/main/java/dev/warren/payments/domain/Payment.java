@@ -108,6 +108,8 @@ public sealed interface Payment {
      *
      * @param requests by the key of their refund. Earlier releases recorded none
      * @param authors the operators who requested refunds, by the key of the refund
+     * @param claims what each return of the order is worth, by the return's number, whether or not it is refunded yet
+     * @param paidWith the method that paid; null if it was the first attempt's
      */
     record Captured(
             Bill bill,
@@ -118,21 +120,16 @@ public sealed interface Payment {
             @Nullable Asking asking,
             Instant since,
             Map<String, RefundRequest> requests,
-            Map<String, String> authors)
+            Map<String, String> authors,
+            Map<Integer, Money> claims,
+            @Nullable String paidWith)
             implements Active {
 
-        public Captured(
-                Bill bill,
-                Receipt receipt,
-                Returns returns,
-                boolean isCancelled,
-                long sequence,
-                @Nullable Asking asking,
-                Instant since) {
-            this(bill, receipt, returns, isCancelled, sequence, asking, since, Map.of(), Map.of());
+        public Captured(Bill bill, String reference, Answer answer) {
+            this(bill, reference, answer, null);
         }
 
-        public Captured(Bill bill, String reference, Answer answer) {
+        Captured(Bill bill, String reference, Answer answer, @Nullable String paidWith) {
             this(
                     bill,
                     new Receipt(reference, null, answer, null),
@@ -140,7 +137,11 @@ public sealed interface Payment {
                     false,
                     answer.sequence(),
                     null,
-                    answer.at());
+                    answer.at(),
+                    Map.of(),
+                    Map.of(),
+                    Map.of(),
+                    paidWith);
         }
 
         /** What can still be given back. */
@@ -157,39 +158,53 @@ public sealed interface Payment {
         }
 
         public Captured asking(@Nullable Asking next) {
-            return new Captured(bill, receipt, returns, isCancelled, sequence, next, since, requests, authors);
+            return new Captured(
+                    bill, receipt, returns, isCancelled, sequence, next, since, requests, authors, claims, paidWith);
         }
 
         public Captured with(Returns news, Instant now) {
             var all = returns.with(news);
-            boolean isSame = all.readAt(null).equals(returns.readAt(null));
+            Instant changed = all.readAt(null).equals(returns.readAt(null)) ? since : now;
             return new Captured(
-                    bill, receipt, all, isCancelled, sequence, asking, isSame ? since : now, requests, authors);
+                    bill, receipt, all, isCancelled, sequence, asking, changed, requests, authors, claims, paidWith);
         }
 
         Captured with(String refundKey, RefundRequest request) {
-            var all = new HashMap<>(requests);
-            all.put(refundKey, request);
-            return new Captured(bill, receipt, returns, isCancelled, sequence, asking, since, Map.copyOf(all), authors);
+            var all = plus(requests, refundKey, request);
+            return new Captured(
+                    bill, receipt, returns, isCancelled, sequence, asking, since, all, authors, claims, paidWith);
         }
 
         Captured withAuthor(String refundKey, @Nullable String author) {
             if (author == null) {
                 return this;
             }
-            var all = new HashMap<>(authors);
-            all.put(refundKey, author);
+            var all = plus(authors, refundKey, author);
             return new Captured(
-                    bill, receipt, returns, isCancelled, sequence, asking, since, requests, Map.copyOf(all));
+                    bill, receipt, returns, isCancelled, sequence, asking, since, requests, all, claims, paidWith);
+        }
+
+        Captured withClaim(int number, Money amount) {
+            var all = plus(claims, number, amount);
+            return new Captured(
+                    bill, receipt, returns, isCancelled, sequence, asking, since, requests, authors, all, paidWith);
+        }
+
+        private static <K, V> Map<K, V> plus(Map<K, V> entries, K key, V value) {
+            var all = new HashMap<>(entries);
+            all.put(key, value);
+            return Map.copyOf(all);
         }
 
         @Override
         public Captured cancelled() {
-            return new Captured(bill, receipt, returns, true, sequence, asking, since, requests, authors);
+            return new Captured(
+                    bill, receipt, returns, true, sequence, asking, since, requests, authors, claims, paidWith);
         }
 
         Captured published(Receipt newest, long last) {
-            return new Captured(bill, newest, returns, isCancelled, last, asking, since, requests, authors);
+            return new Captured(
+                    bill, newest, returns, isCancelled, last, asking, since, requests, authors, claims, paidWith);
         }
 
         /** Its last answer to the order. */
@@ -204,7 +219,7 @@ public sealed interface Payment {
             }
             return receipt.refund() == null
                     ? new PaymentEvent.PaymentCaptured(
-                            bill.paymentId(), bill.orderId(), bill.userId(), bill.amount(), receipt.capture())
+                            bill.paymentId(), bill.orderId(), bill.userId(), bill.amount(), receipt.capture(), paidWith)
                     : new PaymentEvent.PaymentRefunded(
                             bill.paymentId(), bill.orderId(), bill.userId(), bill.amount(), receipt.refund());
         }

@@ -17,6 +17,7 @@ import dev.warren.payments.domain.PaymentInput.CallResult;
 import dev.warren.payments.domain.PaymentInput.CaptureAnswered;
 import dev.warren.payments.domain.PaymentInput.CaptureUnknown;
 import dev.warren.payments.domain.PaymentInput.DeadlinePassed;
+import dev.warren.payments.domain.PaymentInput.ItemsReturned;
 import dev.warren.payments.domain.PaymentInput.MethodChosen;
 import dev.warren.payments.domain.PaymentInput.OrderCancelled;
 import dev.warren.payments.domain.PaymentInput.OrderNews;
@@ -40,6 +41,7 @@ import dev.warren.payments.provider.Refund.RefundStatus;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
+import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,11 +68,16 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
                         it.amount(),
                         Objects.requireNonNullElse(it.exactToken(), it.paymentMethod()),
                         it.returnUrl(),
-                        it.checkoutHash());
+                        it.checkoutHash(),
+                        it.reference(),
+                        it.locale());
             case OrderEvent.OrderCancelled it -> new OrderCancelled(it.orderId(), it.userId(), it.total());
+            case OrderEvent.ItemsReturned it ->
+                new ItemsReturned(it.orderId(), it.userId(), it.total(), it.number(), it.refund());
             default ->
                 throw new IllegalArgumentException("payment-service does not consume "
-                        + event.getClass().getSimpleName() + "; it consumes only PaymentRequested and OrderCancelled");
+                        + event.getClass().getSimpleName()
+                        + "; it consumes only PaymentRequested, OrderCancelled and ItemsReturned");
         };
     }
 
@@ -87,6 +94,10 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
                 return impossible(news, mistake.get());
             }
         }
+        // This includes every return of a free order, which has no payment.
+        if (input instanceof ItemsReturned items && items.refund().isZero()) {
+            return ignore();
+        }
         return switch (state) {
             case null ->
                 switch (input) {
@@ -94,6 +105,7 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
                     // A free order never requests a payment.
                     case OrderCancelled order when order.amount().isZero() -> ignore();
                     case OrderCancelled order -> Decision.become(new Tombstone(order.orderId(), now));
+                    case ItemsReturned items -> notCaptured(items);
                     case CallResult result -> impossible(result, "the order has no payment");
                     case DeadlinePassed late -> ignore();
                     case Signalled stray -> ignore();
@@ -105,6 +117,7 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
                         Captures.answer(new Declined(
                                 Bill.of(order, now), null, PaymentRefusal.ORDER_CANCELLED, Answer.first(now)));
                     case OrderCancelled again -> ignore();
+                    case ItemsReturned items -> notCaptured(items);
                     case CallResult result ->
                         impossible(result, "the order was cancelled before a payment was requested");
                     case DeadlinePassed late -> ignore();
@@ -115,11 +128,12 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
                 switch (input) {
                     case PaymentRequested again -> ignore();
                     case OrderCancelled order -> captures.askUnlessAsking(it.cancelled(), now);
+                    case ItemsReturned items -> notCaptured(items);
                     case CaptureAnswered result ->
                         switch (result.answer()) {
                             case Opened opened -> captures.opened(it, opened.reference(), now);
                             case Waiting waiting -> captures.waiting(it, result.attempt(), waiting, now);
-                            case Taken taken -> refunds.captured(it, taken.reference(), now);
+                            case Taken taken -> refunds.captured(it, taken, now);
                             case Adopted earlier -> refunds.adopted(it, earlier, now);
                             case Held held -> Captures.hold(it, held, now);
                             case Refused refused -> Captures.declined(it, now);
@@ -141,6 +155,7 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
                 switch (input) {
                     case PaymentRequested again -> Captures.answer(it);
                     case OrderCancelled again -> ignore();
+                    case ItemsReturned items -> notCaptured(items);
                     case CallResult late -> ignore();
                     case DeadlinePassed late -> ignore();
                     case Signalled late -> ignore();
@@ -150,6 +165,8 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
                 switch (input) {
                     case PaymentRequested again -> Refunds.answerAgain(it);
                     case OrderCancelled order -> it.isCancelled() ? ignore() : refunds.cancel(it, now);
+                    case ItemsReturned again when it.claims().containsKey(again.number()) -> repeated(it, again);
+                    case ItemsReturned items -> refunds.claim(it, items, now);
                     case CaptureAnswered late ->
                         late.answer() instanceof Refused
                                 ? impossible(late, "the payment is already captured")
@@ -175,6 +192,15 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
                     when it.hold() == Hold.EARLIER_PAYMENT_RETURNED && it.was() instanceof Capturing was ->
                         captures.askAnew(was.cancelled(), now);
                     case OrderCancelled order -> Decision.become(it.cancelled());
+                    // The claim is paid once the outcome of the unresolved refund is known.
+                    case ItemsReturned items ->
+                        switch (it.was()) {
+                            case Capturing was -> notCaptured(items);
+                            case Captured was when was.claims().containsKey(items.number()) -> repeated(was, items);
+                            case Captured was ->
+                                Decision.become(
+                                        new Unresolved(was.withClaim(items.number(), items.refund()), it.since()));
+                        };
                     case CaptureUnknown late -> ignore();
                     case RefundUnknown late -> ignore();
                     case CallResult certain -> decide(it.was(), certain, now);
@@ -189,6 +215,26 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
                     case Wish wish -> refused(it, wish);
                 };
         };
+    }
+
+    /** Only a restore of order-service can give the number of a return to another one. */
+    private static Decision<Payment, ProviderCall> repeated(Captured it, ItemsReturned again) {
+        Money first = it.claims().get(again.number());
+        return again.refund().equals(first)
+                ? ignore()
+                : impossible(
+                        again,
+                        ("return %s is already recorded with %s, not %s; check the payment's refunds, and refund by"
+                                        + " amount what is still owed")
+                                .formatted(again.number(), first, again.refund()));
+    }
+
+    /** Only a paid order has returns, so a restore has lost the capture. */
+    private static Decision<Payment, ProviderCall> notCaptured(ItemsReturned items) {
+        return impossible(
+                items,
+                "return %s is worth %s, but the order has no captured payment; redrive the event once it has one"
+                        .formatted(items.number(), items.refund()));
     }
 
     private static Decision<Payment, ProviderCall> refused(@Nullable Payment it, Wish wish) {

@@ -27,8 +27,20 @@ public sealed interface PaymentInput {
             Money amount,
             String method,
             @Nullable String returnUrl,
-            @Nullable String checkoutHash)
+            @Nullable String checkoutHash,
+            @Nullable String reference,
+            @Nullable String locale)
             implements OrderNews {
+
+        public PaymentRequested(
+                OrderId orderId,
+                UserId userId,
+                Money amount,
+                String method,
+                @Nullable String returnUrl,
+                @Nullable String checkoutHash) {
+            this(orderId, userId, amount, method, returnUrl, checkoutHash, null, null);
+        }
 
         public PaymentRequested(OrderId orderId, UserId userId, Money amount, String method) {
             this(orderId, userId, amount, method, null, null);
@@ -36,6 +48,15 @@ public sealed interface PaymentInput {
     }
 
     record OrderCancelled(OrderId orderId, UserId userId, Money amount) implements OrderNews {}
+
+    /**
+     * Units of the order were returned or cancelled.
+     *
+     * @param amount the total of the order
+     * @param number the number of the return within its order
+     * @param refund what the units are worth; it may be zero
+     */
+    record ItemsReturned(OrderId orderId, UserId userId, Money amount, int number, Money refund) implements OrderNews {}
 
     /** It is time to ask the provider again. */
     record DeadlinePassed(OrderId orderId) implements PaymentInput {}

@@ -8,9 +8,11 @@ import dev.warren.payments.domain.Payment.Captured;
 import dev.warren.payments.domain.Payment.Capturing;
 import dev.warren.payments.domain.Payment.Receipt;
 import dev.warren.payments.domain.Payment.Unresolved;
+import dev.warren.payments.domain.PaymentInput.ItemsReturned;
 import dev.warren.payments.domain.PaymentInput.RefundAsked;
 import dev.warren.payments.provider.CaptureAnswer.Adopted;
 import dev.warren.payments.provider.CaptureAnswer.Held;
+import dev.warren.payments.provider.CaptureAnswer.Taken;
 import dev.warren.payments.provider.Hold;
 import dev.warren.payments.provider.ProviderTerms;
 import dev.warren.payments.provider.Refund;
@@ -34,8 +36,8 @@ record Refunds(ProviderTerms terms) {
     /** Marks the key of a refund that replaces failed ones. */
     static final String RETRY = "retry-";
 
-    Decision<Payment, ProviderCall> captured(Capturing was, String reference, Instant now) {
-        var it = new Captured(was.bill(), reference, new Answer(was.sequence() + 1, now));
+    Decision<Payment, ProviderCall> captured(Capturing was, Taken payment, Instant now) {
+        Captured it = paid(was, payment.reference(), payment.method(), now);
         if (!was.isCancelled()) {
             return answerAgain(it);
         }
@@ -50,12 +52,17 @@ record Refunds(ProviderTerms terms) {
         if (payment.onlyIfCancelled() && !was.isCancelled()) {
             return Captures.hold(was, new Held(Hold.EARLIER_PAYMENT_RETURNED, payment.reference()), now);
         }
-        var it = new Captured(was.bill(), payment.reference(), new Answer(was.sequence() + 1, now));
+        Captured it = paid(was, payment.reference(), null, now);
         Captured known = it.with(payment.returns(), now);
         var next = follow(it, was.isCancelled() ? known.cancelled() : known, now);
         var events = new ArrayList<>(next.published());
         events.addFirst(new PublishedEvent(it.event(), it.sequence(), now));
         return Decided.of(next.state(), events, next.effects());
+    }
+
+    private static Captured paid(Capturing was, String reference, @Nullable String method, Instant now) {
+        var answer = new Answer(was.sequence() + 1, now);
+        return new Captured(was.bill(), reference, answer, was.attempt().paidWith(method));
     }
 
     /** A cancelled order has no use for the news of its capture. */
@@ -68,6 +75,11 @@ record Refunds(ProviderTerms terms) {
 
     Decided<Payment, ProviderCall> cancel(Captured it, Instant now) {
         return follow(it, withoutFailures(it, now).cancelled(), now);
+    }
+
+    /** Unlike an operator's refund, a return is never rejected for an obstacle, because no caller would try again. */
+    Decision<Payment, ProviderCall> claim(Captured it, ItemsReturned items, Instant now) {
+        return follow(it, it.withClaim(items.number(), items.refund()), now);
     }
 
     Decision<Payment, ProviderCall> giveBack(Captured it, RefundAsked wish, Instant now) {
@@ -167,12 +179,8 @@ record Refunds(ProviderTerms terms) {
 
     private Decided<Payment, ProviderCall> follow(Captured before, Captured known, Instant now) {
         Captured it = known.left().isPositive() ? known : withoutFailures(known, now);
-        Money owed = it.left().minus(it.withheld());
-        if (it.isCancelled()
-                && owed.isPositive()
-                && !it.returns().has(RefundStatus.FAILED)
-                && !it.returns().hasOpenDispute()) {
-            it = asked(it, cancellationKey(it), owed, now);
+        if (!it.returns().has(RefundStatus.FAILED) && !it.returns().hasOpenDispute()) {
+            it = withOwedRefunds(it, now);
         }
         var said = new ArrayList<PublishedEvent>();
         for (PaymentStep step : RefundEvents.between(before, known)) {
@@ -186,6 +194,15 @@ record Refunds(ProviderTerms terms) {
         }
         var next = carryOn(before, it, now);
         return Decided.of(next.state(), said, next.effects());
+    }
+
+    /** A cancellation refunds all that remains, which includes what the returns are still owed. */
+    private static Captured withOwedRefunds(Captured it, Instant now) {
+        if (!it.isCancelled()) {
+            return it.with(new Returns(Claims.due(it), List.of()), now);
+        }
+        Money owed = it.left().minus(it.withheld());
+        return owed.isPositive() ? asked(it, cancellationKey(it), owed, now) : it;
     }
 
     private Decided<Payment, ProviderCall> carryOn(Captured before, Captured it, Instant now) {

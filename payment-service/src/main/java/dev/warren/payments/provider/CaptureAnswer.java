@@ -30,8 +30,18 @@ public sealed interface CaptureAnswer {
         }
     }
 
-    /** @param reference what the provider calls the capture */
-    record Taken(String reference) implements CaptureAnswer {}
+    /**
+     * The money was taken.
+     *
+     * @param reference what the provider calls the capture
+     * @param method the provider's ID of the method that paid; null if the provider does not report it
+     */
+    record Taken(String reference, @Nullable String method) implements CaptureAnswer {
+
+        public Taken(String reference) {
+            this(reference, null);
+        }
+    }
 
     /**
      * The money was taken earlier, and this service had lost its record.

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param returnUrl where the customer returns after authenticating; null for the default
  * @param isSubmitted whether the provider has already answered this attempt, so that only its progress is wanted
  * @param checkoutHash is stored with the payment at the provider before money moves; null if the order has none
+ * @param orderReference the shop's own cart or order number, which is stored like the hash; null if the order has none
  */
 public record Charge(
         OrderId orderId,
@@ -24,11 +25,12 @@ public record Charge(
         @Nullable String reference,
         @Nullable String returnUrl,
         boolean isSubmitted,
-        @Nullable String checkoutHash) {
+        @Nullable String checkoutHash,
+        @Nullable String orderReference) {
 
     public Charge(
             OrderId orderId, UserId userId, Money amount, String method, int attempt, @Nullable String reference) {
-        this(orderId, userId, amount, method, attempt, reference, null, false, null);
+        this(orderId, userId, amount, method, attempt, reference, null, false, null, null);
     }
 
     /** The idempotency key until there is a reference: one for each order, whatever becomes of this service's memory. */

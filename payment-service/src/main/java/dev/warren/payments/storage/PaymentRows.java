@@ -48,6 +48,8 @@ final class PaymentRows {
                     ofBill("requested_at", "timestamptz", Bill::requestedAt),
                     ofBill("return_url", "text", Bill::returnUrl),
                     ofBill("checkout_hash", "text", Bill::checkoutHash),
+                    ofBill("order_reference", "text", Bill::reference),
+                    ofBill("locale", "text", Bill::locale),
                     column("status", "text", PaymentStatus::of),
                     column("reason", "text", PaymentRows::reason),
                     column("updated_at", "timestamptz", Payment::since),
@@ -58,13 +60,10 @@ final class PaymentRows {
                     column("capture_reference", "text", PaymentRows::captureReference),
                     column("refund_reference", "text", PaymentRows::refundReference),
                     column("details", "text", PaymentRows::details),
-                    column("refund_requests", "text", PaymentRows::refundRequests),
-                    column(
-                            "refund_authors",
-                            "text",
-                            it -> known(it) instanceof Captured captured
-                                    ? RefundRequests.write(captured.authors())
-                                    : null),
+                    ofCaptured("refund_requests", it -> RefundRequests.write(it.requests())),
+                    ofCaptured("refund_authors", it -> RefundRequests.write(it.authors())),
+                    ofCaptured("return_claims", it -> RefundRequests.writeClaims(it.claims())),
+                    ofCaptured("paid_with", Captured::paidWith),
                     of("charged_back_minor", "bigint", PaymentRows::chargedBack, Money::getAmountMinorLong),
                     column("is_abandoned", "boolean", it -> it instanceof Declined declined && declined.isAbandoned()),
                     of("sequence", "bigint", PaymentRows::answer, Answer::sequence),
@@ -75,6 +74,10 @@ final class PaymentRows {
 
     private static Column<Payment> ofBill(String name, String type, Function<Bill, ?> value) {
         return of(name, type, it -> it instanceof Billed billed ? billed.bill() : null, value);
+    }
+
+    private static Column<Payment> ofCaptured(String name, Function<Captured, @Nullable String> text) {
+        return column(name, "text", it -> known(it) instanceof Captured captured ? text.apply(captured) : null);
     }
 
     private static <P> Column<Payment> of(String name, String type, Function<Payment, P> part, Function<P, ?> value) {
@@ -134,7 +137,9 @@ final class PaymentRows {
                 row.time("deadline") == null ? null : asking(row),
                 row.time(status == PaymentStatus.UNRESOLVED ? "asking_since" : "updated_at"),
                 RefundRequests.read(row),
-                RefundRequests.authors(row));
+                RefundRequests.authors(row),
+                RefundRequests.claims(row, bill.amount().getCurrencyUnit()),
+                row.text("paid_with"));
     }
 
     private static Bill bill(Row row) throws SQLException {
@@ -146,7 +151,9 @@ final class PaymentRows {
                 row.text("method"),
                 row.time("requested_at"),
                 row.text("return_url"),
-                row.text("checkout_hash"));
+                row.text("checkout_hash"),
+                row.text("order_reference"),
+                row.text("locale"));
     }
 
     private static Asking asking(Row row) throws SQLException {
@@ -203,10 +210,6 @@ final class PaymentRows {
 
     private static @Nullable Money chargedBack(Payment payment) {
         return known(payment) instanceof Captured it ? it.receipt().chargedBack() : null;
-    }
-
-    private static @Nullable String refundRequests(Payment payment) {
-        return known(payment) instanceof Captured it ? RefundRequests.write(it.requests()) : null;
     }
 
     private static @Nullable String details(Payment payment) {

@@ -16,6 +16,7 @@ import dev.warren.messaging.States.Change;
 import dev.warren.messaging.database.Sql;
 import dev.warren.payments.ForgetfulProvider;
 import dev.warren.payments.domain.Payment;
+import dev.warren.payments.domain.PaymentInput.ItemsReturned;
 import dev.warren.payments.domain.PaymentInput.MethodChosen;
 import dev.warren.payments.domain.PaymentInput.OrderCancelled;
 import dev.warren.payments.domain.PaymentInput.PaymentRequested;
@@ -155,6 +156,36 @@ class AdoptionIT {
         assertThat(held.reason()).isEqualTo(RETURNED);
         assertThat(retry(held).refunds()).hasSize(1);
         shop.submit(refund);
+
+        assertThat(shop.ledger()).containsExactly(4250L, -1000L);
+    }
+
+    @Test
+    void a_return_whose_first_refund_was_withdrawn_is_not_refunded_again_after_a_restore() throws SQLException {
+        var items = new ItemsReturned(order, USER, TOTAL, 1, Money.parse("EUR 10"));
+        pay(order, "pm_card_createDispute");
+        Payment backup = shop.payments.get(order);
+        shop.books.decide(shop.submit(items).disputes().getFirst().reference(), true);
+        shop.now = shop.now.plusSeconds(1);
+        shop.submit(new Signalled(order, true));
+        assertThat(shop.ledger()).containsExactly(4250L, -1000L);
+        shop.restore();
+        shop.payments.put(order, backup);
+
+        assertThat(shop.submit(items).status()).isEqualTo(CAPTURED);
+
+        assertThat(shop.ledger()).containsExactly(4250L, -1000L);
+    }
+
+    @Test
+    void a_repeated_checkout_does_not_refund_the_lost_orders_return_again() throws SQLException {
+        pay(order, VISA);
+        shop.submit(new ItemsReturned(order, USER, TOTAL, 1, Money.parse("EUR 10")));
+        shop.restore();
+        OrderId repeated = shop.newOrder();
+        retry(pay(repeated, VISA));
+
+        shop.submit(new ItemsReturned(repeated, USER, TOTAL, 1, Money.parse("EUR 10")));
 
         assertThat(shop.ledger()).containsExactly(4250L, -1000L);
     }

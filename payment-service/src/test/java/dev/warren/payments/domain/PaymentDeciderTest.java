@@ -54,6 +54,8 @@ import java.time.Duration;
 import java.util.List;
 import org.joda.money.Money;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What {@link PaymentTableTest} says in a word, told in full where no recorded flow tells it: see FixturesIT. */
 class PaymentDeciderTest {
@@ -255,6 +257,43 @@ class PaymentDeciderTest {
     }
 
     @Test
+    void the_reference_goes_to_the_provider_and_with_the_locale_into_the_news_of_a_settling_payment() {
+        var event =
+                new OrderEvent.PaymentRequested(ORDER, USER, TOTAL, "pm_card_visa", null, null, null, "cart-1", "de");
+        var request = new PaymentDecider(TERMS).toInput(event, 2);
+        var charge = new Charge(ORDER, USER, TOTAL, "pm_card_visa", 1, null, null, false, null, "cart-1");
+
+        given(null)
+                .at(START)
+                .when(request)
+                .expectEffects(new Capture(charge, KEYS_VALID_UNTIL))
+                .when(Fixtures.capture(new CaptureAnswer.Waiting(Stage.BANK)))
+                .expectEvents(new PaymentStep.PaymentSettling(
+                        PAYMENT, ORDER, USER, TOTAL, START.plus(TERMS.bankWait()), "cart-1", "de"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pm_Reported, pm_Reported", ", ctoken_2", "not-a-token,"})
+    void the_capture_of_a_later_attempt_names_the_method_that_paid_also_when_it_is_resent(
+            String reported, String named) {
+        var event = new PaymentCaptured(PAYMENT, ORDER, USER, TOTAL, "capture-reference", named);
+
+        given(Fixtures.after(Fixtures.aPaymentWaitingFor(Stage.ANOTHER_METHOD), new MethodChosen(ORDER, "ctoken_2")))
+                .when(new CaptureAnswered(ORDER, 2, new CaptureAnswer.Taken("capture-reference", reported)))
+                .expectEvents(event)
+                .when(Fixtures.returned(1, TOTAL))
+                .when(REQUESTED)
+                .expectEvents(event);
+    }
+
+    @Test
+    void the_capture_of_the_first_attempt_names_no_method() {
+        given(aPaymentBeingCaptured())
+                .when(Fixtures.capture(new CaptureAnswer.Taken("capture-reference", "pm_Reported")))
+                .expectPublished(CAPTURED_LATER);
+    }
+
+    @Test
     void it_hears_requests_and_cancellations() {
         var decider = new PaymentDecider(TERMS);
         assertThat(decider.toInput(new OrderEvent.PaymentRequested(ORDER, USER, TOTAL, "pm_card_visa"), 2))
@@ -264,7 +303,7 @@ class PaymentDeciderTest {
                 .isEqualTo(CANCELLED);
         assertThatThrownBy(() -> decider.toInput(new OrderEvent.OrderConfirmed(ORDER, USER, TOTAL), 3))
                 .hasMessage("payment-service does not consume OrderConfirmed;"
-                        + " it consumes only PaymentRequested and OrderCancelled");
+                        + " it consumes only PaymentRequested, OrderCancelled and ItemsReturned");
     }
 
     @Test

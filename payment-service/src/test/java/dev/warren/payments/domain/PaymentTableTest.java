@@ -20,6 +20,7 @@ import dev.warren.payments.provider.CaptureAnswer.Stage;
 import dev.warren.payments.provider.Refund.RefundStatus;
 import dev.warren.simulation.Story;
 import java.util.List;
+import org.joda.money.Money;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -174,6 +175,19 @@ class PaymentTableTest {
             disputed                | lost             | REFUNDED, says DisputeClosed 3
             disputed cancelled      | won              | REFUNDING, says DisputeClosed 3, calls GiveBack
             disputed cancelled      | lost             | REFUNDED, says DisputeClosed 3
+            none                    | returned         | impossible
+            none                    | returned, free   | ignore
+            tombstone               | returned         | impossible
+            capturing               | returned         | impossible
+            declined                | returned         | impossible
+            captured                | returned         | REFUNDING, calls GiveBack
+            captured                | returned, free   | ignore
+            refunding               | returned         | REFUNDING
+            refunded                | returned         | REFUNDED
+            refund failed           | returned         | REFUND_FAILED
+            disputed                | returned         | DISPUTED
+            capture unresolved      | returned         | impossible
+            refund unresolved       | returned         | UNRESOLVED
             """)
     void every_state_with_every_input(String state, String input, String outcome) {
         assertThat(outcome(Fixtures.given(state(state)).when(input(input)))).isEqualTo(outcome);
@@ -205,6 +219,8 @@ class PaymentTableTest {
         return switch (name) {
             case "requested" -> Fixtures.REQUESTED;
             case "cancelled" -> Fixtures.CANCELLED;
+            case "returned" -> Fixtures.returned(1, Money.parse("EUR 12.50"));
+            case "returned, free" -> Fixtures.returned(1, Money.parse("EUR 0"));
             case "captured" -> Fixtures.capture(new CaptureAnswer.Taken("capture-reference"));
             case "declined" -> Fixtures.capture(new CaptureAnswer.Refused());
             case "capture unknown" -> new CaptureUnknown(ORDER);

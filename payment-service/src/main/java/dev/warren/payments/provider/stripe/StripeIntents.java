@@ -55,7 +55,7 @@ final class StripeIntents {
     /** Of an intent that was confirmed, or that Stripe refuses to confirm. */
     static CaptureAnswer standing(PaymentIntent intent) {
         return switch (intent.getStatus()) {
-            case "succeeded" -> new Taken(intent.getId());
+            case "succeeded" -> new Taken(intent.getId(), intent.getPaymentMethod());
             case "requires_action" -> new Waiting(takesDays(intent) ? Stage.INSTRUCTIONS : Stage.AUTHENTICATION);
             case "processing" -> new Waiting(Stage.BANK);
             case "requires_payment_method", "requires_confirmation" ->

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +50,8 @@ public final class StripeProvider implements PaymentProvider {
 
     /** Followed by the number of an attempt after the first, it names that attempt's PaymentMethod. */
     private static final String METHOD = "method_";
+
+    private static final String ORDER_REFERENCE = "reference";
 
     private static final String CONFIRMATION_TOKEN = "ctoken_";
 
@@ -140,19 +143,26 @@ public final class StripeProvider implements PaymentProvider {
     }
 
     /**
-     * Before a confirmation, the request that reads the intent also stores the checkout's hash. The hash cannot be part
-     * of the creation, whose key is also used without it: by earlier releases, and for their payment requests.
+     * Before a confirmation, the request that reads the intent also stores the checkout's hash and the order's
+     * reference. They cannot be part of the creation, whose key is also used without them: by earlier releases, and for
+     * their payment requests.
      */
     private PaymentIntent read(Charge charge, String reference) throws StripeException {
-        if (charge.checkoutHash() == null || charge.isSubmitted()) {
+        var metadata = new TreeMap<String, String>();
+        if (charge.checkoutHash() != null) {
+            metadata.put(StripeRecords.CHECKOUT_HASH, charge.checkoutHash());
+        }
+        if (charge.orderReference() != null) {
+            metadata.put(ORDER_REFERENCE, charge.orderReference());
+        }
+        if (metadata.isEmpty() || charge.isSubmitted()) {
             return intents.retrieve(reference);
         }
-        var hash = PaymentIntentUpdateParams.builder()
-                .putMetadata(StripeRecords.CHECKOUT_HASH, charge.checkoutHash())
-                .build();
+        var update =
+                PaymentIntentUpdateParams.builder().putAllMetadata(metadata).build();
         try {
             // A new key each time, because a replayed response would be outdated.
-            return StripeApi.write("checkout-" + UUID.randomUUID(), key -> intents.update(reference, hash, key));
+            return StripeApi.write("checkout-" + UUID.randomUUID(), key -> intents.update(reference, update, key));
         } catch (StripeException e) {
             StripeApi.requireRefusal(e, reference);
             return intents.retrieve(reference);

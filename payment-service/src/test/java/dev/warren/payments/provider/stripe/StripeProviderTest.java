@@ -98,7 +98,7 @@ class StripeProviderTest extends ProviderContract {
 
         eachWriteOnce(luck);
         assertThat(certain(() -> provider.capture(charge("pm_card_visa", 2, intent))))
-                .isEqualTo(new Taken(intent));
+                .isEqualTo(new Taken(intent, "pm_card_visa"));
         assertThat(certain(() -> provider.refund("refund", intent, Fixtures.TOTAL))
                         .counts())
                 .isTrue();
@@ -117,6 +117,25 @@ class StripeProviderTest extends ProviderContract {
             provider.refund("part", intent, TEN);
             assertThat(held()).isEqualTo(3250);
         }
+    }
+
+    @Test
+    void the_payment_carries_the_reference_and_keeps_the_keys_of_a_request_without_it() throws Exception {
+        String method = "pm_card_threeDSecure2Required";
+        String intent = opened(method);
+        pay(method);
+
+        assertThat(provider.capture(withReference(method, null))).isEqualTo(new CaptureAnswer.Opened(intent, true));
+        assertThat(provider.capture(withReference(method, intent))).isEqualTo(new Waiting(Stage.AUTHENTICATION));
+
+        assertThat(events.api().v1().paymentIntents().retrieve(intent).getMetadata())
+                .containsEntry("reference", "cart 1&a=[b]")
+                .containsEntry("order_id", Fixtures.ORDER.toString());
+    }
+
+    private static Charge withReference(String method, String intent) {
+        return new Charge(
+                Fixtures.ORDER, Fixtures.USER, Fixtures.TOTAL, method, 1, intent, null, false, null, "cart 1&a=[b]");
     }
 
     @Test
@@ -140,7 +159,7 @@ class StripeProviderTest extends ProviderContract {
 
         stripe.books().decide(intent, true);
 
-        assertThat(provider.cancel(intent)).isEqualTo(new Taken(intent));
+        assertThat(provider.cancel(intent)).isEqualTo(new Taken(intent, StripeBooks.debit(Fixtures.USER)));
     }
 
     @ParameterizedTest
@@ -160,7 +179,7 @@ class StripeProviderTest extends ProviderContract {
 
         assertThat(provider.capture(charge(method, 1, intent))).isEqualTo(new Waiting(Stage.ANOTHER_METHOD, reason));
         assertThat(held()).isZero();
-        assertThat(provider.capture(charge("ctoken_link_2", 2, intent))).isEqualTo(new Taken(intent));
+        assertThat(provider.capture(charge("ctoken_link_2", 2, intent))).isEqualTo(new Taken(intent, "pm_link"));
     }
 
     @ParameterizedTest
@@ -201,7 +220,7 @@ class StripeProviderTest extends ProviderContract {
         assertThat(action.toString()).doesNotContain("_secret_");
         assertThat(provider.capture(charge("pm_Gone", 2, intent)))
                 .isEqualTo(new Waiting(stage, DeclineReason.METHOD_UNUSABLE));
-        assertThat(provider.capture(charge("pm_card_visa", 3, intent))).isEqualTo(new Taken(intent));
+        assertThat(provider.capture(charge("pm_card_visa", 3, intent))).isEqualTo(new Taken(intent, "pm_card_visa"));
         assertThat(provider.authentication(intent)).isEmpty();
     }
 
@@ -273,7 +292,8 @@ class StripeProviderTest extends ProviderContract {
         assertThat(sparse.look("pi_1").refunds())
                 .containsExactly(new Refund("re_1", TEN, RefundStatus.PENDING, "re_1"));
         assertThat(sparse.authentication("pi_1")).contains(new NextAction(null, null, null));
-        assertThat(sparse.capture(new Charge(Fixtures.ORDER, Fixtures.USER, TEN, "pm_1", 1, "pi_1", null, true, null)))
+        assertThat(sparse.capture(
+                        new Charge(Fixtures.ORDER, Fixtures.USER, TEN, "pm_1", 1, "pi_1", null, true, null, null)))
                 .isEqualTo(new Waiting(Stage.AUTHENTICATION));
     }
 
