@@ -5,6 +5,8 @@ consumes:
   - order.cancelled.v1
   - order.free-cancelled.v1
   - order.fulfilled.v1
+  - order.items-returned.v1
+  - order.shipped.v1
   - stock.not-shipped.v1
   - stock.recheck-due.v1
 publishes: [order-approval.granted.v1, order-approval.refused.v1, stock.not-shipped.v1, stock.recheck-due.v1]

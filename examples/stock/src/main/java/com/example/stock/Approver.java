@@ -2,6 +2,7 @@ package com.example.stock;
 
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.summingLong;
+import static java.util.stream.Collectors.toMap;
 
 import com.example.stock.Articles.Article;
 import com.example.stock.Events.ApprovalGranted;
@@ -12,6 +13,8 @@ import com.example.stock.Events.Item;
 import com.example.stock.Events.NotShipped;
 import com.example.stock.Events.OrderFulfilled;
 import com.example.stock.Events.RecheckDue;
+import com.example.stock.Events.UnitsChanged;
+import com.example.stock.Reservations.Refusal;
 import com.example.stock.Reservations.Reservation;
 import com.example.stock.Reservations.State;
 import dev.warren.WarrenBuilder;
@@ -24,9 +27,9 @@ import jakarta.inject.Singleton;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -76,72 +79,72 @@ class Approver implements WarrenCustomizer {
 
     private void answer(UUID id, List<Item> items, boolean mayWait) throws SQLException {
         Reservation order = reservations.lock(id);
-        String refusal = order.refusal();
+        Refusal refusal = order.refusal();
         if (!order.answered()) {
             // An order can list an article twice.
-            Map<String, Long> wanted = items.stream().collect(groupingBy(Item::sku, summingLong(Item::quantity)));
-            List<Article> known = articles.lock(wanted.keySet());
-            if (mayWait && refusal == null && lacksOnlyReservedUnits(wanted, known)) {
+            Map<String, Long> wanted =
+                    items.stream().collect(groupingBy(Item::sku, LinkedHashMap::new, summingLong(Item::quantity)));
+            Map<String, Article> known = articles.lock(wanted.keySet()).stream().collect(toMap(Article::sku, it -> it));
+            List<String> unknown = wanted.keySet().stream().filter(sku -> !known.containsKey(sku)).toList();
+            List<Article> tracked =
+                    wanted.keySet().stream().map(known::get).filter(it -> it != null && it.tracked()).toList();
+            if (mayWait && refusal == null && unknown.isEmpty() && lacksOnlyReservedUnits(wanted, tracked)) {
                 // The reminder joins the end of the queue, behind any cancellation that releases those units.
                 warren.publishAt(Instant.now().plus(recheckDelay), new RecheckDue(id, items));
                 return;
             }
-            refusal = refusal != null ? refusal : shortage(id, wanted, known);
-            save(order, refusal, wanted, known);
+            refusal = refusal != null ? refusal : shortage(id, wanted, unknown, tracked);
+            var counted = tracked.stream().collect(toMap(Article::sku, it -> wanted.get(it.sku())));
+            reservations.answer(order, counted, refusal);
         }
-        warren.publish(refusal == null ? new ApprovalGranted(id, name) : new ApprovalRefused(id, name, refusal));
+        warren.publish(
+                refusal == null
+                        ? new ApprovalGranted(id, name)
+                        : new ApprovalRefused(id, name, refusal.code(), refusal.sku()));
     }
 
-    private static boolean lacksOnlyReservedUnits(Map<String, Long> wanted, List<Article> known) {
-        return known.size() == wanted.size()
-                && known.stream().allMatch(it -> it.onHand() >= wanted.get(it.sku()))
-                && known.stream().anyMatch(it -> it.available() < wanted.get(it.sku()));
+    private static boolean lacksOnlyReservedUnits(Map<String, Long> wanted, List<Article> tracked) {
+        return tracked.stream().allMatch(it -> it.onHand() >= wanted.get(it.sku()))
+                && tracked.stream().anyMatch(it -> it.available() < wanted.get(it.sku()));
     }
 
-    /** Returns the code of the refusal, or null for a grant. */
-    private static @Nullable String shortage(UUID order, Map<String, Long> wanted, List<Article> known) {
-        var unknown = new TreeSet<>(wanted.keySet());
-        known.forEach(it -> unknown.remove(it.sku()));
+    /** Returns the refusal, which names the order's first such article, or null for a grant. */
+    private static @Nullable Refusal shortage(
+            UUID order, Map<String, Long> wanted, List<String> unknown, List<Article> tracked) {
         if (!unknown.isEmpty()) {
             log.info("Order {} lists the unknown articles {}", order, unknown);
-            return "unknown-article";
+            return new Refusal("unknown-article", unknown.getFirst());
         }
-        var lacking = known.stream().filter(it -> it.available() < wanted.get(it.sku())).toList();
+        var lacking = tracked.stream().filter(it -> it.available() < wanted.get(it.sku())).toList();
         lacking.forEach(it -> log.info(
                 "Order {} needs {} of {}, but {} are available", order, wanted.get(it.sku()), it.sku(), it.available()));
-        return lacking.isEmpty() ? null : "out-of-stock";
+        return lacking.isEmpty() ? null : new Refusal("out-of-stock", lacking.getFirst().sku());
     }
 
-    /** Reserves all items or none. */
-    private void save(Reservation order, @Nullable String refusal, Map<String, Long> wanted, List<Article> known)
-            throws SQLException {
-        for (Article article : known) {
-            reservations.addItem(order, article.sku(), wanted.get(article.sku()));
-        }
-        reservations.saveAnswer(order, refusal);
-        if (order.state() == State.SHIPPED) {
-            // The shop does not wait for an approver that is not listed, so the fulfillment can come first.
-            reservations.move(order.id(), State.RELEASED, State.SHIPPED);
-        } else if (refusal == null) {
-            reservations.move(order.id(), order.state(), State.RESERVED);
-        }
+    /** Each event has the numbers of the whole order, so it does not matter which ones came before it. */
+    @WarrenListener
+    void count(UnitsChanged event) throws SQLException {
+        reservations.follow(reservations.lock(event.orderId()), event.units());
     }
 
     @WarrenListener
     void ship(OrderFulfilled event) throws SQLException {
-        Reservation order = reservations.lock(event.orderId());
-        reservations.move(order.id(), order.state(), State.SHIPPED);
+        reservations.move(reservations.follow(reservations.lock(event.orderId()), event.units()), State.SHIPPED);
+    }
+
+    @WarrenListener
+    void cancel(Cancellation event, MessageMetadata message) throws SQLException {
+        Reservation order = reservations.follow(reservations.lock(event.orderId()), event.units());
+        reservations.cancel(order, event.units() == null ? stateAfter(event, message) : State.RELEASED);
     }
 
     /** Only staff can cancel a fulfilled order, and their cancellation can overtake the fulfillment. */
-    @WarrenListener
-    void cancel(Cancellation event, MessageMetadata message) throws SQLException {
-        State to = switch (message.headers().getOrDefault("order-fulfilled", "")) {
+    private static State stateAfter(Cancellation event, MessageMetadata message) {
+        return switch (message.headers().getOrDefault("order-fulfilled", "")) {
             case "true" -> State.SHIPPED;
             case "false" -> State.RELEASED;
             default -> event.byStaff() ? State.HELD : State.RELEASED;
         };
-        reservations.cancel(reservations.lock(event.orderId()), to);
     }
 
     @WarrenListener

@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The units of each article. Only an unsecured shop has the sample articles. Every method needs a transaction. */
 @Singleton
@@ -16,8 +17,17 @@ class Articles {
     /**
      * @param onHand the units in the warehouse, including the reserved ones
      * @param available negative if an operator has counted fewer units than are reserved
+     * @param tracked false if the article can always be ordered, whatever its numbers are
      */
-    record Article(String sku, long onHand, long reserved, long available) {}
+    record Article(String sku, long onHand, long reserved, long available, boolean tracked) {}
+
+    /** What one order has reserved of an article, and what it has taken out of the warehouse. */
+    record Share(String sku, long reserved, long removed) {
+
+        Share negated() {
+            return new Share(sku, -reserved, -removed);
+        }
+    }
 
     private final Connection transaction;
     private final boolean hasSamples;
@@ -46,11 +56,33 @@ class Articles {
         return Sql.select(transaction, sql, Articles::read, after, hasSamples);
     }
 
-    Article set(String sku, long onHand) throws SQLException {
+    Article set(String sku, long onHand, boolean tracked) throws SQLException {
         String sql = """
-                insert into articles (sku, on_hand) values (?, ?)
-                on conflict (sku) do update set on_hand = excluded.on_hand, sample = false returning *""";
-        return Sql.select(transaction, sql, Articles::read, sku, onHand).getFirst();
+                insert into articles (sku, on_hand, tracked) values (?, ?, ?) on conflict (sku)
+                do update set on_hand = excluded.on_hand, tracked = excluded.tracked, sample = false returning *""";
+        return Sql.select(transaction, sql, Articles::read, sku, onHand, tracked).getFirst();
+    }
+
+    /** Changes the counts by the difference between an order's shares before and after an event. */
+    void replace(List<Share> before, List<Share> after) throws SQLException {
+        if (before.equals(after)) {
+            return;
+        }
+        List<Share> changes = Stream.concat(before.stream().map(Share::negated), after.stream()).toList();
+        lock(changes.stream().map(Share::sku).toList());
+        String sql = """
+                update articles
+                set reserved = articles.reserved + change.reserved, on_hand = greatest(0, on_hand - change.removed)
+                from (select sku, sum(reserved) as reserved, sum(removed) as removed
+                      from unnest(?::text[], ?::bigint[], ?::bigint[]) as share (sku, reserved, removed)
+                      group by sku) as change
+                where change.sku = articles.sku""";
+        Sql.update(
+                transaction,
+                sql,
+                Sql.array("text", changes, Share::sku),
+                Sql.array("bigint", changes, Share::reserved),
+                Sql.array("bigint", changes, Share::removed));
     }
 
     /** Adds the units once for each key. Returns the quantity that is recorded under the key. */
@@ -66,6 +98,6 @@ class Articles {
     private static Article read(Row row) throws SQLException {
         long onHand = row.number("on_hand");
         long reserved = row.number("reserved");
-        return new Article(row.text("sku"), onHand, reserved, onHand - reserved);
+        return new Article(row.text("sku"), onHand, reserved, onHand - reserved, row.flag("tracked"));
     }
 }

@@ -1,8 +1,10 @@
 package com.example.stock;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.warren.Event;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** The fields that this service needs. GET /schemas/TYPE on the shop lists all of them. */
 public interface Events {
@@ -20,10 +22,33 @@ public interface Events {
     record ApprovalGranted(UUID orderId, String approver) {}
 
     @Event("order-approval.refused.v1")
-    record ApprovalRefused(UUID orderId, String approver, String code) {}
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record ApprovalRefused(UUID orderId, String approver, String code, @Nullable String sku) {}
+
+    /** Where all units of an order are. Only an order with a shipment or a return has them in its events. */
+    record Units(int revision, List<ArticleUnits> articles) {}
+
+    /**
+     * @param open the units that are still to be shipped
+     * @param removed the units that were shipped or cancelled, and not restocked
+     */
+    record ArticleUnits(String sku, int open, int removed) {}
+
+    sealed interface UnitsChanged {
+
+        UUID orderId();
+
+        Units units();
+    }
+
+    @Event("order.shipped.v1")
+    record OrderShipped(UUID orderId, Units units) implements UnitsChanged {}
+
+    @Event("order.items-returned.v1")
+    record ItemsReturned(UUID orderId, Units units) implements UnitsChanged {}
 
     @Event("order.fulfilled.v1")
-    record OrderFulfilled(UUID orderId) {}
+    record OrderFulfilled(UUID orderId, @Nullable Units units) {}
 
     sealed interface Cancellation {
 
@@ -31,10 +56,14 @@ public interface Events {
 
         /** True for the reasons BY_STAFF, APPROVAL_REFUSED and APPROVAL_TIMEOUT. */
         boolean byStaff();
+
+        default @Nullable Units units() {
+            return null;
+        }
     }
 
     @Event("order.cancelled.v1")
-    record OrderCancelled(UUID orderId, boolean byStaff) implements Cancellation {}
+    record OrderCancelled(UUID orderId, boolean byStaff, @Nullable Units units) implements Cancellation {}
 
     /** The shop publishes OrderCancelled for a free order too, but its journal and this queue can still hold this type. */
     @Event("order.free-cancelled.v1")

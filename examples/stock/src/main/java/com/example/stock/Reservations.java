@@ -1,11 +1,15 @@
 package com.example.stock;
 
+import com.example.stock.Articles.Share;
+import com.example.stock.Events.Units;
+import com.example.stock.OrderUnits.Total;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import jakarta.inject.Singleton;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -14,12 +18,12 @@ import org.jspecify.annotations.Nullable;
 class Reservations {
 
     enum State {
-        /** The order has no units: it is new, refused or cancelled. */
+        /** The order reserves no units: it is new, refused or cancelled, or all its units were restocked. */
         RELEASED,
         RESERVED,
         /** The order is cancelled, but its units may have been shipped. */
         HELD,
-        /** The units have left the warehouse. This state is final. */
+        /** The units have left the warehouse. Only a return brings them back. */
         SHIPPED;
 
         boolean reservesUnits() {
@@ -27,15 +31,23 @@ class Reservations {
         }
     }
 
-    /** @param refusal the code with which every further request is refused */
-    record Reservation(UUID id, State state, boolean answered, @Nullable String refusal) {}
+    /** @param sku the article that is short or unknown */
+    record Refusal(String code, @Nullable String sku) {}
+
+    /**
+     * @param refusal the answer to every further request
+     * @param revision the revision of its {@link OrderUnits}; 0 if it has none
+     */
+    record Reservation(UUID id, State state, boolean answered, @Nullable Refusal refusal, int revision) {}
 
     private final Connection transaction;
     private final Articles articles;
+    private final OrderUnits orderUnits;
 
-    Reservations(Connection transaction, Articles articles) {
+    Reservations(Connection transaction, Articles articles, OrderUnits orderUnits) {
         this.transaction = transaction;
         this.articles = articles;
+        this.orderUnits = orderUnits;
     }
 
     /** Creates the row if necessary, so that two instances never handle the same order at once. */
@@ -50,42 +62,96 @@ class Reservations {
         return Sql.select(transaction, sql, row -> row.id("order_id"), state, after);
     }
 
-    void addItem(Reservation order, String sku, long quantity) throws SQLException {
-        Sql.update(transaction, "insert into reservation_items values (?, ?, ?)", order.id(), sku, quantity);
-    }
-
-    void saveAnswer(Reservation order, @Nullable String refusal) throws SQLException {
-        String sql = "update reservations set answered = true, refusal = ? where order_id = ?";
-        Sql.update(transaction, sql, refusal, order.id());
+    /**
+     * Stores the answer. It also counts the events that came before the request, because the shop does not wait for an
+     * approver that is not listed.
+     *
+     * @param items the ordered units of the tracked articles
+     */
+    void answer(Reservation order, Map<String, Long> items, @Nullable Refusal refusal) throws SQLException {
+        for (var item : items.entrySet()) {
+            String sql = "insert into reservation_items values (?, ?, ?)";
+            Sql.update(transaction, sql, order.id(), item.getKey(), item.getValue());
+        }
+        Sql.update(transaction, "update reservations set answered = true where order_id = ?", order.id());
+        if (refusal != null) {
+            refuse(order, refusal);
+        }
+        boolean reserves = refusal == null && order.state() != State.SHIPPED;
+        enter(order, reserves ? State.RESERVED : order.state(), List.of());
     }
 
     /** Refuses further requests, even if the order was granted or is not known yet, and moves any reserved units. */
     void cancel(Reservation order, State to) throws SQLException {
-        String sql = "update reservations set refusal = coalesce(refusal, 'cancelled') where order_id = ?";
-        Sql.update(transaction, sql, order.id());
+        refuse(order, new Refusal("cancelled", null));
         if (order.state().reservesUnits() || to == State.SHIPPED) {
-            move(order.id(), order.state(), to);
+            move(order, to);
         }
     }
 
-    /** Changes the order's state together with the counts of its articles. */
-    void move(UUID order, State from, State to) throws SQLException {
-        if (from == to) {
+    /** The first refusal stays. */
+    private void refuse(Reservation order, Refusal refusal) throws SQLException {
+        String sql = "update reservations set refusal = ?, refused_sku = ? where order_id = ? and refusal is null";
+        Sql.update(transaction, sql, refusal.code(), refusal.sku(), order.id());
+    }
+
+    /** Changes the order's state. Units that a shipment or a return has already moved stay where they are. */
+    void move(Reservation order, State to) throws SQLException {
+        if (order.state() == to) {
             return;
         }
-        String skus = "select sku from reservation_items where order_id = ?";
-        articles.lock(Sql.select(transaction, skus, row -> row.text("sku"), order));
-        int reserved = (to.reservesUnits() ? 1 : 0) - (from.reservesUnits() ? 1 : 0);
-        int shipped = to == State.SHIPPED ? 1 : 0;
-        String counts = """
-                update articles set reserved = reserved + ? * quantity, on_hand = greatest(0, on_hand - ? * quantity)
-                from reservation_items item where item.sku = articles.sku and order_id = ?""";
-        Sql.update(transaction, counts, reserved, shipped, order);
-        Sql.update(transaction, "update reservations set state = ? where order_id = ?", to, order);
+        List<Share> before = shares(order);
+        if (to == State.SHIPPED && order.revision() > 0) {
+            orderUnits.shipOpen(order.id());
+        }
+        enter(order, to, before);
+    }
+
+    /** Follows the shop's count, unless a later one has overtaken it. Returns the order as it is afterwards. */
+    Reservation follow(Reservation order, @Nullable Units units) throws SQLException {
+        // The same revision counts again, because a restored shop can have given it to other units.
+        if (units == null || units.revision() < order.revision()) {
+            return order;
+        }
+        List<Share> before = shares(order);
+        orderUnits.save(order.id(), units);
+        State otherwise = order.answered() && order.refusal() == null ? State.RESERVED : State.RELEASED;
+        enter(lock(order.id()), order.state().reservesUnits() ? order.state() : otherwise, before);
+        return lock(order.id());
+    }
+
+    /** Stores the state, and brings the counts of the articles up to date. Only open units can be reserved. */
+    private void enter(Reservation order, State wanted, List<Share> before) throws SQLException {
+        State state = wanted;
+        if (order.revision() > 0) {
+            Total units = orderUnits.total(order.id());
+            if (units.open() == 0) {
+                state = units.removed() > 0 ? State.SHIPPED : State.RELEASED;
+            }
+        }
+        Sql.update(transaction, "update reservations set state = ? where order_id = ?", state, order.id());
+        articles.replace(before, shares(order));
+    }
+
+    /** Reads what the articles count for the order. Without a shipment or a return, all its units have its state. */
+    private List<Share> shares(Reservation order) throws SQLException {
+        String sql = """
+                select sku,
+                    case when state in ('RESERVED', 'HELD') then coalesce(open, quantity) else 0 end as reserved,
+                    coalesce(removed, case when state = 'SHIPPED' then quantity else 0 end) as removed
+                from reservations join reservation_items using (order_id) left join order_units using (order_id, sku)
+                where order_id = ? order by sku""";
+        Sql.Reader<Share> share = row -> new Share(row.text("sku"), row.number("reserved"), row.number("removed"));
+        return Sql.select(transaction, sql, share, order.id());
     }
 
     private static Reservation read(Row row) throws SQLException {
+        String code = row.text("refusal");
         return new Reservation(
-                row.id("order_id"), row.constant(State.class, "state"), row.flag("answered"), row.text("refusal"));
+                row.id("order_id"),
+                row.constant(State.class, "state"),
+                row.flag("answered"),
+                code == null ? null : new Refusal(code, row.text("refused_sku")),
+                (int) row.number("revision"));
     }
 }

@@ -30,7 +30,7 @@ class Routes {
 
     private static final String LOWEST_ID = "00000000-0000-0000-0000-000000000000";
 
-    record Count(@Nullable Long onHand) {}
+    record Count(@Nullable Long onHand, @Nullable Boolean tracked) {}
 
     record Delivery(int quantity) {}
 
@@ -59,10 +59,11 @@ class Routes {
     @Put("/articles/{sku}")
     public Article set(HttpRequest<?> request, String sku, @Body Count count) throws SQLException {
         operators.require(request);
-        if (count.onHand() == null || count.onHand() < 0) {
+        boolean tracked = !Boolean.FALSE.equals(count.tracked());
+        if (count.onHand() == null ? tracked : count.onHand() < 0) {
             throw new HttpStatusException(HttpStatus.BAD_REQUEST, "onHand must be 0 or more but was " + count.onHand());
         }
-        return articles.set(checked(sku), count.onHand());
+        return articles.set(checked(sku), count.onHand() == null ? 0 : count.onHand(), tracked);
     }
 
     @Post("/articles/{sku}/deliveries")
@@ -73,8 +74,13 @@ class Routes {
             throw new HttpStatusException(HttpStatus.BAD_REQUEST, ("A delivery needs an Idempotency-Key of 1 to 128 ASCII"
                     + " characters and a quantity of 1 or more, but had \"%s\" and %s").formatted(key, delivery.quantity()));
         }
-        if (articles.lock(List.of(checked(sku))).isEmpty()) {
+        List<Article> article = articles.lock(List.of(checked(sku)));
+        if (article.isEmpty()) {
             throw new HttpStatusException(HttpStatus.NOT_FOUND, "There is no article " + sku + ". Create it with PUT");
+        }
+        if (!article.getFirst().tracked()) {
+            throw new HttpStatusException(
+                    HttpStatus.CONFLICT, "The article " + sku + " is not tracked. Set its onHand with PUT first");
         }
         long recorded = articles.deliver(sku, key, delivery.quantity());
         if (recorded != delivery.quantity()) {
@@ -113,12 +119,12 @@ class Routes {
         }
         if (order.state() == State.SHIPPED && to != State.SHIPPED) {
             throw new HttpStatusException(
-                    HttpStatus.CONFLICT, "The order " + orderId + " is shipped. Book returned units as a delivery");
+                    HttpStatus.CONFLICT, "The order " + orderId + " is shipped. Record a return in the shop instead");
         }
         if (to == State.RELEASED) {
             reservations.cancel(order, to);
         } else if (to == State.RESERVED || to == State.SHIPPED) {
-            reservations.move(orderId, order.state(), to);
+            reservations.move(order, to);
         } else {
             throw new HttpStatusException(
                     HttpStatus.BAD_REQUEST, "state must be RELEASED, RESERVED or SHIPPED but was " + to);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.example.stock.Events.ApprovalRequested;
 import com.example.stock.Events.Item;
 import com.example.stock.Events.OrderCancelled;
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
 import dev.warren.local.WithBrokerAndDatabase;
@@ -92,7 +93,77 @@ class ApproverTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"resent-and-timed-out", "shipped-and-cancelled"})
+    @CsvSource({
+        "shipped-in-parts,                   2 of 2 available,  4 of 4 available,  SHIPPED",
+        "partly-shipped-and-cancelled,       3 of 3 available,  5 of 5 available,  SHIPPED",
+        "line-cancelled-and-partly-shipped,  3 of 4 available,  4 of 5 available,  RESERVED",
+        "fulfilled-and-restocked,            5 of 5 available,  5 of 5 available,  RELEASED",
+        "returned-twice,                     3 of 3 available,  4 of 4 available,  SHIPPED"
+    })
+    void shipments_and_returns_add_up_in_every_order_of_events(String fixture, String teas, String pots, String state)
+            throws Exception {
+        for (List<FlowEvent> permutation : permutations(read(fixture)).toList()) {
+            addArticles();
+            List<FlowEvent> events = asNewOrder(permutation);
+            String order = "Sequences " + events.stream().map(FlowEvent::sequence).toList();
+
+            replay(events);
+
+            assertEquals(List.of(teas, pots), List.of(service.units(tea), service.units(pot)), order);
+            assertTrue(service.http().get("/reservations?state=" + state).text().contains(events.getFirst().order()));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"RELEASED, 4 of 4 available", "SHIPPED, 2 of 2 available"})
+    void a_correction_moves_only_the_open_units_and_the_next_shipment_counts_none_twice(String state, String units)
+            throws Exception {
+        List<FlowEvent> events = asNewOrder(read("shipped-in-parts"));
+        replay(events.subList(0, 2));
+        assertEquals("2 of 4 available", service.units(tea));
+
+        assertEquals(204, service.correct(events.getFirst().order(), state));
+        assertEquals(units, service.units(tea));
+
+        replay(events.subList(2, 4));
+        assertEquals("2 of 2 available", service.units(tea));
+    }
+
+    @Test
+    void an_untracked_article_is_always_available_until_its_units_are_set() throws Exception {
+        assertFalse(service.untrack(tea).json(200).get("tracked").asBoolean());
+
+        assertEquals(List.of("granted"), replay(asNewOrder(read("returned-twice"))));
+        assertEquals("0 of 0 available", service.units(tea));
+        assertEquals("4 of 4 available", service.units(pot));
+        assertEquals(409, service.deliver(tea, "note-1", 1));
+
+        assertTrue(service.set(tea, 2).json(200).get("tracked").asBoolean());
+        assertEquals(List.of("out-of-stock"), replay(newRequest()));
+    }
+
+    @Test
+    void a_refusal_names_the_first_article_that_is_unknown_or_short_also_when_it_is_repeated() throws Exception {
+        service.set(pot, 0);
+        List<FlowEvent> request = newRequest();
+        assertEquals(pot, refusedSku(request).textValue());
+
+        service.set(tea, 0);
+        assertEquals(pot, refusedSku(request).textValue());
+        assertEquals(tea, refusedSku(newRequest()).textValue());
+
+        pot = "unknown";
+        assertEquals("unknown", refusedSku(newRequest()).textValue());
+        assertTrue(refusedSku(asNewOrder(read("confirmed-and-cancelled")).reversed()).isMissingNode());
+    }
+
+    private static JsonNode refusedSku(List<FlowEvent> events) throws InterruptedException {
+        var answers = new Flow("order", events).replay("stock", broker, service.warren()::awaitIdle).published();
+        return answers.getLast().data().path("sku");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"resent-and-timed-out", "shipped-and-cancelled", "partly-shipped-and-cancelled"})
     void repeating_all_events_of_an_order_changes_no_units(String fixture) throws Exception {
         List<FlowEvent> events = asNewOrder(read(fixture));
         replay(events);
@@ -138,7 +209,7 @@ class ApproverTest {
         runConcurrently(List.of(() -> {
             approver.request(dead);
             approver.request(live);
-            approver.cancel(new OrderCancelled(dead.orderId(), false), NO_HEADERS);
+            approver.cancel(new OrderCancelled(dead.orderId(), false, null), NO_HEADERS);
         }));
 
         assertEquals("1 of 5 available", service.units(tea));
@@ -235,7 +306,7 @@ class ApproverTest {
         for (int i = 0; i < 60; i++) {
             var first = new ApprovalRequested(UUID.randomUUID(), items);
             cancelled.add(() -> approver.request(first));
-            cancelled.add(() -> approver.cancel(new OrderCancelled(first.orderId(), false), NO_HEADERS));
+            cancelled.add(() -> approver.cancel(new OrderCancelled(first.orderId(), false, null), NO_HEADERS));
             var second = new ApprovalRequested(UUID.randomUUID(), items);
             kept.add(() -> approver.request(second));
             kept.add(() -> approver.request(second));

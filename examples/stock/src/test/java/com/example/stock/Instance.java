@@ -33,6 +33,10 @@ record Instance(ApplicationContext beans, TestClient http) implements AutoClosea
         return http.send("PUT", "/articles/" + sku, "{\"onHand\": " + onHand + "}", headers);
     }
 
+    TestClient.Answer untrack(String sku) {
+        return http.send("PUT", "/articles/" + sku, "{\"tracked\": false}");
+    }
+
     int deliver(String sku, String key, Object quantity) {
         String body = "{\"quantity\": " + quantity + "}";
         return http.send("POST", "/articles/" + sku + "/deliveries", body, "Idempotency-Key", key).status();
