@@ -25,6 +25,7 @@ import io.micronaut.json.body.JsonMessageHandler;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +51,7 @@ final class RequestBodies<T> implements MessageBodyReader<T> {
     }
 
     @Override
-    public T read(Argument<T> type, MediaType mediaType, Headers headers, ByteBuffer<?> buffer) {
+    public @Nullable T read(Argument<T> type, MediaType mediaType, Headers headers, ByteBuffer<?> buffer) {
         T body = read(type, headers, buffer.toByteArray());
         // On failure the caller releases it.
         if (buffer instanceof ReferenceCounted counted) {
@@ -60,7 +61,7 @@ final class RequestBodies<T> implements MessageBodyReader<T> {
     }
 
     @Override
-    public T read(Argument<T> type, MediaType mediaType, Headers headers, InputStream stream) {
+    public @Nullable T read(Argument<T> type, MediaType mediaType, Headers headers, InputStream stream) {
         try {
             return read(type, headers, stream.readAllBytes());
         } catch (IOException e) {
@@ -68,13 +69,18 @@ final class RequestBodies<T> implements MessageBodyReader<T> {
         }
     }
 
-    private T read(Argument<T> type, Headers headers, byte[] sent) {
+    private @Nullable T read(Argument<T> type, Headers headers, byte[] sent) {
         // Every request has this header, and no response (RFC 9110, 7.2).
         boolean isRequest = headers.contains(HttpHeaders.HOST);
         if (isRequest) {
             refuseEncoded(headers.get(HttpHeaders.CONTENT_ENCODING));
         }
-        byte[] body = Negotiation.SENT_AS_CBOR.equals(headers.get(HttpHeaders.CONTENT_TYPE)) ? fromCbor(sent) : sent;
+        boolean isCbor = Negotiation.SENT_AS_CBOR.equals(headers.get(HttpHeaders.CONTENT_TYPE));
+        byte[] body = isCbor && sent.length > 0 ? fromCbor(sent) : sent;
+        // Micronaut recognizes a missing body only by its length, which a body in chunks does not state.
+        if (OptionalBodies.isOptionalBody(type) && new String(body, StandardCharsets.UTF_8).isBlank()) {
+            return null;
+        }
         try {
             return isRequest
                     ? readers.computeIfAbsent(type, it -> reader(strict, it)).readValue(body)
