@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 class ApprovalRecordingsIT extends FixtureTest {
 
     ApprovalRecordingsIT() {
-        super(new OrderStage(), read("free-and-granted-twice"), read("refused"));
+        super(new OrderStage(), read("free-and-granted-twice"), read("refused"), read("shipped-and-returned"));
     }
 
     private static Flow read(String name) {

@@ -2,7 +2,6 @@ package dev.warren.orders;
 
 import dev.warren.events.CancellationReason;
 import dev.warren.events.ExactRate;
-import dev.warren.events.OrderEvent;
 import dev.warren.events.OrderEvent.FreeOrderConfirmed;
 import dev.warren.events.OrderEvent.OrderPlaced;
 import dev.warren.events.OrderId;
@@ -45,7 +44,27 @@ public final class Fixtures {
             new OrderItem("TEA-DARJEELING-250G", 3, Money.parse("EUR 12.50"), TaxRate.parse("0.07")),
             new OrderItem("TEAPOT-CAST-IRON", 1, Money.parse("EUR 26.90"), TaxRate.parse("0.19")));
 
+    public static final UUID ADDRESS = new UUID(0, 1);
+
+    /** Discounted tea, a mug, shipping, and a sales tax on the goods: 29.00 + 20.00 + 4.90 + 4.35 = 58.25 USD. */
+    public static final List<OrderLine> TAXED_LINES = List.of(
+            goods("TEA", 3, "USD 10.00").less(Money.parse("USD 1.00")),
+            goods("MUG", 1, "USD 20.00"),
+            new OrderLine(OrderLine.Kind.SHIPPING, null, null, 1, Money.parse("USD 4.90"), null, null, null),
+            new OrderLine(OrderLine.Kind.TAX, null, null, 1, Money.parse("USD 4.35"), null, null, List.of(1, 2)));
+
     private Fixtures() {}
+
+    public static OrderLine goods(String sku, int quantity, String price) {
+        return new OrderLine(OrderLine.Kind.GOODS, sku, "The " + sku, quantity, Money.parse(price), null, null, null);
+    }
+
+    /** With a reference, a locale and an address. */
+    public static Purchase aPurchaseOf(List<OrderLine> lines) {
+        var placed = new OrderPlaced(
+                ORDER, USER, OrderLines.items(lines), OrderLines.total(lines), PaymentMethod.card("pm_card"), "DE");
+        return new Purchase(placed, null, "cart-1042", lines, "de-DE", ADDRESS);
+    }
 
     public static Purchase aPurchase() {
         return aPurchase(ORDER, null);
@@ -139,8 +158,6 @@ public final class Fixtures {
                 new OrderLine(OrderLine.Kind.GOODS, "TEA", "Green tea", 3, Money.parse("EUR 10.00"), null, vat, null)
                         .less(Money.parse("EUR 1.00")),
                 new OrderLine(OrderLine.Kind.SHIPPING, null, null, 1, Money.parse("EUR 4.90"), null, null, null));
-        var placed = new OrderEvent.OrderPlaced(
-                ORDER, USER, OrderLines.items(lines), OrderLines.total(lines), PaymentMethod.card("pm_card"), "DE");
         var request = new History.Request("a-key", new UUID(0, 2));
         var shipped = List.of(new ShippedUnits(1, "TEA", "Green tea", 2));
         Money refund = OrderLines.paid(lines, 1, 1);
@@ -148,7 +165,6 @@ public final class Fixtures {
         History history = History.NONE
                 .with(new History.Shipment(1, 4, START, shipped, Tracking.NONE, 0, request))
                 .with(new History.Return(1, 5, START, returned, true, refund, "sam", request));
-        return new Order.Confirmed(
-                new Purchase(placed, null, null, lines, "de-DE", new UUID(0, 1)), after(5).with(history), START, null);
+        return new Order.Confirmed(aPurchaseOf(lines), after(5).with(history), START, null);
     }
 }

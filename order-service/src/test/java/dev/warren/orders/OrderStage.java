@@ -3,8 +3,16 @@ package dev.warren.orders;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.warren.events.OrderEvent.AddressChanged;
+import dev.warren.events.OrderEvent.ItemsReturned;
+import dev.warren.events.OrderEvent.OrderConfirmed;
+import dev.warren.events.OrderEvent.OrderShipped;
 import dev.warren.events.OrderEvent.Placement;
+import dev.warren.events.OrderEvent.ShipmentCorrected;
 import dev.warren.events.OrderId;
+import dev.warren.events.OrderLine;
+import dev.warren.events.Provider;
+import dev.warren.events.ReturnedUnits;
 import dev.warren.events.ShopEvents;
 import dev.warren.internal.amqp.Definitions;
 import dev.warren.local.fixtures.Flow;
@@ -115,11 +123,11 @@ final class OrderStage extends Stage {
         int index = own.indexOf(event);
         boolean wasCancelled = own.subList(0, index).stream().anyMatch(OrderStage::isCancellation);
         if (index == 0) {
-            String reference = approvalRequest()
-                    .map(it -> it.data().path("reference").textValue())
-                    .orElse(null);
-            submit(new OrderInput.PlaceOrder(new Purchase(placement(event, scene), null, reference)), scene);
+            submit(new OrderInput.PlaceOrder(purchase(event, scene)), scene);
+        } else if (amendment(order, event, scene) instanceof OrderInput.Amendment command) {
+            submit(command, scene);
         } else if (event.isA("order.fulfilled")) {
+            // It is ignored if the shipment or return before it has fulfilled the order.
             submit(new OrderInput.FulfillOrder(order), scene);
         } else if (isCancellation(event) && !wasCancelled) {
             cancel(order, event, scene);
@@ -130,6 +138,64 @@ final class OrderStage extends Stage {
             }
             submit(new OrderInput.ResendRequest(order), scene);
         }
+    }
+
+    /** The first event lacks most details of the purchase, so they come from the first event that has them. */
+    private Purchase purchase(FlowEvent first, Scene scene) {
+        List<OrderLine> lines = firstWith("lines")
+                .map(it -> ((OrderConfirmed) read(it)).lines())
+                .orElse(null);
+        UUID address = firstWith("addressId")
+                .filter(it -> !it.isA("order.address-changed"))
+                .map(it -> addressId(it, scene))
+                .orElse(null);
+        return new Purchase(placement(first, scene), null, text("reference"), lines, text("locale"), address);
+    }
+
+    private Optional<FlowEvent> firstWith(String field) {
+        return own.stream().filter(it -> it.data().has(field)).findFirst();
+    }
+
+    private String text(String field) {
+        return firstWith(field).map(it -> it.data().get(field).asText()).orElse(null);
+    }
+
+    private static UUID addressId(FlowEvent event, Scene scene) {
+        return UUID.fromString(scene.actual(event.data().get("addressId").asText()));
+    }
+
+    /** Returns the command that causes this event, or null if no amendment does. */
+    private static OrderInput.Amendment amendment(OrderId order, FlowEvent event, Scene scene) {
+        long version = event.sequence() - 1;
+        return switch (read(event)) {
+            case AddressChanged it -> new OrderInput.ChangeAddress(order, addressId(event, scene));
+            case ShipmentCorrected it -> new OrderInput.CorrectShipment(order, it.shipment(), it.tracking());
+            case OrderShipped it -> new OrderInput.Ship(order, units(event), it.tracking(), event.id(), version);
+            case ItemsReturned it -> {
+                List<Boolean> kinds = it.items().stream()
+                        .filter(item -> item.sku() != null)
+                        .map(ReturnedUnits::shipped)
+                        .distinct()
+                        .toList();
+                Boolean shipped = kinds.size() == 1 ? kinds.getFirst() : null;
+                yield new OrderInput.ReturnItems(
+                        order, units(event), it.restock(), shipped, event.id(), version, Provider.SIMULATED, null);
+            }
+            default -> null;
+        };
+    }
+
+    private static List<OrderInput.Units> units(FlowEvent event) {
+        return event.data()
+                .get("items")
+                .valueStream()
+                .map(it -> new OrderInput.Units(
+                        it.get("line").asInt(), null, it.get("quantity").asInt()))
+                .toList();
+    }
+
+    private static Object read(FlowEvent event) {
+        return ShopEvents.read(event.type(), event.data().toString().getBytes(UTF_8));
     }
 
     private static Placement placement(FlowEvent placed, Scene scene) {

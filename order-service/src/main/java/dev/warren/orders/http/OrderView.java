@@ -38,14 +38,15 @@ import org.jspecify.annotations.Nullable;
  *     {@code bank}, {@code credit release}, {@code refund} (or confirmation that nothing was charged) or
  *     {@code credit release and refund}; null once the order is settled
  * @param deadline when the order times out and is cancelled; null once it is confirmed or cancelled
- * @param fulfilledAt when the shop marked the order as fulfilled, also if it was cancelled later; otherwise null
+ * @param fulfilledAt when the last open unit was shipped or cancelled singly, also if the order was cancelled later;
+ *     otherwise null
  * @param reference the reference that the order was placed with; omitted if there is none
  * @param refusalCode why an approver refused the order, such as {@code out-of-stock}, or {@code timeout} if it was not
  *     approved in time; otherwise omitted
  * @param confirmedAt when the order was confirmed, also if it was cancelled later; omitted if it was not, or if the
  *     time was not recorded
  * @param cancellableUntil the time until which the customer can cancel the confirmed order; omitted if the order is
- *     not confirmed, is fulfilled, or the shop has no cancellation window
+ *     not confirmed, has a shipment or is fulfilled, or if the shop has no cancellation window
  * @param shippingHold why the confirmed order cannot be fulfilled now; otherwise omitted. Only GET returns it
  * @param cancelledBy the member of staff who cancelled the order; returned only to support and operators
  * @param version rises with each event of the order. Send it as {@code expectedVersion} with a shipment or a return

@@ -40,7 +40,24 @@ public record History(
      * @param key the idempotency key, or null
      * @param fingerprint a hash of the request's fields
      */
-    public record Request(@Nullable String key, UUID fingerprint) {}
+    public record Request(@Nullable String key, UUID fingerprint) {
+
+        /**
+         * Returns whether this request has the key of the earlier one.
+         *
+         * @param result what the earlier request recorded, for the rejection
+         * @throws Rejection if it has that key, but other fields
+         */
+        boolean repeats(Request earlier, String result) {
+            if (key == null || !key.equals(earlier.key)) {
+                return false;
+            }
+            if (!fingerprint.equals(earlier.fingerprint)) {
+                throw Rejection.keyReused(result);
+            }
+            return true;
+        }
+    }
 
     /**
      * A shipment.

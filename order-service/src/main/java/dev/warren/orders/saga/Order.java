@@ -42,6 +42,11 @@ public sealed interface Order {
         return null;
     }
 
+    /** Returns whether any goods have left: the order has a shipment, or is fulfilled. */
+    default boolean hasShipped() {
+        return fulfilledAt() != null || !history().shipments().isEmpty();
+    }
+
     /** Returns null unless an approver or the approval deadline cancelled the order. */
     default @Nullable Refusal refusal() {
         return null;
@@ -142,9 +147,13 @@ public sealed interface Order {
             this(purchase, progress, progress.updatedAt(), null);
         }
 
-        /** Returns the end of the customer's right to cancel, or null if the order is fulfilled or has no window. */
+        /** Returns the end of the customer's right to cancel, or null if goods have left or there is no window. */
         public @Nullable Instant cancellableUntil(Duration window) {
-            return fulfilledAt != null || confirmedAt == null || window.isZero() ? null : confirmedAt.plus(window);
+            return hasShipped() || confirmedAt == null || window.isZero() ? null : confirmedAt.plus(window);
+        }
+
+        Confirmed fulfilled(Instant now) {
+            return new Confirmed(purchase, progress.next(now), confirmedAt, now);
         }
     }
 
@@ -194,7 +203,7 @@ public sealed interface Order {
             if (!eventType.contains("cancelled")) {
                 return Map.of();
             }
-            String fulfilled = String.valueOf(fulfilledAt != null);
+            String fulfilled = String.valueOf(hasShipped());
             return refusal == null
                     ? Map.of(ApprovalEvent.FULFILLED_HEADER, fulfilled)
                     : Map.of(

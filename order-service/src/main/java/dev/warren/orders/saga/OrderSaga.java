@@ -12,13 +12,8 @@ import static dev.warren.orders.saga.Outstanding.NOTHING;
 import static dev.warren.orders.saga.Outstanding.RELEASE;
 import static dev.warren.orders.saga.Outstanding.RELEASE_AND_REFUND;
 
-import dev.warren.events.ApprovalEvent.ApprovalRequested;
 import dev.warren.events.CancellationReason;
 import dev.warren.events.OrderEvent;
-import dev.warren.events.OrderEvent.OrderCancelled;
-import dev.warren.events.OrderEvent.OrderConfirmed;
-import dev.warren.events.OrderEvent.OrderFulfilled;
-import dev.warren.events.OrderEvent.PaymentRequested;
 import dev.warren.events.OrderId;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
@@ -134,12 +129,13 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                     when it.pending().contains(verdict.approver()) -> grant(it, verdict.approver(), now);
                     case ApprovalRefused verdict
                     when it.pending().contains(verdict.approver()) ->
-                        refuse(it, List.of(verdict.approver()), verdict.code(), now);
-                    case DeadlinePassed due -> it.isOverdue(now) ? refuse(it, it.pending(), TIMEOUT, now) : ignore();
+                        refuse(it, List.of(verdict.approver()), verdict.code(), verdict.sku(), now);
+                    case DeadlinePassed due ->
+                        it.isOverdue(now) ? refuse(it, it.pending(), TIMEOUT, null, now) : ignore();
                     case CancelOrder command -> cancelByStaff(it, command, owedFor(it), now);
                     case CancelOwnOrder command -> cancel(it, BY_CUSTOMER, owedFor(it), now);
                     case Amendment command -> Amendments.decide(it, command, now);
-                    case ResendRequest command -> publish(it.again(now), approvalRequested(it.purchase()));
+                    case ResendRequest command -> publish(it.again(now), Events.approvalRequested(it.purchase()));
                     case CreditRefused answer -> impossible(answer, "the order has passed the credit check");
                     case PaymentCaptured answer -> impossible(answer, "no payment has been requested yet");
                     case PaymentDeclined answer -> impossible(answer, "no payment has been requested yet");
@@ -155,8 +151,7 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                 };
             case AwaitingPayment it ->
                 switch (input) {
-                    case PaymentCaptured answer ->
-                        confirm(it.purchase(), it.progress().next(now));
+                    case PaymentCaptured answer -> confirmPaid(it, answer, now);
                     case PaymentDeclined answer ->
                         cancel(it, answer.isAbandoned() ? PAYMENT_ABANDONED : PAYMENT_DECLINED, RELEASE, now);
                     case DeadlinePassed due ->
@@ -164,7 +159,7 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                     case CancelOrder command -> cancelByStaff(it, command, RELEASE_AND_REFUND, now);
                     case CancelOwnOrder command -> cancel(it, BY_CUSTOMER, RELEASE_AND_REFUND, now);
                     case Amendment command -> Amendments.decide(it, command, now);
-                    case ResendRequest command -> publish(it.again(now), paymentRequested(it.purchase()));
+                    case ResendRequest command -> publish(it.again(now), Events.paymentRequested(it.purchase()));
                     case PaymentDelayed answer -> waitLonger(it, answer, now);
                     case CreditRefused answer -> impossible(answer, "the credit is already reserved");
                     case FulfillOrder command -> notConfirmed(it);
@@ -236,7 +231,7 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
             return proceed(order, progress, now);
         }
         Instant deadline = now.plus(approvals.approvalDeadline());
-        return publish(new AwaitingApproval(order, progress, deadline, approvers), approvalRequested(order));
+        return publish(new AwaitingApproval(order, progress, deadline, approvers), Events.approvalRequested(order));
     }
 
     /** Only the last grant changes the progress, because the customer sees nothing of the others. */
@@ -248,11 +243,13 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                 : Decision.become(new AwaitingApproval(it.purchase(), it.progress(), it.deadline(), others));
     }
 
-    private static Decision<Order, Void> refuse(AwaitingApproval it, List<String> approvers, String code, Instant now) {
+    private static Decision<Order, Void> refuse(
+            AwaitingApproval it, List<String> approvers, String code, @Nullable String sku, Instant now) {
         var refusal = new Order.Refusal(approvers, code);
-        var cancelled = new Cancelled(
-                it.purchase(), it.progress().next(now), refusal.reason(), owedFor(it), null, null, refusal, null);
-        return publish(cancelled, cancellation(cancelled));
+        Progress progress = it.progress().next(now).with(it.history().withRefusedSku(sku));
+        var cancelled =
+                new Cancelled(it.purchase(), progress, refusal.reason(), owedFor(it), null, null, refusal, null);
+        return publish(cancelled, Events.cancelled(cancelled));
     }
 
     /** Confirms a free order, and requests the payment of any other. */
@@ -261,24 +258,7 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
             return confirm(order, progress);
         }
         Instant deadline = now.plus(deadlines.get().paymentDeadline());
-        return publish(new AwaitingPayment(order, progress, deadline), paymentRequested(order));
-    }
-
-    private static ApprovalRequested approvalRequested(Purchase order) {
-        var placed = order.placed();
-        return new ApprovalRequested(
-                order.id(), order.userId(), placed.items(), order.total(), placed.deliveryCountry(), order.reference());
-    }
-
-    private static PaymentRequested paymentRequested(Purchase order) {
-        return new PaymentRequested(
-                order.id(),
-                order.userId(),
-                order.total(),
-                order.paymentMethod(),
-                order.method().exactToken(),
-                order.method().returnUrl(),
-                order.checkoutHash());
+        return publish(new AwaitingPayment(order, progress, deadline), Events.paymentRequested(order));
     }
 
     /** payment-service ends this wait itself, and gets another minute to report the result. */
@@ -294,20 +274,18 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                         news.delay()));
     }
 
-    private static Decision<Order, Void> confirm(Purchase order, Progress progress) {
-        return publish(new Confirmed(order, progress), confirmation(order));
+    private static Decision<Order, Void> confirmPaid(AwaitingPayment it, PaymentCaptured answer, Instant now) {
+        return confirm(it.purchase(), it.progress().next(now).with(it.history().withPaidWith(answer.paymentMethod())));
     }
 
-    private static OrderEvent confirmation(Purchase order) {
-        var placed = order.placed();
-        return new OrderConfirmed(order.id(), order.userId(), order.total(), placed.items(), placed.deliveryCountry());
+    private static Decision<Order, Void> confirm(Purchase order, Progress progress) {
+        var confirmed = new Confirmed(order, progress);
+        return publish(confirmed, Events.confirmed(confirmed));
     }
 
     private static Decision<Order, Void> fulfill(Confirmed it, Instant now) {
-        var order = it.purchase();
-        return publish(
-                new Confirmed(order, it.progress().next(now), it.confirmedAt(), now),
-                new OrderFulfilled(order.id(), order.userId()));
+        Confirmed fulfilled = it.fulfilled(now);
+        return publish(fulfilled, Events.fulfilled(fulfilled));
     }
 
     private static Decision<Order, Void> notConfirmed(Order it) {
@@ -320,8 +298,9 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
     }
 
     private static Decision<Order, Void> cancelIfAllowed(Confirmed it, Duration window, Instant now) {
-        if (it.fulfilledAt() != null) {
-            return Decision.reject("order %s is fulfilled; ask the shop's support to cancel it".formatted(it.id()));
+        if (it.hasShipped()) {
+            String state = it.fulfilledAt() == null ? "partly shipped" : "fulfilled";
+            return Decision.reject("order %s is %s; ask the shop's support to cancel it".formatted(it.id(), state));
         }
         Instant end = it.cancellableUntil(window);
         if (end == null) {
@@ -344,7 +323,7 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
     private static Decision<Order, Void> cancel(Order it, CancellationReason reason, Outstanding left, Instant now) {
         var cancelled =
                 new Cancelled(it.purchase(), it.progress().next(now), reason, left, it.confirmedAt(), null, null, null);
-        return publish(cancelled, cancellation(cancelled));
+        return publish(cancelled, Events.cancelled(cancelled));
     }
 
     private static Decision<Order, Void> cancelByStaff(Order it, CancelOrder command, Outstanding left, Instant now) {
@@ -357,13 +336,7 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                 it.fulfilledAt(),
                 null,
                 command.author());
-        return publish(cancelled, cancellation(cancelled));
-    }
-
-    private static OrderEvent cancellation(Cancelled it) {
-        var order = it.purchase();
-        Boolean byStaff = it.byStaff() ? Boolean.TRUE : null;
-        return new OrderCancelled(order.id(), order.userId(), order.total(), it.reason(), byStaff);
+        return publish(cancelled, Events.cancelled(cancelled));
     }
 
     /**
@@ -374,31 +347,19 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
         var order = it.purchase();
         return switch (it.outstanding()) {
             case NOTHING -> nothingToResend(it);
-            case RELEASE -> publish(it.again(now), cancellation(it));
+            case RELEASE -> publish(it.again(now), Events.cancelled(it));
             case REFUND, RELEASE_AND_REFUND -> {
                 var once = it.again(now);
                 var twice = once.again(now);
                 yield Decision.<Order, Void>become(twice)
-                        .publish(cancellation(it), once.progress().sequence(), now)
-                        .publish(paymentRequested(order), twice.progress().sequence(), now);
+                        .publish(Events.cancelled(it), once.progress().sequence(), now)
+                        .publish(Events.paymentRequested(order), twice.progress().sequence(), now);
             }
         };
     }
 
-    /**
-     * Leaves out the requests for approval and payment, which would start work for an order that has ended. The types
-     * that earlier releases had for free orders become the ordinary ones, and so get new ids.
-     */
     private static Decision<Order, Void> republish(Order it, EarlierEvent earlier) {
-        var order = it.purchase();
-        Object event = switch (earlier.type()) {
-            case "order.placed.v1", "order.placed.v2" -> order.placed();
-            case "order.confirmed.v1", "order.free-confirmed.v1" -> confirmation(order);
-            case "order.fulfilled.v1" -> new OrderFulfilled(order.id(), order.userId());
-            case "order.cancelled.v1", "order.free-cancelled.v1" ->
-                it instanceof Cancelled cancelled ? cancellation(cancelled) : null;
-            default -> null;
-        };
+        OrderEvent event = Events.again(it, earlier).orElse(null);
         return event == null
                 ? ignore()
                 : Decision.<Order, Void>become(it).publish(event, earlier.sequence(), earlier.at());

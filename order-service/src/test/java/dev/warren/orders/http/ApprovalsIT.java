@@ -58,7 +58,7 @@ class ApprovalsIT {
         service.post("/orders/waiting/resend?cause=APPROVAL", "", support).json(200);
         expectEvent(order, ApprovalEvent.REQUESTED);
         service.publish(new ApprovalEvent.ApprovalGranted(order, "order-service"));
-        assertThat(expectEvent(order, "order.payment-requested.v1")).doesNotContain("cart-1042");
+        assertThat(expectEvent(order, "order.payment-requested.v1")).contains("cart-1042");
     }
 
     @Test

@@ -7,6 +7,8 @@ import static dev.warren.orders.saga.OrderStatus.PLACED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.events.CreditRefusal;
+import dev.warren.events.Provider;
+import dev.warren.events.Tracking;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.Decision.Decided;
 import dev.warren.messaging.PublishedEvent;
@@ -35,11 +37,11 @@ import net.jqwik.api.Provide;
 /** Whatever comes, however often and in whatever order. */
 class AnyInterleavingTest {
 
-    /** To itself: an answer to a cancellation is noted. */
+    /** To itself: the order is amended, or an answer to a cancellation is noted. */
     private static final Map<OrderStatus, Set<OrderStatus>> TABLE = Map.of(
-            PLACED, Set.of(CREDIT_RESERVED, CANCELLED),
-            CREDIT_RESERVED, Set.of(CONFIRMED, CANCELLED),
-            CONFIRMED, Set.of(CANCELLED),
+            PLACED, Set.of(PLACED, CREDIT_RESERVED, CANCELLED),
+            CREDIT_RESERVED, Set.of(CREDIT_RESERVED, CONFIRMED, CANCELLED),
+            CONFIRMED, Set.of(CONFIRMED, CANCELLED),
             CANCELLED, Set.of(CANCELLED));
 
     /** Also what no healthy neighbour would say. */
@@ -85,9 +87,15 @@ class AnyInterleavingTest {
     @Provide
     Arbitrary<List<OrderInput>> inputs() {
         var order = Fixtures.ORDER;
+        var unit = List.of(new OrderInput.Units(1, null, 1));
         return Arbitraries.of(
                         new CancelOrder(order),
                         new DeadlinePassed(order),
+                        new OrderInput.ChangeAddress(order, Fixtures.ADDRESS),
+                        new OrderInput.Ship(order, unit, Tracking.NONE, "key", null),
+                        new OrderInput.Ship(order, null, Tracking.NONE, null, null),
+                        new OrderInput.CorrectShipment(order, 1, new Tracking("DHL", null, null)),
+                        new OrderInput.ReturnItems(order, unit, true, false, "key", 4, Provider.SIMULATED, null),
                         new CreditReserved(order, Fixtures.USER, Fixtures.TOTAL),
                         new CreditReserved(order, Fixtures.USER, Fixtures.TOTAL),
                         new CreditRefused(order, Fixtures.USER, CreditRefusal.UNKNOWN_USER),

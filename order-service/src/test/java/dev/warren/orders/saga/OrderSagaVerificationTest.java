@@ -12,6 +12,8 @@ import dev.warren.events.CreditRefusal;
 import dev.warren.events.OrderEvent.OrderCancelled;
 import dev.warren.events.OrderEvent.OrderPlaced;
 import dev.warren.events.OrderEvent.PaymentRequested;
+import dev.warren.events.Provider;
+import dev.warren.events.Tracking;
 import dev.warren.events.UserLookup.Credit;
 import dev.warren.orders.Fixtures;
 import dev.warren.orders.saga.OrderInput.ApprovalGranted;
@@ -148,6 +150,25 @@ class OrderSagaVerificationTest {
     void every_order_settles_and_its_credit_and_money_are_kept_or_given_back() {
         assertThat(verifier(users(become(Credit.RELEASED))).verify().statesAtBound())
                 .isZero();
+    }
+
+    /** These commands are checked apart from the others, because each one multiplies the number of states. */
+    @Test
+    void an_order_also_settles_with_a_new_address_a_shipment_and_a_return_at_any_time() {
+        var unit = List.of(new OrderInput.Units(1, null, 1));
+        var verifier = verifier(users(become(Credit.RELEASED)), Approvals.NONE)
+                .mayReceive(new CancelOrder(ORDER))
+                .mayReceive(new OrderInput.ChangeAddress(ORDER, Fixtures.ADDRESS))
+                .mayReceive(new OrderInput.Ship(ORDER, unit, Tracking.NONE, "key", null))
+                .mayReceive(new OrderInput.ReturnItems(ORDER, unit, true, true, "key", 4, Provider.SIMULATED, null))
+                .invariant(
+                        "only an order that was paid has a shipment or a return",
+                        it -> it.state() == null
+                                || it.state().confirmedAt() != null
+                                || (!it.state().hasShipped()
+                                        && it.state().history().returns().isEmpty()));
+
+        assertThat(verifier.verify().statesAtBound()).isZero();
     }
 
     @Test

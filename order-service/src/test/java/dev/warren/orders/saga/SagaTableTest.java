@@ -5,6 +5,8 @@ import static dev.warren.orders.Fixtures.aFreePurchase;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.events.CreditRefusal;
+import dev.warren.events.Provider;
+import dev.warren.events.Tracking;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.Decision.Contradiction;
 import dev.warren.messaging.Decision.Decided;
@@ -186,13 +188,36 @@ class SagaTableTest {
             confirmed            | stock refuses  | ignore
             refused              | stock grants   | ignore
             refused              | stock refuses  | ignore
+
+            none                 | ship           | ignore
+            none                 | return         | ignore
+            placed               | ship           | dead-letter
+            placed               | correct        | dead-letter
+            placed               | return         | dead-letter
+            awaits stock         | ship           | dead-letter
+            awaits stock         | return         | dead-letter
+            credit reserved      | ship           | dead-letter
+            credit reserved      | return         | dead-letter
+            confirmed            | ship           | CONFIRMED, says OrderShipped 4 and OrderFulfilled 5
+            confirmed            | correct        | dead-letter
+            confirmed            | return         | CONFIRMED, says ItemsReturned 4
+            free                 | ship           | CONFIRMED, says OrderShipped 2 and OrderFulfilled 3
+            partly shipped       | ship           | CONFIRMED, says OrderShipped 6 and OrderFulfilled 7
+            partly shipped       | fulfill        | CONFIRMED, says OrderFulfilled 6
+            partly shipped       | correct        | CONFIRMED, says ShipmentCorrected 6
+            partly shipped       | own cancel     | dead-letter
+            partly shipped       | cancel         | CANCELLED BY_STAFF awaits RELEASE_AND_REFUND, says OrderCancelled 6
+            fulfilled            | ship           | dead-letter
+            fulfilled            | return         | CONFIRMED, says ItemsReturned 5
+            not refunded yet     | ship           | dead-letter
+            not refunded yet     | return         | dead-letter
             """)
     void the_table(String state, String input, String outcome) {
         Instant now = input.equals("deadline") ? AFTER_EVERY_DEADLINE : LATER;
         Decision<Order, Void> decision = Story.of(new OrderSaga(Fixtures.DEADLINES))
                 .givenState(state(state))
                 .at(now)
-                .when(input(input))
+                .when(input(input, state(state)))
                 .decision();
         assertThat(outcome(decision)).isEqualTo(outcome);
     }
@@ -208,6 +233,7 @@ class SagaTableTest {
             case "credit reserved" -> Fixtures.anOrderAwaitingPayment();
             case "confirmed" -> Fixtures.aConfirmedOrder();
             case "fulfilled" -> new Order.Confirmed(Fixtures.aPurchase(), Fixtures.after(4), Fixtures.START, LATER);
+            case "partly shipped" -> Fixtures.aPartlyShippedOrder();
             case "free" -> new Order.Confirmed(aFreePurchase(), Fixtures.after(1));
             case "refused" -> Fixtures.aRefusedOrder();
             case "credit timed out" -> Fixtures.anOrderWithoutAnAnswerAboutCredit();
@@ -218,7 +244,7 @@ class SagaTableTest {
         };
     }
 
-    private static OrderInput input(String name) {
+    private static OrderInput input(String name, Order state) {
         return switch (name) {
             case "place" -> new PlaceOrder(Fixtures.aPurchase());
             case "cancel" -> new CancelOrder(ORDER);
@@ -231,6 +257,13 @@ class SagaTableTest {
             case "stock grants" -> new OrderInput.ApprovalGranted(ORDER, "stock");
             case "stock refuses" -> new OrderInput.ApprovalRefused(ORDER, "stock", "out-of-stock");
             case "fulfill" -> new OrderInput.FulfillOrder(ORDER);
+            case "ship" -> new OrderInput.Ship(ORDER, null, Tracking.NONE, null, null);
+            case "correct" -> new OrderInput.CorrectShipment(ORDER, 1, new Tracking("DHL", null, null));
+            case "return" -> {
+                var unit = List.of(new OrderInput.Units(1, null, 1));
+                long version = state == null ? 0 : state.progress().sequence();
+                yield new OrderInput.ReturnItems(ORDER, unit, true, null, "key", version, Provider.SIMULATED, null);
+            }
             case "resend" -> new ResendRequest(ORDER);
             case "deadline", "early deadline" -> new DeadlinePassed(ORDER);
             case "reserved" -> new CreditReserved(ORDER, Fixtures.USER, Fixtures.TOTAL);

@@ -21,14 +21,17 @@ import dev.warren.events.OrderEvent.Placement;
 import dev.warren.events.OrderId;
 import dev.warren.events.OrderItem;
 import dev.warren.events.PaymentMethod;
+import dev.warren.events.ShippedUnits;
 import dev.warren.events.ShopEvents;
 import dev.warren.events.TaxRate;
+import dev.warren.events.Tracking;
 import dev.warren.events.UserId;
 import dev.warren.local.MigratedDatabase;
 import dev.warren.messaging.States.Change;
 import dev.warren.messaging.database.Sql;
 import dev.warren.orders.Fixtures;
 import dev.warren.orders.metrics.OrderMeters;
+import dev.warren.orders.saga.History;
 import dev.warren.orders.saga.Order;
 import dev.warren.orders.saga.Order.AwaitingCredit;
 import dev.warren.orders.saga.Order.Confirmed;
@@ -87,6 +90,12 @@ class OrderStatesIT {
                 Fixtures.anUnapprovedOrder("timeout", "fraud", "stock"),
                 aConfirmedOrder(),
                 Fixtures.aPartlyShippedOrder(),
+                anOrderAwaitingCredit(Fixtures.aPurchaseOf(Fixtures.TAXED_LINES)),
+                withHistory(History.NONE
+                        .withAddress(Fixtures.ADDRESS)
+                        .withPaidWith("pm_Second")
+                        .withRefusedSku("MUG")
+                        .with(aShipment())),
                 new Order.Cancelled(
                         aPurchase(),
                         Fixtures.after(2),
@@ -299,6 +308,47 @@ class OrderStatesIT {
         updateAsEarlierRelease("CANCELLED", "BY_CUSTOMER", "RELEASE");
         updateAsEarlierRelease("CANCELLED", "BY_CUSTOMER", "NOTHING");
         assertThat(load(ORDER).get(ORDER).isSettled()).isTrue();
+    }
+
+    static Stream<Order> ordersThatAnEarlierReleaseWouldGetWrong() {
+        Purchase taxed = Fixtures.aPurchaseOf(Fixtures.TAXED_LINES);
+        return Stream.of(
+                new Confirmed(new Purchase(taxed.placed(), null, null, taxed.lines(), null, null), Fixtures.after(3)),
+                withHistory(History.NONE.withAddress(Fixtures.ADDRESS)),
+                withHistory(History.NONE.with(aShipment())),
+                withHistory(History.NONE.with(
+                        Fixtures.aPartlyShippedOrder().history().returns().getFirst())));
+    }
+
+    @ParameterizedTest
+    @MethodSource("ordersThatAnEarlierReleaseWouldGetWrong")
+    void an_earlier_release_cannot_advance_an_order_with_a_charge_an_address_a_shipment_or_a_return(Order order)
+            throws SQLException {
+        insert(order);
+
+        assertThatThrownBy(() -> updateAsEarlierRelease("CANCELLED", "BY_CUSTOMER", "RELEASE_AND_REFUND"))
+                .hasMessageContaining("orders_release_check");
+    }
+
+    @Test
+    void a_plain_order_has_null_in_the_columns_that_an_earlier_release_does_not_know() throws SQLException {
+        insert(aConfirmedOrder());
+
+        assertThat(Sql.select(
+                        connection,
+                        "select num_nonnulls(details, history, address_id, checked_sequence) as used from orders",
+                        row -> row.number("used")))
+                .containsExactly(0L);
+    }
+
+    private static Order withHistory(History history) {
+        return aConfirmedOrder().with(Fixtures.after(5).with(history));
+    }
+
+    private static History.Shipment aShipment() {
+        var items = List.of(new ShippedUnits(1, "TEA-DARJEELING-250G", null, 1));
+        var tracking = new Tracking("DHL", "0034", "https://example.org/1");
+        return new History.Shipment(1, 4, START, items, tracking, 5, new History.Request(null, new UUID(0, 2)));
     }
 
     private void updateAsEarlierRelease(String status, String reason, String outstanding) throws SQLException {

@@ -1,0 +1,93 @@
+package dev.warren.orders.saga;
+
+import dev.warren.events.OrderLine;
+import dev.warren.events.ShippedUnits;
+import dev.warren.messaging.Decision;
+import dev.warren.orders.saga.History.Request;
+import dev.warren.orders.saga.History.Shipment;
+import dev.warren.orders.saga.OrderInput.CorrectShipment;
+import dev.warren.orders.saga.OrderInput.Ship;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/** Decides on shipments and their corrections. */
+final class Shipments {
+
+    static final int MOST_SHIPMENTS = 50;
+
+    private Shipments() {}
+
+    static Decision<Order, Void> ship(Order order, Ship command, Instant now) {
+        var request = new Request(command.key(), Fingerprints.of(command));
+        if (isRepeated(order, command, request)) {
+            return Decision.ignore();
+        }
+        Amendments.requireConfirmed(order, command.expectedVersion(), "be shipped");
+        List<ShippedUnits> items =
+                select(order, command).stream().map(Shipments::shipped).toList();
+        int number = order.history().shipments().size() + 1;
+        if (number > MOST_SHIPMENTS) {
+            throw Rejection.conflict(
+                    "order %s has reached the limit of %s shipments. To ship the rest, fulfill it without a body"
+                            .formatted(order.id(), MOST_SHIPMENTS));
+        }
+        var shipment = new Shipment(number, Amendments.nextSequence(order), now, items, command.tracking(), 0, request);
+        return Amendments.append(order, order.history().with(shipment), now, it -> Events.shipped(it, shipment));
+    }
+
+    static Decision<Order, Void> correct(Order order, CorrectShipment command, Instant now) {
+        Shipment before = order.history().shipments().stream()
+                .filter(it -> it.number() == command.number())
+                .findFirst()
+                .orElseThrow(() -> new Rejection(
+                        "NOT_FOUND", "order %s has no shipment %s".formatted(order.id(), command.number())));
+        if (before.tracking().equals(command.tracking())) {
+            return Decision.ignore();
+        }
+        var after = new Shipment(
+                before.number(),
+                before.sequence(),
+                before.at(),
+                before.items(),
+                command.tracking(),
+                Amendments.nextSequence(order),
+                before.request());
+        return Amendments.append(order, order.history().with(after), now, it -> Events.corrected(it, after));
+    }
+
+    /** A request for all open units needs no key, because it can succeed only once. */
+    private static boolean isRepeated(Order order, Ship command, Request request) {
+        List<Shipment> shipments = order.history().shipments();
+        for (Shipment earlier : shipments) {
+            if (request.repeats(earlier.request(), "shipment " + earlier.number())) {
+                return true;
+            }
+        }
+        return command.items() == null
+                && !shipments.isEmpty()
+                && shipments.getLast().request().fingerprint().equals(request.fingerprint());
+    }
+
+    private static List<SelectedUnits> select(Order order, Ship command) {
+        if (command.items() != null) {
+            var selected = SelectedUnits.of(order, command.items(), Set.of(OrderLine.Kind.GOODS));
+            selected.forEach(it -> it.requireAtMost(it.count().open(), "shipped"));
+            return selected;
+        }
+        if (order.fulfilledAt() != null) {
+            // Accepting the request would drop its tracking number.
+            String remedy = order.history().shipments().isEmpty()
+                    ? "It was fulfilled without a body, so it has no shipment that could take tracking data"
+                    : "To change the tracking data of a shipment, correct that shipment";
+            throw Rejection.conflict("order %s is already fulfilled. %s".formatted(order.id(), remedy));
+        }
+        return SelectedUnits.open(order);
+    }
+
+    private static ShippedUnits shipped(SelectedUnits it) {
+        return new ShippedUnits(
+                it.number(), Objects.requireNonNull(it.line().sku()), it.line().name(), it.quantity());
+    }
+}
