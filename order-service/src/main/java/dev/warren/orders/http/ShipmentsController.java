@@ -1,79 +1,166 @@
 package dev.warren.orders.http;
 
+import static dev.warren.orders.http.AmendmentRequests.KEY;
+import static dev.warren.orders.http.AmendmentRequests.required;
+import static dev.warren.orders.placing.OrderRequest.PRESENT;
+
+import dev.warren.edge.idempotency.IdempotencyKeys;
+import dev.warren.edge.idempotency.Idempotent;
 import dev.warren.edge.problem.Codes;
-import dev.warren.edge.problem.Ids;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
-import dev.warren.events.OrderId;
-import dev.warren.messaging.Commands;
+import dev.warren.events.OrderLines;
+import dev.warren.events.Tracking;
+import dev.warren.orders.saga.History;
 import dev.warren.orders.saga.Order;
-import dev.warren.orders.saga.OrderInput;
+import dev.warren.orders.saga.OrderInput.CorrectShipment;
 import dev.warren.orders.saga.OrderInput.FulfillOrder;
+import dev.warren.orders.saga.OrderInput.Ship;
+import dev.warren.orders.saga.OrderInput.Units;
 import dev.warren.orders.saga.OrderSaga;
 import dev.warren.orders.shipping.ShippingHolds;
-import dev.warren.orders.storage.Orders;
+import io.micronaut.core.annotation.Introspected;
+import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
-import io.micronaut.http.MediaType;
-import io.micronaut.http.annotation.Consumes;
+import io.micronaut.http.annotation.Body;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Post;
+import io.micronaut.http.annotation.Put;
 import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
 import io.micronaut.security.annotation.Secured;
+import io.swagger.v3.oas.annotations.headers.Header;
+import io.swagger.v3.oas.annotations.media.ArraySchema;
+import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.jspecify.annotations.Nullable;
 
 /** Ships orders. A command returns once it is stored. */
 @Controller("/orders")
-@Secured(Roles.OPERATOR)
+@Secured({Roles.OPERATOR, Roles.WAREHOUSE})
+@ExecuteOn(TaskExecutors.BLOCKING)
 class ShipmentsController {
 
-    private static final Logger log = LoggerFactory.getLogger(ShipmentsController.class);
-
-    private final Commands<OrderInput, Order> commands;
-    private final Orders orders;
-    private final OrderViews views;
+    private final AmendmentRequests requests;
     private final ShippingHolds holds;
 
-    ShipmentsController(Commands<OrderInput, Order> commands, Orders orders, OrderViews views, ShippingHolds holds) {
-        this.commands = commands;
-        this.orders = orders;
-        this.views = views;
+    ShipmentsController(AmendmentRequests requests, ShippingHolds holds) {
+        this.requests = requests;
         this.holds = holds;
     }
 
     /**
-     * Marks a confirmed order as fulfilled, which ends the customer's right to cancel it. Ship the goods only after
-     * this request has succeeded. Repeating it has no further effect.
+     * A shipment.
+     *
+     * @param trackingUrl an absolute HTTP or HTTPS URL
+     * @param items the units in the shipment; all open units if omitted
+     * @param expectedVersion the {@code version} that the order must have; required with {@code items}
+     */
+    @Introspected
+    record NewShipment(
+            @Nullable @Schema(minLength = 1, maxLength = 64) String carrier,
+            @Nullable @Schema(minLength = 1, maxLength = 128) String trackingNumber,
+            @Nullable @Schema(minLength = 1, maxLength = 2000) String trackingUrl,
+
+            @Nullable @ArraySchema(minItems = 1, maxItems = OrderLines.MOST_LINES)
+            List<@NotNull(message = PRESENT) @Valid UnitsRequest> items,
+
+            @Nullable Long expectedVersion) {
+
+        static final NewShipment EMPTY = new NewShipment(null, null, null, null, null);
+    }
+
+    /**
+     * The tracking data of a shipment. A field that is omitted is removed.
+     *
+     * @param trackingUrl an absolute HTTP or HTTPS URL
+     */
+    @Introspected
+    record NewTracking(
+            @Nullable @Schema(minLength = 1, maxLength = 64) String carrier,
+            @Nullable @Schema(minLength = 1, maxLength = 128) String trackingNumber,
+            @Nullable @Schema(minLength = 1, maxLength = 2000) String trackingUrl) {}
+
+    /**
+     * Ships a confirmed order or some of its units, which ends the customer's right to cancel it. Hand over the goods
+     * only after this request has succeeded. With any field, it records a shipment, and the customer gets an email.
+     * Without a body, or with an empty object, it ships all open units and sends no email. A request with items needs
+     * an idempotency key. Repeating a request has no further effect.
      */
     @Post("/{id}/fulfill")
-    @Consumes(MediaType.ALL)
-    @Secured(Roles.OPERATOR)
-    @ApiResponse(responseCode = "202", description = "The order is marked as fulfilled.", useReturnTypeSchema = true)
+    @Idempotent
+    @Secured({Roles.OPERATOR, Roles.WAREHOUSE})
+    @ApiResponse(
+            responseCode = "202",
+            description = "The units are marked as shipped. The order is fulfilled if none remain open.",
+            headers = @Header(name = "Idempotent-Replayed"),
+            useReturnTypeSchema = true)
     @ApiResponse(
             responseCode = "409",
-            description = "The order is not confirmed, or its payment has gone back or is disputed (`SHIPPING_HOLD`).")
-    @ExecuteOn(TaskExecutors.BLOCKING)
-    CompletionStage<HttpResponse<OrderView>> fulfillOrder(String id, Caller caller) throws SQLException {
-        var order = new OrderId(Ids.parse("id", id));
-        Order checked =
-                orders.find(order, caller.only()).orElseThrow(() -> ProblemException.notFound("order", id));
-        if (checked.status().isOpen()) {
-            // If it were confirmed before the command is handled, its payment would not have been checked.
-            throw new ProblemException(HttpStatus.CONFLICT, Codes.CONFLICT, OrderSaga.cannotBeFulfilled(checked));
+            description = "The order is not confirmed, has another version (`ORDER_CHANGED`) or has fewer open units"
+                    + " (`TOO_MANY_UNITS`), its payment has gone back or is disputed (`SHIPPING_HOLD`), or a service"
+                    + " must be upgraded first (`CONSUMER_OUTDATED`).")
+    CompletionStage<HttpResponse<OrderView>> fulfillOrder(
+            HttpRequest<?> http, String id, Caller caller, @Body @Nullable @Valid NewShipment body)
+            throws SQLException {
+        Order order = requests.find(id, caller);
+        if (body == null || body.equals(NewShipment.EMPTY)) {
+            return fulfill(order, http.getHeaders().get(KEY), caller);
         }
-        holds.requireNone(checked);
-        return commands.submit(new FulfillOrder(order)).thenApply(fulfilled -> {
-            if (fulfilled == null) {
-                throw ProblemException.notFound("order", id);
+        var tracking = new Tracking(body.carrier(), body.trackingNumber(), body.trackingUrl());
+        String key = IdempotencyKeys.of(http);
+        List<Units> items = body.items() == null ? null : UnitsRequest.toUnits(body.items());
+        if (items != null) {
+            required(KEY, key, "with items, so that a retry ships nothing twice. Choose one key for each shipment");
+            required("expectedVersion", body.expectedVersion(), "with items. Send the version of the order");
+        }
+        var command = new Ship(order.id(), items, tracking, key, body.expectedVersion());
+        return requests.run(order, command, caller, "a shipment");
+    }
+
+    private CompletionStage<HttpResponse<OrderView>> fulfill(Order order, @Nullable String key, Caller caller) {
+        // Otherwise the retry of a partial shipment would ship everything if it lost its body.
+        for (History.Shipment earlier : order.history().shipments()) {
+            if (key != null && key.equals(earlier.request().key())) {
+                throw IdempotencyKeys.reused(key, "shipment " + earlier.number());
             }
-            log.info("Staff action by {}: a fulfillment for order {}", caller.name(), order);
-            return HttpResponse.accepted().body(views.withoutHold(fulfilled, caller));
-        });
+        }
+        if (order.status().isOpen()) {
+            // If it were confirmed before the command is handled, its payment would not have been checked.
+            throw new ProblemException(HttpStatus.CONFLICT, Codes.CONFLICT, OrderSaga.cannotBeFulfilled(order));
+        }
+        holds.requireNone(order);
+        return requests.submit(new FulfillOrder(order.id()), caller, "a fulfillment");
+    }
+
+    /**
+     * Replaces the carrier, the tracking number and the tracking URL of a shipment. The customer gets another email,
+     * unless the values are the same.
+     */
+    @Put("/{id}/shipments/{number}")
+    @Secured({Roles.OPERATOR, Roles.WAREHOUSE})
+    @ApiResponse(
+            responseCode = "202",
+            description = "The shipment has the new values.",
+            headers = @Header(name = "Idempotent-Replayed"),
+            useReturnTypeSchema = true)
+    @ApiResponse(responseCode = "409", description = "A service must be upgraded first (`CONSUMER_OUTDATED`).")
+    CompletionStage<HttpResponse<OrderView>> correctShipment(
+            String id, int number, Caller caller, @Body NewTracking body) throws SQLException {
+        Order order = requests.find(id, caller);
+        if (!caller.isOperator() && !(order instanceof Order.Confirmed)) {
+            // The warehouse sees only confirmed orders.
+            throw ProblemException.notFound("order", id);
+        }
+        var tracking = new Tracking(body.carrier(), body.trackingNumber(), body.trackingUrl());
+        return requests.run(
+                order, new CorrectShipment(order.id(), number, tracking), caller, "a correction of shipment " + number);
     }
 }

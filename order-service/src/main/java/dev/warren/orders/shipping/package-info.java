@@ -1,4 +1,4 @@
-/** Keeps the goods of an order from leaving while its money has gone back or is contested. */
+/** Checks with the other services before goods leave or come back. */
 @NullMarked
 package dev.warren.orders.shipping;
 

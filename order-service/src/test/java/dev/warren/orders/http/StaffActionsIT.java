@@ -16,6 +16,7 @@ import dev.warren.local.TestClient.Answer;
 import dev.warren.local.TestTokens;
 import dev.warren.local.internal.service.RunningService;
 import dev.warren.orders.RunningOrderService;
+import dev.warren.orders.shipping.FakeInstances;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,7 @@ class StaffActionsIT {
         LOGGER.setLevel(Level.INFO);
         var settings = new HashMap<String, Object>(RunningService.SECURED);
         settings.put("orders.price-overrides", "true");
+        settings.put(FakeInstances.SETTING, "true");
         service = RunningOrderService.start(settings);
 
         String prices = "{\"prices\":[{\"sku\":\"TEA\",\"price\":{\"amount\":\"12.50\",\"currency\":\"EUR\"}}]}";
@@ -115,11 +117,7 @@ class StaffActionsIT {
         String id = place(LISTED, CUSTOMER).id();
         String path = "/orders/" + id;
         post(path + "/fulfill", "", TestTokens.operator("too early")).problem(409, "CONFLICT");
-        var order = new OrderId(UUID.fromString(id));
-        var user = new UserId(UUID.fromString(Bodies.USER));
-        Money total = Money.parse("EUR 12.50");
-        service.publish(new CreditReserved(order, user, total));
-        service.publish(new PaymentCaptured(new PaymentId(UUID.randomUUID()), order, user, total, "capture-1"));
+        pay(id);
 
         try (var payments = service.nothingIsHeld()) {
             await().until(() -> post(path + "/fulfill", "", BACKEND).status() == 202);
@@ -130,6 +128,27 @@ class StaffActionsIT {
     }
 
     @Test
+    void a_shipment_its_correction_and_a_return_are_logged_once() throws Exception {
+        String id = place(LISTED, CUSTOMER).id();
+        String path = "/orders/" + id;
+        String unit = "{\"items\":[{\"line\":1,\"quantity\":1}],\"restock\":true,\"expectedVersion\":6}";
+        String[] headers = {"Authorization", "Bearer " + BACKEND, "Idempotency-Key", "a"};
+        pay(id);
+
+        try (var payments = service.nothingIsHeld()) {
+            await().until(() -> post(path + "/fulfill", "{\"carrier\":\"UPS\"}", BACKEND).status() == 202);
+        }
+        for (int i = 0; i < 2; i++) {
+            service.client().send("PUT", path + "/shipments/1", "{}", headers).json(202);
+            assertThat(service.post(path + "/returns", unit, headers).json(202).findValuesAsText("requestedBy"))
+                    .containsExactly("backend");
+        }
+
+        assertThat(actionsFor(id))
+                .containsExactly("backend: a shipment", "backend: a correction of shipment 1", "backend: a return");
+    }
+
+    @Test
     void the_cancellation_of_a_customer_is_not_attributed_to_staff() {
         String id = place(LISTED, CUSTOMER).id();
 
@@ -137,6 +156,14 @@ class StaffActionsIT {
         post("/orders/" + id + "/cancel", "", TestTokens.support()).json(202);
 
         assertThat(actionsFor(id)).isEmpty();
+    }
+
+    private void pay(String id) {
+        var order = new OrderId(UUID.fromString(id));
+        var user = new UserId(UUID.fromString(Bodies.USER));
+        Money total = Money.parse("EUR 12.50");
+        service.publish(new CreditReserved(order, user, total));
+        service.publish(new PaymentCaptured(new PaymentId(UUID.randomUUID()), order, user, total, "capture-1"));
     }
 
     private List<String> actionsFor(String order) {

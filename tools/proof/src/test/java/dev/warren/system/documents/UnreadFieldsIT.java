@@ -122,8 +122,11 @@ class UnreadFieldsIT {
 
     private HttpResponse<String> send(ServiceProcess service, Operation operation, String body)
             throws IOException, InterruptedException {
-        String path =
-                operation.path().replace("{id}", UUID.randomUUID().toString()).replace("{name}", "unused");
+        String path = operation
+                .path()
+                .replace("{id}", UUID.randomUUID().toString())
+                .replace("{name}", "unused")
+                .replace("{number}", "1");
         var uri = URI.create(
                 "http://127.0.0.1:" + service.port() + path + QUERIES.getOrDefault(operation.toString(), ""));
         return http.send(

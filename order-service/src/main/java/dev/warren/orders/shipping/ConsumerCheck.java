@@ -1,0 +1,88 @@
+package dev.warren.orders.shipping;
+
+import dev.warren.edge.discovery.LiveInstances;
+import dev.warren.edge.problem.Codes;
+import dev.warren.edge.problem.ProblemException;
+import dev.warren.events.OrderEvent.ItemsReturned;
+import dev.warren.events.OrderEvent.OrderShipped;
+import dev.warren.events.OrderEvent.ShipmentCorrected;
+import dev.warren.messaging.registry.Instance;
+import dev.warren.orders.saga.Approvals;
+import io.micronaut.http.HttpStatus;
+import jakarta.inject.Singleton;
+import java.util.List;
+
+/**
+ * Refuses an event that a service would miss because it is too old to consume it. An approver would then miscount its
+ * stock, and the customer would get no refund or no email. Never blocks. Thread-safe.
+ */
+@Singleton
+public final class ConsumerCheck {
+
+    private static final String SHIPPED = "order.shipped.v1";
+    private static final String RETURNED = "order.items-returned.v1";
+    private static final String FULFILLED = "order.fulfilled.v1";
+
+    /** Every release of the shop's services consumes it, so an instance without it has not reported its types. */
+    private static final String CANCELLED = "order.cancelled.v1";
+
+    private final LiveInstances instances;
+    private final Approvals approvals;
+
+    ConsumerCheck(LiveInstances instances, Approvals approvals) {
+        this.instances = instances;
+        this.approvals = approvals;
+    }
+
+    /**
+     * @throws ProblemException 409 {@code CONSUMER_OUTDATED} if a service that needs the event does not consume it, and
+     *     503 if that is unknown because an approver or payment-service is not running
+     */
+    public void requireConsumers(Object event) {
+        if (event instanceof OrderShipped || event instanceof ShipmentCorrected) {
+            requireCurrent(instances.of("notification-service"), CANCELLED, SHIPPED);
+        }
+        if (event instanceof OrderShipped it && it.units().articles().stream().anyMatch(units -> units.open() > 0)) {
+            requireApprovers(SHIPPED);
+        }
+        if (event instanceof ItemsReturned it) {
+            if (it.items().stream().anyMatch(units -> units.sku() != null && (it.restock() || !units.shipped()))) {
+                requireApprovers(RETURNED);
+            }
+            if (it.refund().isPositive()) {
+                requireCurrent(running("payment-service", RETURNED), CANCELLED, RETURNED);
+            }
+        }
+    }
+
+    private void requireApprovers(String type) {
+        approvals.approvers().forEach(name -> requireCurrent(running(name, type), FULFILLED, type));
+    }
+
+    private List<Instance> running(String service, String type) {
+        List<Instance> live = instances.of(service);
+        if (live.isEmpty()) {
+            throw new ProblemException(
+                    HttpStatus.SERVICE_UNAVAILABLE,
+                    Codes.UNAVAILABLE,
+                    ("%s has no instance in the service registry, so it is unknown whether it would miss %s. Nothing"
+                                    + " was changed. Start or register it, and try again")
+                            .formatted(service, type));
+        }
+        return live;
+    }
+
+    /** @param sign a type whose consumers need the new type too */
+    private static void requireCurrent(List<Instance> live, String sign, String type) {
+        for (Instance instance : live) {
+            List<String> consumed = instance.profile().consumes();
+            if (consumed.contains(sign) && !consumed.contains(type)) {
+                throw new ProblemException(
+                        HttpStatus.CONFLICT,
+                        "CONSUMER_OUTDATED",
+                        "%s would miss this step, because it does not consume %s. Upgrade all of its instances first"
+                                .formatted(instance.service(), type));
+            }
+        }
+    }
+}
