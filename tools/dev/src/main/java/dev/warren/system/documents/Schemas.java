@@ -18,17 +18,34 @@ final class Schemas {
     static final String PREFIX = "#/components/schemas/";
 
     /** The optional fields of responses, by schema. */
-    private static final Map<String, Set<String>> OMITTED_IF_NULL = Map.of(
-            "OrderView",
-            Set.of("reference", "refusalCode", "confirmedAt", "cancellableUntil", "shippingHold", "cancelledBy"),
-            "Refund",
-            Set.of("requestedBy"),
-            "RefundSummary",
-            Set.of("requestedBy"),
-            "UserOrders.Credit",
-            Set.of("limit", "available"),
-            "UserView.CreditView",
-            Set.of("limit", "available"));
+    private static final Map<String, Set<String>> OMITTED_IF_NULL = Map.ofEntries(
+            Map.entry(
+                    "OrderView",
+                    Set.of(
+                            "reference",
+                            "refusalCode",
+                            "confirmedAt",
+                            "cancellableUntil",
+                            "shippingHold",
+                            "cancelledBy",
+                            "locale",
+                            "hasAddress",
+                            "refusedSku",
+                            "charges",
+                            "taxes",
+                            "shipments",
+                            "returns")),
+            Map.entry("ItemView", Set.of("name", "discount")),
+            Map.entry("ChargeView", Set.of("name", "discount", "taxRate", "covers")),
+            Map.entry("TaxAmount", Set.of("rate")),
+            Map.entry("ShipmentView", Set.of("carrier", "trackingNumber", "trackingUrl")),
+            Map.entry("ShippedUnits", Set.of("name")),
+            Map.entry("ReturnView", Set.of("requestedBy")),
+            Map.entry("ReturnedUnits", Set.of("sku")),
+            Map.entry("Refund", Set.of("requestedBy")),
+            Map.entry("RefundSummary", Set.of("requestedBy")),
+            Map.entry("UserOrders.Credit", Set.of("limit", "available")),
+            Map.entry("UserView.CreditView", Set.of("limit", "available")));
 
     private final ObjectNode document;
     private final ObjectNode schemas;

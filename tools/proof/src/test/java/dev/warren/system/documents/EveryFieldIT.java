@@ -50,7 +50,8 @@ class EveryFieldIT {
                     continue;
                 }
                 String schema = operation.body().get();
-                URI path = URI.create(edge + operation.path().replaceAll("\\{\\w+}", user));
+                URI path = URI.create(
+                        edge + operation.path().replace("{number}", "1").replaceAll("\\{\\w+}", user));
                 for (Body body : new EveryField(contract).of(schema)) {
                     int status = send(
                                     http,
