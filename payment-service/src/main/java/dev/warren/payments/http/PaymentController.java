@@ -4,6 +4,7 @@ import dev.warren.edge.caching.Conditional;
 import dev.warren.edge.caching.UnlessKnown;
 import dev.warren.edge.idempotency.IdempotencyKeys;
 import dev.warren.edge.idempotency.Idempotent;
+import dev.warren.edge.paging.Days;
 import dev.warren.edge.paging.Page;
 import dev.warren.edge.paging.PageRequest;
 import dev.warren.edge.problem.Codes;
@@ -32,6 +33,7 @@ import dev.warren.payments.provider.PaymentProvider;
 import dev.warren.payments.provider.ProviderChoice;
 import dev.warren.payments.storage.PaymentSummary;
 import dev.warren.payments.storage.Payments;
+import dev.warren.payments.storage.TimeRange;
 import io.micronaut.core.annotation.Introspected;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
@@ -48,6 +50,7 @@ import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
 import io.micronaut.security.annotation.Secured;
 import io.swagger.v3.oas.annotations.headers.Header;
+import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -196,6 +199,7 @@ class PaymentController {
         var payment = payment(id, caller);
         return accepted(
                 caller,
+                payment,
                 submitForStaff(
                         caller,
                         "a repayment",
@@ -221,9 +225,11 @@ class PaymentController {
     CompletionStage<HttpResponse<PaymentSummary>> chooseMethod(String id, @Body @Valid OtherMethod body, Caller caller)
             throws SQLException {
         ProblemException.requireNoCardNumber("paymentMethod", body.paymentMethod());
+        var payment = payment(id, caller);
         return accepted(
                 caller,
-                commands.submit(new MethodChosen(new OrderId(payment(id, caller).orderId()), body.paymentMethod())));
+                payment,
+                commands.submit(new MethodChosen(new OrderId(payment.orderId()), body.paymentMethod())));
     }
 
     /**
@@ -278,7 +284,8 @@ class PaymentController {
         return submitForStaff(caller, refund, payment, command)
                 .exceptionallyCompose(PaymentController::withCode)
                 .thenApply(after -> {
-                    var response = HttpResponse.<PaymentSummary>accepted().body(PaymentSummary.of(after));
+                    var response = HttpResponse.<PaymentSummary>accepted()
+                            .body(PaymentSummary.of(after, payment.capturedAt()));
                     return command.isRepeatIn(after) ? response.header("Idempotent-Replayed", "true") : response;
                 });
     }
@@ -293,8 +300,9 @@ class PaymentController {
     }
 
     private static CompletionStage<HttpResponse<PaymentSummary>> accepted(
-            Caller caller, CompletionStage<Payment> result) {
-        return result.thenApply(payment -> HttpResponse.accepted().body(visible(PaymentSummary.of(payment), caller)));
+            Caller caller, PaymentSummary before, CompletionStage<Payment> result) {
+        return result.thenApply(
+                after -> HttpResponse.accepted().body(visible(PaymentSummary.of(after, before.capturedAt()), caller)));
     }
 
     /**
@@ -303,23 +311,44 @@ class PaymentController {
      *
      * @param needsSomebody only payments that need an operator: UNRESOLVED, REFUND_FAILED or DISPUTED. Ignored if
      *     {@code orderId} is given
+     * @param userId only this user's payments
+     * @param from only payments that were captured on this day or later, the latest capture first
+     * @param to only payments that were captured on this day or earlier, the latest capture first
+     * @param zone the time zone of {@code from} and {@code to}, such as {@code Europe/Berlin}; UTC if omitted
      */
     @Get
     @Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR, Roles.READER})
     Page<PaymentSummary> payments(
             @Nullable @QueryValue String orderId,
             @QueryValue(defaultValue = "false") boolean needsSomebody,
+            @Nullable @QueryValue String userId,
+            @Nullable @QueryValue @Schema(format = "date") String from,
+            @Nullable @QueryValue @Schema(format = "date") String to,
+            @Nullable @QueryValue String zone,
             PageRequest page,
             Caller caller)
             throws SQLException {
+        var times = TimeRange.of(Days.between(from, to, Days.zone(zone)));
+        boolean hasPeriod = from != null || to != null;
+        if (hasPeriod && (orderId != null || needsSomebody)) {
+            throw ProblemException.invalid(
+                    orderId == null ? "needsSomebody" : "orderId",
+                    Objects.requireNonNullElse(orderId, "true"),
+                    "cannot be combined with from or to. Omit one of them");
+        }
+        Optional<UUID> user = userId == null ? caller.only() : Optional.of(Ids.parse("userId", userId));
         List<PaymentSummary> rows;
-        if (orderId != null) {
-            rows = payments.ofOrder(Ids.parse("orderId", orderId), caller.only()).stream()
+        if (user.isPresent() && !caller.mayActFor(user.get())) {
+            rows = List.of();
+        } else if (orderId != null) {
+            rows = payments.ofOrder(Ids.parse("orderId", orderId), user).stream()
                     .toList();
         } else if (needsSomebody) {
-            rows = payments.needingSomebody(caller.only(), page.after(), page.limit() + 1);
+            rows = payments.needingSomebody(user, page.after(), page.limit() + 1);
+        } else if (hasPeriod) {
+            rows = payments.captured(times, user, page.after(), page.limit() + 1);
         } else {
-            rows = payments.page(caller.only(), page.after(), page.limit() + 1);
+            rows = payments.page(user, page.after(), page.limit() + 1);
         }
         return Page.of(rows, page, PaymentSummary::id).map(it -> visible(it, caller));
     }

@@ -1,5 +1,6 @@
 package dev.warren.payments.storage;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.warren.events.PaymentStep;
 import dev.warren.payments.domain.Attempt;
 import dev.warren.payments.domain.Bill;
@@ -41,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @param actionType the provider's name for the authentication, such as {@code use_stripe_sdk}; returned like
  *     {@code actionUrl}
  * @param clientSecret the secret with which Stripe.js performs the authentication; returned like {@code actionUrl}
+ * @param capturedAt when the shop learned that the customer had paid; omitted if the payment was never captured
  */
 @Introspected
 public record PaymentSummary(
@@ -61,9 +63,15 @@ public record PaymentSummary(
         @Nullable String captureReference,
         @Nullable DeclineReason declineReason,
         @Nullable String actionType,
-        @Nullable String clientSecret) {
+        @Nullable String clientSecret,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Instant capturedAt) {
 
+    /** Returns a summary without {@code capturedAt}, which only the database knows. */
     public static PaymentSummary of(Payment payment) {
+        return of(payment, null);
+    }
+
+    public static PaymentSummary of(Payment payment, @Nullable Instant capturedAt) {
         Bill bill = ((Billed) payment).bill();
         Attempt attempt = payment instanceof Capturing it ? it.attempt() : Attempt.first(bill);
         Returns returns = PaymentRows.known(payment) instanceof Captured it ? it.returns() : Returns.NONE;
@@ -89,7 +97,8 @@ public record PaymentSummary(
                 PaymentRows.captureReference(payment),
                 attempt.declineReason(),
                 null,
-                null);
+                null,
+                capturedAt);
     }
 
     public PaymentSummary with(NextAction next) {
@@ -111,7 +120,8 @@ public record PaymentSummary(
                 captureReference,
                 declineReason,
                 next.type(),
-                next.clientSecret());
+                next.clientSecret(),
+                capturedAt);
     }
 
     public PaymentSummary withoutAuthors() {
@@ -135,7 +145,8 @@ public record PaymentSummary(
                 captureReference,
                 declineReason,
                 actionType,
-                clientSecret);
+                clientSecret,
+                capturedAt);
     }
 
     public Returns returns() {
@@ -154,7 +165,8 @@ public record PaymentSummary(
                 refunds,
                 disputes,
                 declineReason,
-                actionType);
+                actionType,
+                capturedAt);
         return status + "-" + UUID.nameUUIDFromBytes(changing.toString().getBytes(StandardCharsets.UTF_8));
     }
 

@@ -7,6 +7,7 @@ import dev.warren.payments.provider.Refund.RefundStatus;
 import dev.warren.payments.provider.Returns;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,11 +19,19 @@ import org.joda.money.Money;
 @Singleton
 public final class Payments {
 
+    /** A trigger writes {@code captured_at}, so it is not a part of the payment's state. */
+    private static final String SELECT =
+            "select %s, captured_at from payments where ".formatted(PaymentRows.TABLE.names());
+
     private static final String BY_ID = "payment_id = ?";
 
     private static final String BY_ORDER = "order_id = ? and payment_id is not null";
 
     private static final String PAGE = "payment_id < ? order by payment_id desc limit ?";
+
+    private static final String CAPTURED = """
+            captured_at >= ? and (captured_at, payment_id) < (?, ?)
+            order by captured_at desc, payment_id desc limit ?""";
 
     private static final String STUCK = "status in ('REFUND_FAILED', 'UNRESOLVED') order by payment_id limit ?";
 
@@ -31,6 +40,7 @@ public final class Payments {
     private static final String OPEN =
             "payment_id is not null and status not in ('CAPTURED', 'REFUNDED', 'DECLINED') order by payment_id desc limit ?";
     private static final UUID ABOVE_ALL = new UUID(-1, -1);
+    private static final UUID LOWEST = new UUID(0, 0);
 
     private final DataSource database;
 
@@ -87,6 +97,21 @@ public final class Payments {
         return query(owner, PAGE, below.orElse(ABOVE_ALL), limit);
     }
 
+    /**
+     * Returns a page of the payments that were captured in this range, the latest capture first.
+     *
+     * @param last the last payment of the previous page, if any
+     */
+    public List<PaymentSummary> captured(TimeRange times, Optional<UUID> owner, Optional<UUID> last, int limit)
+            throws SQLException {
+        Instant lastTime = last.isEmpty()
+                ? null
+                : find(last.get(), owner).map(PaymentSummary::capturedAt).orElse(Instant.EPOCH);
+        return lastTime != null && lastTime.isBefore(times.end())
+                ? query(owner, CAPTURED, times.start(), lastTime, last.orElseThrow(), limit)
+                : query(owner, CAPTURED, times.start(), times.end(), LOWEST, limit);
+    }
+
     /** A page of those that are stuck or disputed. */
     public List<PaymentSummary> needingSomebody(Optional<UUID> owner, Optional<UUID> below, int limit)
             throws SQLException {
@@ -108,10 +133,10 @@ public final class Payments {
             throws SQLException {
         var all = new ArrayList<>(List.of(parameters));
         owner.ifPresent(all::addFirst);
-        return PaymentRows.TABLE
-                .select(database, (owner.isPresent() ? "user_id = ? and " : "") + conditions, all.toArray())
-                .stream()
-                .map(PaymentSummary::of)
-                .toList();
+        return Sql.select(
+                database,
+                SELECT + (owner.isPresent() ? "user_id = ? and " : "") + conditions,
+                row -> PaymentSummary.of(PaymentRows.read(row), row.time("captured_at")),
+                all.toArray());
     }
 }

@@ -19,6 +19,8 @@ import dev.warren.payments.domain.Payment.Unresolved;
 import dev.warren.payments.storage.PaymentStates;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +64,7 @@ class PaymentsHttpIT {
                 "status":"CAPTURED","reason":null,"providerReference":"%s",\
                 "requestedAt":"%s","updatedAt":"%s",\
                 "action":null,"actionUrl":null,"until":null,"refunds":[],"disputes":[],"captureReference":"%4$s",\
-                "declineReason":null,"actionType":null,"clientSecret":null}],"nextCursor":null}""".formatted(
+                "declineReason":null,"actionType":null,"clientSecret":null,"capturedAt":"%6$s"}],"nextCursor":null}""".formatted(
                         payment.get("id").asText(),
                         orders.getFirst(),
                         Fixtures.USER,
@@ -81,6 +83,7 @@ class PaymentsHttpIT {
         assertThat(payment.get("status").asText()).isEqualTo("DECLINED");
         assertThat(payment.get("reason").asText()).isEqualTo("DECLINED_BY_PROVIDER");
         assertThat(payment.get("providerReference").isNull()).isTrue();
+        assertThat(payment.has("capturedAt")).isFalse();
     }
 
     @Test
@@ -102,6 +105,21 @@ class PaymentsHttpIT {
         assertThat(orderIds(first)).containsExactly(orders.get(2) + "", orders.get(1) + "");
         assertThat(orderIds(second)).containsExactly(orders.get(0) + "");
         assertThat(second.get("nextCursor").isNull()).isTrue();
+    }
+
+    @Test
+    void a_period_lists_the_payments_that_were_captured_on_the_days_of_its_zone() {
+        Instant captured =
+                Instant.parse(paymentOf(orders.getFirst()).get("capturedAt").asText());
+        // These zones are 25 hours apart, so they never have the same date.
+        LocalDate day = LocalDate.ofInstant(captured, ZoneId.of("Pacific/Kiritimati"));
+        String path = "/payments?from=%s&to=%s&zone=".formatted(day, day);
+
+        assertThat(orderIds(client.get(path + "Pacific/Kiritimati").json(200)))
+                .contains(orders.getFirst().toString())
+                .doesNotContain(orders.getLast().toString());
+        assertThat(orderIds(client.get(path + "Pacific/Pago_Pago").json(200)))
+                .doesNotContain(orders.getFirst().toString());
     }
 
     @Test
@@ -177,6 +195,11 @@ class PaymentsHttpIT {
                 GET    /payments/019A0B1C-2D3E-7F40-8A1B-2C3D4E5F6071 |  |                   | 400 MALFORMED_ID           |
                 GET    /payments?orderId=     |                          |                   | 400 MALFORMED_ID           |
                 GET    /payments?orderId=x    |                          |                   | 400 MALFORMED_ID           |
+                GET    /payments?userId=x     |                          |                   | 400 MALFORMED_ID           |
+                GET    /payments?from=today   |                          |                   | 400 INVALID_VALUE          |
+                GET    /payments?zone=Mars    |                          |                   | 400 INVALID_VALUE          |
+                GET    /payments?to=2026-01-31&orderId=THING      |      |                   | 400 INVALID_VALUE          |
+                GET    /payments?to=2026-01-31&needsSomebody=true |      |                   | 400 INVALID_VALUE          |
                 GET    /payments?limit=0      |                          |                   | 400 INVALID_LIMIT          |
                 GET    /payments?cursor=x     |                          |                   | 400 INVALID_CURSOR         |
                 """).violations()).isEmpty();

@@ -115,6 +115,18 @@ class RefundsHttpIT {
     }
 
     @Test
+    void a_refunded_payment_keeps_the_time_of_its_capture() {
+        OrderId order = paidOrder();
+        JsonNode paidAt = payment(order).get("updatedAt");
+
+        assertThat(refund(order, "key", "1.00").json(202).get("capturedAt")).isEqualTo(paidAt);
+        surroundings.cancel(order);
+
+        await().until(() -> payment(order).get("status").asText().equals("REFUNDED"));
+        assertThat(payment(order).get("capturedAt")).isEqualTo(paidAt);
+    }
+
+    @Test
     void a_refund_with_an_amount_needs_a_key() {
         OrderId order = paidOrder();
         String path = "/payments/" + payment(order).get("id").asText() + "/refunds";

@@ -1,0 +1,3 @@
+-- For the list and the export of a period.
+create index concurrently if not exists payments_by_capture_time on payments (captured_at, payment_id)
+    where captured_at is not null;
