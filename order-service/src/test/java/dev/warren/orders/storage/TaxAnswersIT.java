@@ -1,0 +1,66 @@
+package dev.warren.orders.storage;
+
+import static dev.warren.orders.Fixtures.ORDER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.warren.events.ExactRate;
+import dev.warren.events.OrderTaxes;
+import dev.warren.events.OrderTaxes.OfOrder;
+import dev.warren.events.OrderTaxes.OfReturn;
+import dev.warren.events.ReturnedUnits;
+import dev.warren.events.TaxAmount;
+import dev.warren.local.MigratedDatabase;
+import dev.warren.messaging.States.Change;
+import dev.warren.orders.Fixtures;
+import dev.warren.orders.saga.History;
+import dev.warren.orders.saga.Order;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.UUID;
+import org.joda.money.Money;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+@Tag("slow")
+class TaxAnswersIT {
+
+    @RegisterExtension
+    static final MigratedDatabase DATABASE = new MigratedDatabase();
+
+    @Test
+    void an_order_has_its_taxes_and_its_returns_by_rate_and_an_unknown_one_is_left_out() throws SQLException {
+        Order shipped = Fixtures.aPartlyShippedOrder();
+        var teaAndShipping = new History.Return(
+                2,
+                5,
+                Fixtures.START,
+                List.of(
+                        new ReturnedUnits(1, "TEA", 1, true, eur("9.67")),
+                        new ReturnedUnits(2, null, 1, false, eur("4.90"))),
+                false,
+                eur("14.57"),
+                null,
+                new History.Request("another-key", new UUID(0, 3)));
+        Order order = shipped.with(shipped.progress().with(shipped.history().with(teaAndShipping)));
+        try (var connection = DATABASE.getConnection()) {
+            OrderRows.TABLE.save(connection, List.of(new Change<>(null, order)));
+        }
+
+        var found = new TaxAnswers(DATABASE).of(new OrderTaxes(List.of(ORDER.value(), UUID.randomUUID())));
+
+        assertThat(found.orders())
+                .containsExactly(new OfOrder(
+                        ORDER.value(),
+                        null,
+                        "DE",
+                        List.of(new TaxAmount(ExactRate.parse("0.19"), eur("24.37"), eur("4.63"), eur("29.00"))),
+                        List.of(
+                                new OfReturn(1, List.of(eur("9.66"), eur("0"))),
+                                new OfReturn(2, List.of(eur("9.67"), eur("4.90"))))));
+    }
+
+    private static Money eur(String amount) {
+        return Money.parse("EUR " + amount);
+    }
+}
