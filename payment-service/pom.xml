@@ -37,6 +37,10 @@
             <groupId>com.stripe</groupId>
             <artifactId>stripe-java</artifactId>
         </dependency>
+        <dependency>
+            <groupId>org.apache.commons</groupId>
+            <artifactId>commons-csv</artifactId>
+        </dependency>
         <!-- They say what HTTP takes and answers, to whoever writes the documents; nothing needs them at run time. -->
         <dependency>
             <groupId>io.swagger.core.v3</groupId>
