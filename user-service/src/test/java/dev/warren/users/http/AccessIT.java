@@ -59,6 +59,8 @@ class AccessIT {
                             .andSupport()
                             .operators("POST /users/{id}/notes", "{}")
                             .andSupport()
+                            // The other services do not serve HTTP here.
+                            .owners("GET /users/{id}/export", 503, null)
                             .owners("PATCH /users/{id}", 200, "{\"name\":\"Somebody Else\"}")
                             .operators("PUT /users/{id}/credit-limit", LIMIT)
                             .operators("DELETE /users/{id}/credit-limit", "")
