@@ -50,10 +50,25 @@ class IntegrationPageIT {
             until(lambda: call("/orders/" + order)["settled"] and row()[2] == "order.cancelled.v1")
             days.add(datetime.now(timezone.utc).date().isoformat())
             print(total() - before >= Decimal("25.00"))
+
+            period = {"from": min(days), "to": max(days)}
+            lines = csv.DictReader(io.StringIO(send("/payments/export?" + urlencode(period)).read().decode()))
+            print([(line["type"], line["reference"], line["gross"]) for line in lines if line["order_id"] == order])
+
+            tax = lambda: tax_between(min(days), "2999-12-31", "UTC").get(("EUR", "0.055"), 0)
+            before = tax()
+            price = {"amount": "10.55", "currency": "EUR"}
+            items = [{"sku": "book", "quantity": 1, "unitPrice": price, "taxRate": "0.055"}]
+            call("/orders", {"userId": user, "paymentMethod": "pm_card_visa", "items": items})
+            until(lambda: tax() - before == Decimal("0.55"))
+
+            until(lambda: call("/users/" + user + "/export")["notifications"])
+            data = call("/users/" + user + "/export")
+            print(data["user"]["name"], len(data["orders"]), len(data["payments"]))
             """;
 
     @Test
-    void an_order_is_placed_copied_to_a_ledger_and_refunded(Rig rig) throws Exception {
+    void an_order_is_placed_copied_to_a_ledger_refunded_and_exported(Rig rig) throws Exception {
         String examples = Pattern.compile("(?s)```python\n(.*?)```")
                 .matcher(Files.readString(Path.of("../../docs/shop/integration.md")))
                 .results()
@@ -64,6 +79,11 @@ class IntegrationPageIT {
         var outcome = Command.of("env", shop, "no_proxy=*", "python3", "-c", examples + USE)
                 .run();
 
-        assertThat(outcome.lines()).containsExactly("('order.confirmed.v1', '25.00')", "True");
+        assertThat(outcome.lines())
+                .containsExactly(
+                        "('order.confirmed.v1', '25.00')",
+                        "True",
+                        "[('sale', 'cart-7', '25.00'), ('refund', 'cart-7', '-25.00')]",
+                        "Ida 2 2");
     }
 }
