@@ -50,6 +50,10 @@ public final class TestTokens {
         return signed(HS256, SECRET, claims("warren", "warren", "accounting", "warren-reader", 600));
     }
 
+    public static String warehouse() {
+        return signed(HS256, SECRET, claims("warren", "warren", "depot", "warren-warehouse", 600));
+    }
+
     /** Of the service {@code stock}. */
     public static String registrant() {
         return signed(HS256, SECRET, claims("warren", "warren", "stock", "warren-registrant", 600));

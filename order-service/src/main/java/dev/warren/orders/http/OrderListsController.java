@@ -78,7 +78,7 @@ class OrderListsController {
 
     /**
      * Lists the orders that the caller may see, optionally filtered by user, status, days, fulfillment or
-     * reference.
+     * reference. The warehouse's role can list only the orders that are still to be shipped.
      *
      * @param q a search text, for the support and operator roles only: an email address, a name, an amount, a date, a
      *     payment reference, the id of an order, user, payment or notification, the start or end of an order id, or an
@@ -93,7 +93,7 @@ class OrderListsController {
      * @param reference only orders with exactly this reference
      */
     @Get
-    @Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR, Roles.READER})
+    @Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR, Roles.READER, Roles.WAREHOUSE})
     Page<OrderView> orders(
             @Nullable @QueryValue String userId,
             @Nullable @QueryValue OrderStatus status,
@@ -107,6 +107,14 @@ class OrderListsController {
             PageRequest page,
             Caller caller)
             throws SQLException {
+        boolean isToShip = status == OrderStatus.CONFIRMED && Boolean.FALSE.equals(fulfilled);
+        if (caller.isWarehouse() && (!isToShip || q != null || userId != null || waiting != null)) {
+            throw new ProblemException(
+                    HttpStatus.FORBIDDEN,
+                    "FORBIDDEN",
+                    "the warehouse role can list only the orders that are to be shipped; send"
+                            + " status=CONFIRMED&fulfilled=false, without q, userId and waiting");
+        }
         ZoneId timeZone = Days.zone(zone);
         var user = Optional.ofNullable(userId).map(it -> new UserId(Ids.parse("userId", it)));
         var which = new Orders.Which(caller.only(), user, Optional.ofNullable(status))
@@ -122,7 +130,6 @@ class OrderListsController {
             throw ProblemException.invalid(
                     "reference", reference, OrderRequest.REFERENCE_RULE + SafeValues.butWas("reference", reference));
         }
-        boolean isToShip = status == OrderStatus.CONFIRMED && Boolean.FALSE.equals(fulfilled);
         if (q == null) {
             // No single index has the unfulfilled orders of all statuses.
             boolean isByStatus = Boolean.FALSE.equals(fulfilled)

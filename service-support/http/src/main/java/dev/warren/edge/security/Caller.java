@@ -27,7 +27,8 @@ public record Caller(String name, Collection<String> roles, Optional<UUID> only,
     public static final Caller ANYBODY =
             new Caller("anonymous", List.of(Roles.OPERATOR), Optional.empty(), Instant.MAX);
 
-    private static final Set<String> UNRESTRICTED = Set.of(Roles.OPERATOR, Roles.SUPPORT, Roles.LISTENER, Roles.READER);
+    private static final Set<String> UNRESTRICTED =
+            Set.of(Roles.OPERATOR, Roles.SUPPORT, Roles.LISTENER, Roles.READER, Roles.WAREHOUSE);
 
     /** {@link TokenVerifier} admits no token without a role, and no customer whose name is not an id. */
     static Caller of(Authentication token) {
@@ -52,6 +53,10 @@ public record Caller(String name, Collection<String> roles, Optional<UUID> only,
 
     public boolean isStaff() {
         return isOperator() || roles.contains(Roles.SUPPORT);
+    }
+
+    public boolean isWarehouse() {
+        return roles.contains(Roles.WAREHOUSE);
     }
 
     /** Returns the name to store with an action; null in an unsecured service, whose callers have no names. */

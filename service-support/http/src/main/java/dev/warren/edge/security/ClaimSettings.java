@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param listener The name of the role that allows a caller with no other role to read {@code GET /events}.
  * @param registrant The name of the role that allows a caller with no other role to register instances over HTTP.
  * @param reader The name of the role that allows a caller with no other role to read orders, payments and events.
+ * @param warehouse The name of the role that allows a caller with no other role to list and ship confirmed orders.
  */
 @ConfigurationProperties("edge.security.claims")
 record ClaimSettings(
@@ -34,7 +35,8 @@ record ClaimSettings(
         @Bindable(defaultValue = Roles.SUPPORT) String support,
         @Bindable(defaultValue = Roles.LISTENER) String listener,
         @Bindable(defaultValue = Roles.REGISTRANT) String registrant,
-        @Bindable(defaultValue = Roles.READER) String reader) {
+        @Bindable(defaultValue = Roles.READER) String reader,
+        @Bindable(defaultValue = Roles.WAREHOUSE) String warehouse) {
 
     /** Strings by their definition (RFC 8693, 4.2). Elsewhere a name may have a space in it, and must not become two. */
     private static final Set<String> SEPARATED_BY_SPACES = Set.of("scope", "scp");
@@ -51,8 +53,9 @@ record ClaimSettings(
         requireOwn("support", support, customer, operator);
         requireOwn("listener", listener, customer, operator, support);
         requireOwn("registrant", registrant, customer, operator, support, listener);
-        // An existing deployment may use this name for another role, which then takes precedence.
+        // An existing deployment may use these names for other roles, which then take precedence.
         requireName("reader", reader);
+        requireName("warehouse", warehouse);
         if (customer.equals(operator)) {
             throw new ConfigurationException(("SECURITY_CLAIMS: edge.security.claims.customer and .operator"
                             + " must be different roles but both were \"%s\"")
@@ -101,7 +104,13 @@ record ClaimSettings(
             List<String> narrow = Stream.of(Roles.LISTENER, Roles.REGISTRANT)
                     .filter(role -> named.contains(role.equals(Roles.LISTENER) ? listener : registrant))
                     .toList();
-            return narrow.isEmpty() && named.contains(reader) ? List.of(Roles.READER) : narrow;
+            if (!narrow.isEmpty()) {
+                return narrow;
+            }
+            if (named.contains(reader)) {
+                return List.of(Roles.READER);
+            }
+            return named.contains(warehouse) ? List.of(Roles.WAREHOUSE) : List.of();
         }
         return Stream.of(Roles.CUSTOMER, Roles.OPERATOR)
                 .filter(role -> named.contains(role.equals(Roles.OPERATOR) ? operator : customer))

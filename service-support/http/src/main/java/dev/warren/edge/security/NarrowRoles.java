@@ -11,6 +11,7 @@ import io.micronaut.web.router.RouteAttributes;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
@@ -26,6 +27,9 @@ public final class NarrowRoles implements SecurityRule<HttpRequest<?>> {
             Roles.REGISTRANT,
             Pattern.compile("GET /services(/[^/]+)?|GET /registry|(PUT|DELETE) /registry/.+"));
 
+    /** These open the routes that name them. A caller who has one of them has no other role. */
+    private static final Set<String> NAMED_BY_ROUTES = Set.of(Roles.READER, Roles.WAREHOUSE);
+
     NarrowRoles() {}
 
     /** The narrow roles that may call an operation, in alphabetical order. */
@@ -39,10 +43,10 @@ public final class NarrowRoles implements SecurityRule<HttpRequest<?>> {
 
     @Override
     public Publisher<SecurityRuleResult> check(@Nullable HttpRequest<?> request, @Nullable Authentication caller) {
-        if (request != null && caller != null && caller.getRoles().contains(Roles.READER)) {
+        if (request != null && caller != null && caller.getRoles().stream().anyMatch(NAMED_BY_ROUTES::contains)) {
             boolean isNamed = RouteAttributes.getRouteMatch(request)
                     .flatMap(route -> route.getAnnotationMetadata().getValue(Secured.class, String[].class))
-                    .filter(roles -> List.of(roles).contains(Roles.READER))
+                    .filter(roles -> List.of(roles).containsAll(caller.getRoles()))
                     .isPresent();
             return Publishers.just(isNamed ? SecurityRuleResult.ALLOWED : SecurityRuleResult.REJECTED);
         }

@@ -51,6 +51,11 @@ public final class TokenSigner {
         return sign(name, Roles.READER, validFor);
     }
 
+    /** @param name identifies the warehouse in the log of staff actions */
+    public String warehouse(String name, Duration validFor) {
+        return sign(name, Roles.WAREHOUSE, validFor);
+    }
+
     /** For a service that registers by HTTP under that name. */
     public String registrant(String service, Duration validFor) {
         return sign(service, Roles.REGISTRANT, validFor);

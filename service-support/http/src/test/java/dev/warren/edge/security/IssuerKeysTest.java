@@ -53,7 +53,8 @@ class IssuerKeysTest {
                     Roles.SUPPORT,
                     Roles.LISTENER,
                     Roles.REGISTRANT,
-                    Roles.READER),
+                    Roles.READER,
+                    Roles.WAREHOUSE),
             keys,
             InstantSource.system());
 

@@ -23,8 +23,7 @@ import org.slf4j.LoggerFactory;
 @Isolated
 class MisdirectedTokensTest {
 
-    private static final ClaimSettings CLAIMS = new ClaimSettings(
-            "roles", "sub", "customer", "operator", Roles.SUPPORT, Roles.LISTENER, Roles.REGISTRANT, Roles.READER);
+    private static final ClaimSettings CLAIMS = TokenVerifierTest.names("roles", "sub", "customer", "operator");
 
     private final Logger logger = (Logger) LoggerFactory.getLogger(MisdirectedTokens.class);
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();

@@ -25,8 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tokens in the forms that issuers give them. */
 class TokenVerifierTest {
 
-    private static final ClaimSettings USUAL = new ClaimSettings(
-            "roles", "sub", "customer", "operator", Roles.SUPPORT, Roles.LISTENER, Roles.REGISTRANT, Roles.READER);
+    private static final ClaimSettings USUAL = names("roles", "sub", "customer", "operator");
 
     @ParameterizedTest
     @NullSource
@@ -83,15 +82,7 @@ class TokenVerifierTest {
 
     @Test
     void a_customers_user_may_be_named_by_another_claim_than_sub() {
-        var names = new ClaimSettings(
-                "roles",
-                "warren.user",
-                "customer",
-                "operator",
-                Roles.SUPPORT,
-                Roles.LISTENER,
-                Roles.REGISTRANT,
-                Roles.READER);
+        var names = names("roles", "warren.user", "customer", "operator");
         Authentication customer = verify(
                 names,
                 TestTokens.signed(it -> it.subject("auth0|5f7c").claim("warren", Map.of("user", TestTokens.USER))));
@@ -130,27 +121,17 @@ class TokenVerifierTest {
     @ParameterizedTest
     @ValueSource(strings = {"nickname", "user_metadata.warren", "https://shop.example/user_metadata.id"})
     void a_claim_that_users_can_edit_names_no_user(String claim) {
-        assertThatThrownBy(() -> new ClaimSettings(
-                        "roles",
-                        claim,
-                        "customer",
-                        "operator",
-                        Roles.SUPPORT,
-                        Roles.LISTENER,
-                        Roles.REGISTRANT,
-                        Roles.READER))
+        assertThatThrownBy(() -> names("roles", claim, "customer", "operator"))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("edge.security.claims.user was \"%s\", which users can edit", claim);
     }
 
     @Test
     void settings_that_would_let_in_anybody_are_refused() {
-        assertThatThrownBy(() -> new ClaimSettings(
-                        "roles", "sub", "customer", " ", Roles.SUPPORT, Roles.LISTENER, Roles.REGISTRANT, Roles.READER))
+        assertThatThrownBy(() -> names("roles", "sub", "customer", " "))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("edge.security.claims.operator must not be blank but was \" \"");
-        assertThatThrownBy(() -> new ClaimSettings(
-                        "roles", "sub", "user", "user", Roles.SUPPORT, Roles.LISTENER, Roles.REGISTRANT, Roles.READER))
+        assertThatThrownBy(() -> names("roles", "sub", "user", "user"))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("both were \"user\"");
     }
@@ -166,9 +147,33 @@ class TokenVerifierTest {
                 .containsExactly(Roles.READER);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {Roles.CUSTOMER, Roles.SUPPORT, Roles.LISTENER, Roles.REGISTRANT, Roles.READER})
+    void the_warehouses_role_counts_only_without_another(String other) {
+        assertThat(verify(USUAL, TestTokens.signed(it -> it.claim("roles", List.of(Roles.WAREHOUSE, other))))
+                        .getRoles())
+                .containsExactly(other);
+        assertThat(verify(USUAL, TestTokens.signed(it -> it.claim("roles", List.of(Roles.WAREHOUSE, "x"))))
+                        .getRoles())
+                .containsExactly(Roles.WAREHOUSE);
+    }
+
+    /** The other roles have their default names. */
+    static ClaimSettings names(String roles, String user, String customer, String operator) {
+        return new ClaimSettings(
+                roles,
+                user,
+                customer,
+                operator,
+                Roles.SUPPORT,
+                Roles.LISTENER,
+                Roles.REGISTRANT,
+                Roles.READER,
+                Roles.WAREHOUSE);
+    }
+
     private static Iterable<String> roles(String claim, Consumer<JWTClaimsSet.Builder> change) {
-        var names = new ClaimSettings(
-                claim, "sub", "shopper", "warren-staff", Roles.SUPPORT, Roles.LISTENER, Roles.REGISTRANT, Roles.READER);
+        var names = names(claim, "sub", "shopper", "warren-staff");
         return verify(names, TestTokens.signed(change)).getRoles();
     }
 

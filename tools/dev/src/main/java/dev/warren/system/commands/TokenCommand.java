@@ -57,6 +57,12 @@ public final class TokenCommand extends WritingCommand {
         private @Nullable String reader;
 
         @Option(
+                names = "--warehouse",
+                paramLabel = "NAME",
+                description = "Create a token that can only list confirmed orders, read their addresses and ship them.")
+        private @Nullable String warehouse;
+
+        @Option(
                 names = "--registrant",
                 paramLabel = "NAME",
                 description = "Create a token that lets the named service register in the service registry over HTTP.")
@@ -136,6 +142,9 @@ public final class TokenCommand extends WritingCommand {
         }
         if (who.reader != null) {
             return signer.reader(name("--reader", who.reader), time());
+        }
+        if (who.warehouse != null) {
+            return signer.warehouse(name("--warehouse", who.warehouse), time());
         }
         if (who.support != null) {
             return signer.support(name("--support", who.support), time());

@@ -39,6 +39,14 @@ class TokenCommandTest {
     }
 
     @Test
+    void a_warehouse_token_has_only_that_role() throws Exception {
+        var claims = SignedJWT.parse(run("--warehouse", "depot")).getJWTClaimsSet();
+
+        assertThat(claims.getSubject()).isEqualTo("depot");
+        assertThat(claims.getStringListClaim("roles")).containsExactly("warren-warehouse");
+    }
+
+    @Test
     void only_an_operator_takes_the_option_name() throws IOException {
         assertThat(run("--support", "--name", "night shift")).contains("BAD_OPTION", "--name needs --operator");
     }
