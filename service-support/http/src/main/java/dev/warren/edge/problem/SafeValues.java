@@ -1,7 +1,5 @@
 package dev.warren.edge.problem;
 
-import java.util.Locale;
-import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -10,9 +8,12 @@ public final class SafeValues {
 
     private static final int LONGEST = 100;
 
-    /** By the last name of the field's path, in lower case. */
-    private static final Set<String> PERSONAL =
-            Set.of("name", "email", "address", "phone", "password", "token", "secret");
+    /** Matches the last name of a field's path. It includes the usual wrong guesses at the fields of an address. */
+    private static final Pattern PERSONAL = Pattern.compile("(?i)(first|last|full)?_?name|email|phone|password|token"
+            + "|secret|company|line_?\\d|street\\w*|(post(al)?|zip)_?code|zip|city|region");
+
+    /** Matches an address and everything in it, except the country, which orders and events show too. */
+    private static final Pattern ADDRESS = Pattern.compile("(?i)address(?!\\.country$)");
 
     /** Also matches the unknown fields that a caller may try, such as {@code cardNumber}. */
     private static final Pattern PAYMENT = Pattern.compile("(?i)payment_?method|card");
@@ -21,7 +22,8 @@ public final class SafeValues {
 
     private static boolean isHidden(String field, @Nullable Object value) {
         String last = field.substring(field.lastIndexOf('.') + 1).replaceAll("\\[\\d*]", "");
-        return PERSONAL.contains(last.toLowerCase(Locale.ROOT))
+        return PERSONAL.matcher(last).matches()
+                || ADDRESS.matcher(field).find()
                 || (PAYMENT.matcher(field).find() && CardNumbers.mayBeIn(String.valueOf(value)));
     }
 
