@@ -20,6 +20,7 @@ import dev.warren.users.domain.CreditDecider;
 import dev.warren.users.domain.CreditSettings;
 import dev.warren.users.domain.UserInput;
 import dev.warren.users.storage.AccountStates;
+import dev.warren.users.storage.Addresses;
 import io.micronaut.context.annotation.Context;
 import io.micronaut.context.annotation.Factory;
 import io.micronaut.runtime.Micronaut;
@@ -40,11 +41,14 @@ public final class UserService {
     }
 
     @Context
-    Saga<UserInput, Account> saga(ServiceHost host, AccountStates states, LookingUp users, CreditSettings credit)
+    Saga<UserInput, Account> saga(
+            ServiceHost host, AccountStates states, LookingUp users, Addresses addresses, CreditSettings credit)
             throws InterruptedException {
         return host.configure(DESCRIPTION)
                 .answers(EventContract.request(Catalogue.USER_LOOKUP), users::find)
                 .answers(EventContract.request(Catalogue.USER_SEARCH), users::search)
+                .answers(EventContract.request(Catalogue.ADDRESS_STORE), addresses::store)
+                .answers(EventContract.request(Catalogue.ADDRESS_LOOKUP), addresses::find)
                 .start(new CreditDecider(credit), states);
     }
 
