@@ -12,6 +12,7 @@ import dev.warren.system.rig.SharedRig;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -29,6 +30,7 @@ class ErasureIT {
     private static final String NAME = "Zebedee Quillfeather";
     private static final String ADDRESS = "zebedee.quillfeather@example.com";
 
+    private static final String STREET = "17 Quillfeather Crescent";
     private static Rig system;
     private static Edge users;
     private static Edge orders;
@@ -47,7 +49,7 @@ class ErasureIT {
                 .expect(201)
                 .get("id")
                 .asText();
-        String confirmed = place(user);
+        String confirmed = placeWithAddress(user);
         awaitStatus(confirmed, "CONFIRMED");
         await().atMost(SOON).until(() -> told(confirmed).equals(List.of("SENT")));
         publish(damaged(user));
@@ -56,10 +58,12 @@ class ErasureIT {
         provider.put("/simulated-provider", Map.of("outage", true)).expect(200);
         String open = place(user);
         awaitStatus(open, "CREDIT_RESERVED");
+        assertThat(new Whereabouts(system, STREET).now()).containsExactly("user-service: table public.addresses");
         assertThat(places())
                 .contains("user-service: table public.accounts", "notification-service: table public.recipients");
 
         users.delete("/users/" + user).expect(202);
+        orders.get("/orders/%s/address".formatted(confirmed)).expect(410);
         await().atMost(SOON).untilAsserted(() -> assertThat(places()).isEmpty());
         publish(damaged(user));
         provider.put("/simulated-provider", Map.of("outage", false)).expect(200);
@@ -75,7 +79,7 @@ class ErasureIT {
         users.get("/users/" + user).expect(410);
         Audit.ofOwnOrders(system, List.of(confirmed, open, late));
         assertThat(places()).isEmpty();
-        for (String text : List.of(NAME, ADDRESS)) {
+        for (String text : List.of(NAME, ADDRESS, STREET)) {
             assertThat(new Whereabouts(system, text).isInJournal("user.erased.v1", user))
                     .isFalse();
         }
@@ -84,14 +88,22 @@ class ErasureIT {
     private static List<String> places() throws Exception {
         var places = new Whereabouts(system, NAME).now();
         places.addAll(new Whereabouts(system, ADDRESS).now());
+        places.addAll(new Whereabouts(system, STREET).now());
         return places;
     }
 
     private static String place(String user) throws IOException {
-        return orders.post("/orders", Orders.order(user, "book", 1, "12.50", "pm_card_visa"))
-                .expect(202)
-                .get("id")
-                .asText();
+        return place(Orders.order(user, "book", 1, "12.50", "pm_card_visa"));
+    }
+
+    private static String placeWithAddress(String user) throws IOException {
+        var order = new HashMap<>(Orders.order(user, "book", 1, "12.50", "pm_card_visa"));
+        order.put("deliveryAddress", Map.of("name", NAME, "line1", STREET, "city", "Leeds", "country", "GB"));
+        return place(order);
+    }
+
+    private static String place(Map<String, Object> order) throws IOException {
+        return orders.post("/orders", order).expect(202).get("id").asText();
     }
 
     private static JsonNode order(String id) throws IOException {

@@ -81,7 +81,7 @@ class OwnErasureIT {
     }
 
     @Test
-    void a_customer_is_erased_only_when_no_order_refund_or_dispute_is_open() throws IOException {
+    void a_customer_is_erased_only_when_no_order_refund_dispute_or_delivery_is_open() throws IOException {
         String unpaid = place("pm_card_threeDSecure2Required");
         awaitPayment(unpaid, "/action", "AUTHENTICATE");
         expectRefusal("These orders are not finished: " + unpaid);
@@ -104,6 +104,11 @@ class OwnErasureIT {
         orders.post("/orders/%s/fulfill".formatted(disputed)).expect(409);
         system.stripe().books().decide(dispute.get("reference").asText(), true);
         awaitPayment(disputed, "/status", "CAPTURED");
+        var address = Map.of("name", "Ada", "line1", "1 Elm Street", "city", "Leeds", "country", "GB");
+        orders.put("/orders/%s/address".formatted(disputed), address).expect(202);
+        // A refunded order cannot ship, so its address is no reason to refuse.
+        orders.put("/orders/%s/address".formatted(refunded), address).expect(202);
+        expectRefusal("These orders are not finished: %s.".formatted(disputed));
         orders.post("/orders/%s/fulfill".formatted(disputed)).expect(202);
 
         customer.delete("/users/" + user).expect(202);
