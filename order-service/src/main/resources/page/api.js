@@ -70,13 +70,15 @@ const pendingKeys = new Map();
 /** Makes the next request a new action, even if it equals one whose response was lost. */
 export const forgetPendingRequests = () => pendingKeys.clear();
 
+const postWithKey = (path, body, key) => call("POST", path, {body, headers: {"Idempotency-Key": key}}).catch((problem) => {
+  throw problem.status === 0 ? new Problem(`${problem.message} Try again: it will not be done twice.`) : problem;
+});
+
 /** Until it succeeds, the same request has the same idempotency key, so repeating it after a lost response has no second effect. */
 async function postOnce(path, body) {
   const same = JSON.stringify([path, body]);
   if (!pendingKeys.has(same)) pendingKeys.set(same, randomKey());
-  const result = await call("POST", path, {body, headers: {"Idempotency-Key": pendingKeys.get(same)}}).catch((problem) => {
-    throw problem.status === 0 ? new Problem(`${problem.message} Try again: it will not be done twice.`) : problem;
-  });
+  const result = await postWithKey(path, body, pendingKeys.get(same));
   pendingKeys.delete(same);
   return result;
 }
@@ -86,6 +88,7 @@ export const api = {
   get: (path, timeoutMillis = READ_TIMEOUT_MILLIS) => call("GET", path, {signal: AbortSignal.timeout(timeoutMillis)}),
   post: (path, body, headers) => call("POST", path, {body, headers}),
   postOnce,
+  postWithKey,
   put: (path, body, headers) => call("PUT", path, {body, headers}),
   patch: (path, body, headers) => call("PATCH", path, {body, headers}),
   delete: (path, headers) => call("DELETE", path, {headers}),

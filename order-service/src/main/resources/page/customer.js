@@ -6,6 +6,7 @@ import {h} from "./console/dom.js";
 import {query} from "./console/format.js";
 import {button, card, facts, heading, mono, notice, pager} from "./console/parts.js";
 import {link} from "./console/shell.js";
+import {askForCustomerData} from "./exports.js";
 import {notesCard} from "./order-customer.js";
 import {backToOrders, orderTable} from "./orders.js";
 import {withReversals} from "./reversals.js";
@@ -36,7 +37,9 @@ export function customerView({session, parameters}, id) {
   }
 
   const render = ({user, problem, orders, notes}) => [
-    heading(user?.name ?? `Customer ${shortId(id)}`, {back: backToOrders(), about: user?.email}),
+    heading(user?.name ?? `Customer ${shortId(id)}`, {
+      back: backToOrders(), about: user?.email, actions: user && session.role !== "support" && button("Export data", () => askForCustomerData(id)),
+    }),
     user ? h("div", {class: "columns even"}, detailsCard(user, session), creditCard(user, session))
       : problem ? notice("warn", problem.message) : notice("info", "This customer's personal data was erased."),
     user && notes && notesCard(notes),

@@ -27,9 +27,10 @@ export const EDGES = {
   "PAYMENT>CANCELLED": "declined, timed out",
   "DELAYED>CONFIRMED": "",
   "DELAYED>CANCELLED": "",
-  "CONFIRMED>CONFIRMED": "refund or dispute",
+  "CONFIRMED>CONFIRMED": "shipment, refund, dispute",
   "CONFIRMED>FULFILLED": "",
   "CONFIRMED>CANCELLED": "on request",
+  "FULFILLED>FULFILLED": "return",
   "FULFILLED>CANCELLED": "by support",
   "CANCELLED>RELEASE": "",
   "CANCELLED>REFUND": "",
@@ -62,7 +63,8 @@ const CANCELLED_AT = {
 const CREDIT_REFUSALS = ["UNKNOWN_USER", "INSUFFICIENT_CREDIT", "CURRENCY_MISMATCH"];
 const NOT_CHARGED = ["PAYMENT_DECLINED", "PAYMENT_ABANDONED"];
 
-const isFree = ({total}) => Number(total?.amount) === 0;
+/** The `total` of an approval request is only that of the goods. */
+const isFree = ({total, orderTotal = total}) => Number(orderTotal?.amount) === 0;
 
 function cancel(at, {reason}) {
   if (at.includes("RELEASE") || at.includes("REFUND")) return stay(at);
@@ -88,8 +90,9 @@ const undone = (node) => (at) => {
   return {edges: [`${node}>SETTLED`], at: left.length ? left : ["SETTLED"]};
 };
 const delayed = (at) => (at[0] === "PAYMENT" ? step("PAYMENT", "DELAYED") : stay(at));
-const news = (at) => stay(at, at.includes("REFUND") ? [] : ["CONFIRMED>CONFIRMED"]);
-const refundLost = (at) => stay(at, [at.includes("REFUND") ? "REFUND>REFUND" : "CONFIRMED>CONFIRMED"]);
+const loop = (at) => (at.includes("FULFILLED") ? "FULFILLED>FULFILLED" : "CONFIRMED>CONFIRMED");
+const news = (at) => stay(at, at.some((it) => ["RELEASE", "REFUND", "SETTLED"].includes(it)) ? [] : [loop(at)]);
+const refundLost = (at) => stay(at, [at.includes("REFUND") ? "REFUND>REFUND" : loop(at)]);
 
 const MOVES = new Map([
   ["order.placed", (at) => (at.length ? stay(at) : step("PLACED", "CREDIT"))],
@@ -98,6 +101,10 @@ const MOVES = new Map([
   ["order.payment-requested", (at) => (at[0] === "CREDIT" ? step("CREDIT", "PAYMENT") : stay(at))],
   ["order.confirmed", (at, data) => (isFree(data) ? confirmFree : confirm)(at)],
   ["order.fulfilled", () => step("CONFIRMED", "FULFILLED")],
+  ["order.address-changed", (at) => stay(at)],
+  ["order.shipped", news],
+  ["order.shipment-corrected", news],
+  ["order.items-returned", news],
   ["order.cancelled", (at, data) => (isFree(data) ? cancelFree : cancel)(at, data)],
   ["order.free-cancelled", cancelFree],
   ["user.credit-released", undone("RELEASE")],

@@ -3,6 +3,8 @@ import {api} from "./api.js";
 import {ask} from "./console/dialog.js";
 import {absolute} from "./console/format.js";
 import {button, notice} from "./console/parts.js";
+import {askForReturn, mayCancelUnits, mayReturn} from "./order-returns.js";
+import {askForShipment} from "./order-shipments.js";
 import {isOnHold} from "./order-words.js";
 import {shortId} from "./words.js";
 
@@ -24,8 +26,15 @@ export function windowInWords(order, {isStaff}) {
   return `${order.cancellableUntil ? `${who} could cancel it until ${absolute(order.cancellableUntil)}. ` : ""}Only support can cancel it now.`;
 }
 
+function goodsHaveLeft({fulfilledAt, shipments}) {
+  const what = fulfilledAt ? `The goods have left: the order was fulfilled ${absolute(fulfilledAt)}.` : shipments && "Some of the goods have left.";
+  return what && notice("warn", `${what} Cancelling does not bring them back.`);
+}
+
 export function orderActions(order, payment, session) {
   const post = (action) => () => api.post(`/orders/${order.id}/${action}`);
+  const mayAmend = session.isOperator && order.status === "CONFIRMED";
+  const mayShip = mayAmend && !order.fulfilledAt && !isOnHold(order);
   return [
     session.isStaff && resendHelps(order, payment) && button("Resend request", () => ask({
       title: "Resend the pending request?",
@@ -33,16 +42,19 @@ export function orderActions(order, payment, session) {
       confirm: "Resend request",
       perform: post("resend"),
     })),
-    session.isOperator && order.status === "CONFIRMED" && !order.fulfilledAt && !isOnHold(order) && button("Mark as fulfilled", () => ask({
+    mayShip && button("Ship items", () => askForShipment(order)),
+    mayShip && button("Mark as fulfilled", () => ask({
       title: "Mark the order as fulfilled?",
-      text: "After that, only support can cancel it.",
+      text: "All open units count as shipped, and the customer gets no email. After that, only support can cancel the order.",
       confirm: "Mark as fulfilled",
       perform: post("fulfill"),
     })),
+    mayAmend && mayReturn(order) && button("Return items", () => askForReturn(order, payment, true)),
+    mayAmend && mayCancelUnits(order) && button("Cancel items", () => askForReturn(order, payment, false)),
     mayCancel(order, session) && button("Cancel order", () => ask({
       title: `Cancel order ${shortId(order.id)}?`,
       text: "What remains of any payment is refunded. A cancellation cannot be undone.",
-      fields: order.fulfilledAt && notice("warn", `The goods have left: the order was fulfilled ${absolute(order.fulfilledAt)}. Cancelling does not bring them back.`),
+      fields: goodsHaveLeft(order),
       confirm: "Cancel order",
       dismiss: "Keep order",
       danger: true,

@@ -77,14 +77,17 @@ const byApprovers = ({approvers}) => (approvers?.length ? ` by ${LIST.format(app
 /** The code and the flag decide first, because orders of data format 13 have the reason BY_CUSTOMER with them. */
 export function cancelledBecause(order) {
   if (order.refusalCode === "timeout") return `approval${byApprovers(order)} timed out`;
-  if (order.refusalCode) return `approval refused${byApprovers(order)} (${order.refusalCode})`;
+  if (order.refusalCode) return `approval refused${byApprovers(order)} (${[order.refusalCode, order.refusedSku].filter(Boolean).join(": ")})`;
   if (order.cancelledByStaff) return order.cancelledBy ? `requested by staff (${order.cancelledBy})` : because("BY_STAFF");
   return because(order.reason);
 }
 
+/** A list has `hasShipments`, and a single order its `shipments`. */
+const isPartlyShipped = (order) => stageOf(order) === "CONFIRMED" && Boolean(order.hasShipments ?? order.shipments);
+
 /** Returns {state, tone, next}, with `waits` if the order waits and `why` if it is cancelled. */
 export const orderInWords = (order) => ({
-  ...STAGES[stageOf(order)] ?? STAGES.PLACED, ...WAITS[order.waitingFor], ...reversalInWords(order),
+  ...STAGES[stageOf(order)] ?? STAGES.PLACED, ...WAITS[order.waitingFor], ...isPartlyShipped(order) && {state: "Partly shipped"}, ...reversalInWords(order),
   ...order.waitingFor === "approval" && {waits: `approval${byApprovers(order)}`},
   why: order.reason && `Cancelled: ${cancelledBecause(order)}`,
 });
@@ -103,6 +106,10 @@ const EVENTS = {
   "order.confirmed": ["Order confirmed", "good"],
   "order.cancelled": ["Order cancelled", "bad"],
   "order.fulfilled": ["Order fulfilled", "good"],
+  "order.address-changed": ["Address changed", ""],
+  "order.shipped": ["Items shipped", "good"],
+  "order.shipment-corrected": ["Shipment corrected", ""],
+  "order.items-returned": ["Items returned or cancelled", "warn"],
   "order.free-confirmed": ["Free order confirmed", "good"],
   "order.free-cancelled": ["Free order cancelled", "bad"],
   "user.credit-reserved": ["Credit reserved", "info"],

@@ -5,16 +5,20 @@ import {partCard} from "./cards.js";
 import {h} from "./console/dom.js";
 import {absolute, relative} from "./console/format.js";
 import {refresh} from "./console/live.js";
-import {card, facts, heading, mono, notice, table} from "./console/parts.js";
+import {card, facts, heading, mono, notice} from "./console/parts.js";
 import {link} from "./console/shell.js";
 import {lettersCard} from "./dead-letters.js";
 import {consumerList, publisherOf} from "./event-dialog.js";
 import {SERVICES} from "./journey.js";
 import {orderActions, windowInWords} from "./order-actions.js";
+import {addressCard} from "./order-address.js";
 import {customerCard, emailsCard, notesCard} from "./order-customer.js";
 import {orderFailures} from "./order-failures.js";
+import {receipt} from "./order-items.js";
 import {orderJournal} from "./order-journal.js";
 import {paymentCard} from "./order-payment.js";
+import {returnsCard} from "./order-returns.js";
+import {shipmentsCard} from "./order-shipments.js";
 import {orderSteps} from "./order-steps.js";
 import {timelineCard} from "./order-timeline.js";
 import {orderInWords, stageBadge} from "./order-words.js";
@@ -44,13 +48,14 @@ export function orderView({session, feed, log, status}, id) {
       throw [400, 404].includes(problem.status) ? new Problem(`Order ${id} does not exist or belongs to another customer.`, {status: 404}) : problem;
     });
     const timelineRead = tryGet(`/orders/${id}/events?limit=200`);
-    const [checked, failed, stored, payments, emails, user, notes, trace] = await Promise.all([
+    const [checked, failed, stored, payments, emails, user, address, notes, trace] = await Promise.all([
       withReversals([order]).then(([it]) => withApprovers(it)),
       session.isOperator && readFailures(),
       timelineRead,
       tryGet(`/payments?orderId=${id}`),
       tryGet(`/notifications?orderId=${id}`),
       tryGet(`/users/${order.userId}`),
+      order.hasAddress && tryGet(`/orders/${id}/address`),
       session.isStaff && tryGet(`/users/${order.userId}/notes`),
       session.isOperator && timelineRead.then(({data}) => data?.items[0] && tryGet(`/traces/${data.items[0].traceId}`)),
       consumers.load(),
@@ -60,10 +65,10 @@ export function orderView({session, feed, log, status}, id) {
     // A span shows when an added service published, also after a redrive.
     const published = (trace?.data?.spans ?? []).filter((it) => it.kind === "PRODUCER").map((it) => it.startedAt);
     await journal.complete(steps(), [order.placedAt, order.updatedAt, ...published].map(Date.parse));
-    return {order: checked, failed, steps: steps(), problem: stored.problem ?? emails.problem, payments, emails, user, notes, trace};
+    return {order: checked, failed, steps: steps(), problem: stored.problem ?? emails.problem, payments, emails, user, address, notes, trace};
   }
 
-  const render = ({order, failed, steps, problem, payments, emails, user, notes, trace}) => [
+  const render = ({order, failed, steps, problem, payments, emails, user, address, notes, trace}) => [
     heading(`Order ${shortId(id)}`, {
       back: backToOrders(),
       status: stageBadge(order),
@@ -75,17 +80,19 @@ export function orderView({session, feed, log, status}, id) {
     h("div", {class: "columns"},
       h("div", {class: "stack"},
         timelineCard({order, steps, problem, uncovered: failed.uncovered}, {session, journal, consumers}),
-        card("Items", [itemTable(order), facts([
+        card("Items", [receipt(order), facts([
           ["Reference", order.reference && h("code", {class: "prose"}, order.reference)],
           ["Confirmed", order.confirmedAt && absolute(order.confirmedAt)],
           ["Fulfilled", order.fulfilledAt && absolute(order.fulfilledAt)],
           ["Payment method", mono(order.paymentMethod)],
           ["Delivery country", order.deliveryCountry === "ZZ" ? null : order.deliveryCountry],
+          ["Language", order.locale],
           ["Order ID", mono(order.id)],
           ["User ID", mono(order.userId)],
-        ])])),
+        ])]),
+        shipmentsCard(order, session), returnsCard(order)),
       h("div", {class: "stack"},
-        customerCard(user), paymentCard(payments, order, steps, session), emailsCard(emails, session), notes && notesCard(notes, order))),
+        customerCard(user), addressCard(address, order), paymentCard(payments, order, steps, session), emailsCard(emails, session), notes && notesCard(notes, order))),
     trace && partCard("Trace", trace, foldedTrace, trace.data && h("a", {href: link(`traces/${trace.data.traceId}`)}, "Open the trace")),
   ];
 
@@ -102,9 +109,3 @@ function state(order, session, pausedServices) {
     h("strong", null, [why, waits && `Waiting for ${waits}`].filter(Boolean).join(". ") || name),
     paused.map((it) => h("p", null, `An operator has paused ${it}.`)), h("p", null, next, " ", deadline ?? windowInWords(order, session))));
 }
-
-const itemTable = ({items}) => h("div", {class: "pairs"}, table([
-  {title: "Item", cell: (it) => it.sku},
-  {title: "Quantity", kind: "number", cell: (it) => it.quantity},
-  {title: "Unit price", kind: "number", cell: (it) => money(it.unitPrice)},
-], items, (it) => it.sku));

@@ -8,21 +8,19 @@ import {refresh} from "./console/live.js";
 import {button, card, detail, empty, heading, mono, pager, table, time} from "./console/parts.js";
 import {link} from "./console/shell.js";
 import {customerNames} from "./customer-names.js";
+import {askForSales} from "./exports.js";
 import {finder} from "./finder.js";
 import {graph} from "./journey.js";
 import {customerLink} from "./order-customer.js";
 import {cancelledBecause, orderInWords, stageBadge} from "./order-words.js";
 import {withReversals} from "./reversals.js";
-import {money, sentence, shortId} from "./words.js";
+import {money, sentence, shortId, ZONE} from "./words.js";
 
 const LIMIT = 25;
 const MOST_CUSTOMERS = 5;
 
 /** The approvers take one request per order, so only the lists of Waiting name them, and read them this often. */
 const APPROVERS_MILLIS = 10_000;
-
-/** The page shows times in this zone. A browser that does not know its zone shows them in UTC. */
-const ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone?.replace("Etc/Unknown", "UTC");
 
 /** The list that was shown last, and how far it was scrolled. */
 let last = {href: link("orders"), top: 0};
@@ -90,7 +88,10 @@ export function ordersView({session, parameters}) {
   function render() {
     restoreScroll();
     return [
-      heading("Orders", {about: session.isStaff ? "The newest orders are listed first." : "Your orders, the newest first."}),
+      heading("Orders", {
+        about: session.isStaff ? "The newest orders are listed first." : "Your orders, the newest first.",
+        actions: session.isOperator && button("Export sales", askForSales),
+      }),
       h("div", {class: "filters"},
         session.isStaff && searchForm(q, show),
         isSearch ? button(q ? "Clear search" : "Show all orders", () => show({})) : stageChoice(stage, session, show),

@@ -1,6 +1,7 @@
 // The API's refusals name fields and paths for programmers. This puts them into the words of the page.
 
-const FIELDS = new Map([["q", "search text"], ["from", "first day"], ["to", "last day"], ["text", "note"], ["cursor", "position in the list"]]);
+const FIELDS = new Map([["q", "search text"], ["from", "first day"], ["to", "last day"], ["text", "note"], ["cursor", "position in the list"],
+  ["line1", "street"], ["line2", "second line"], ["trackingUrl", "tracking URL"]]);
 
 const label = (field) => FIELDS.get(field) ?? field.split(".").at(-1).replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
 

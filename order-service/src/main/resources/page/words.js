@@ -30,6 +30,15 @@ export function parseAmount(typed, paid) {
 export const zeroOf = (currency) =>
   ({amount: (0).toFixed(new Intl.NumberFormat("en-US", {style: "currency", currency}).resolvedOptions().maximumFractionDigits), currency});
 
+/** Turns the rate "0.08875" into "8.875%". A rate has at most six decimals. */
+export const percent = (rate) => `${Math.round(rate * 1e6) / 1e4}%`;
+
+/** Returns the trimmed values of a form without the empty ones, which the API refuses. */
+export const filledIn = (form) => Object.fromEntries(Object.entries(form).map(([name, text]) => [name, text.trim()]).filter(([, text]) => text));
+
+/** The page shows times in this zone. A browser that does not know its zone shows them in UTC. */
+export const ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone?.replace("Etc/Unknown", "UTC");
+
 const CLOCK = new Intl.DateTimeFormat("en-US", { hourCycle: "h23", hour: "2-digit", minute: "2-digit", second: "2-digit" });
 
 const DAY = new Intl.DateTimeFormat("en-US", { hourCycle: "h23", dateStyle: "medium", timeStyle: "short" });

@@ -22,13 +22,16 @@ const { allConsoles } = await import("./page-under-test/consoles.js");
 const { eventLog } = await import("./page-under-test/event-log.js");
 const { orderSteps, stepOfRefund } = await import("./page-under-test/order-steps.js");
 const { balance } = await import("./page-under-test/balance.js");
-const { because, money, parseAmount, zeroOf } = await import("./page-under-test/words.js");
+const { because, money, parseAmount, percent, zeroOf } = await import("./page-under-test/words.js");
 const { dataOf, reasonOf } = await import("./page-under-test/event-dialog.js");
 const { mayCancel, resendHelps, windowInWords } = await import("./page-under-test/order-actions.js");
 const { inPageWords, openedByLink } = await import("./page-under-test/refusals.js");
 const { injectedFaults, isBrokerDown } = await import("./page-under-test/status.js");
 const { withReversals } = await import("./page-under-test/reversals.js");
 const { withStuckPayments } = await import("./page-under-test/waiting.js");
+const { chosenUnits, openUnits, returnableUnits } = await import("./page-under-test/units.js");
+const { mayCancelUnits, mayReturn } = await import("./page-under-test/order-returns.js");
+const { lastMonth } = await import("./page-under-test/exports.js");
 const { duration } = await import("./page-under-test/console/format.js");
 
 const event = (type, correlationid, millis, data) => ({ type, correlationid, time: new Date(millis).toISOString(), data });
@@ -88,6 +91,9 @@ test("a past event moves no dot and counts for no rate, but its order continues 
 const STORIES = [
   [["order.placed", "order.placed", "user.credit-reserved", "order.payment-requested", "order.payment-requested", "payment.captured", "order.confirmed", "order.fulfilled"],
     "PLACED>CREDIT CREDIT>PAYMENT PAYMENT>CONFIRMED CONFIRMED>FULFILLED"],
+  [["order.confirmed", "order.address-changed", "order.shipped", "order.items-returned", "order.fulfilled", "order.shipment-corrected", "order.items-returned", "payment.refund-succeeded"],
+    "PAYMENT>CONFIRMED CONFIRMED>CONFIRMED CONFIRMED>CONFIRMED CONFIRMED>FULFILLED FULFILLED>FULFILLED FULFILLED>FULFILLED FULFILLED>FULFILLED"],
+  [["order.shipped", "order.free-cancelled", "order.shipment-corrected"], "CONFIRMED>CONFIRMED CONFIRMED>CANCELLED CANCELLED>SETTLED"],
   [["order.free-confirmed", "order.free-cancelled"], "PLACED>CONFIRMED CONFIRMED>CANCELLED CANCELLED>SETTLED"],
   [["order.placed", "order.cancelled UNKNOWN_USER", "user.credit-released"], "PLACED>CREDIT CREDIT>CANCELLED CANCELLED>SETTLED"],
   [["order.placed", "order.cancelled BY_CUSTOMER", "user.credit-released"], "PLACED>CREDIT CREDIT>CANCELLED CANCELLED>RELEASE RELEASE>SETTLED"],
@@ -123,6 +129,7 @@ test("free orders and refusals take their own edges, also if the page has not se
     [[["order.confirmed", free], ["order.cancelled", { ...free, reason: "BY_STAFF" }]], "PLACED>CONFIRMED CONFIRMED>CANCELLED CANCELLED>SETTLED"],
     [[request("0"), ["order.free-cancelled", { reason: "BY_CUSTOMER", byStaff: true }]], "PLACED>CREDIT CREDIT>CANCELLED CANCELLED>SETTLED"],
     [[["order.placed"], request("5.00"), ["order-approval.refused"], ["order.payment-requested"]], "PLACED>CREDIT CREDIT>PAYMENT"],
+    [[["order.approval-requested", { ...free, orderTotal: { amount: "4.90" } }], ["order.payment-requested"]], "CREDIT>PAYMENT"],
     [[["order.cancelled", refusal], ["user.credit-released"]], "CREDIT>CANCELLED CANCELLED>RELEASE RELEASE>SETTLED"],
     [[["order.cancelled", { ...free, reason: "APPROVAL_TIMEOUT" }]], "CREDIT>CANCELLED CANCELLED>SETTLED"],
     [[["order.cancelled", { reason: "PAYMENT_ABANDONED" }]], "DELAYED>CANCELLED CANCELLED>RELEASE"],
@@ -303,6 +310,33 @@ test("a customer can cancel a confirmed order only within its window, and is sho
   assert.ok(orders.every((it) => mayCancel(it, { isStaff: true })));
   assert.match(orders.map((it) => windowInWords(it, {})).join("|"),
     /^You can cancel it until Jan.*2999.*\|You could cancel it until Jan.*2020.*Only support.*\|Only support can cancel it now\.$/);
+});
+
+test("only the units that remain are offered for a shipment, a return or a cancellation", () => {
+  const line = (quantity, shipped = 0, cancelled = 0, returned = 0) => ({ quantity, shipped, cancelled, returned });
+  const order = { items: [line(9, 4, 2, 1), line(1, 1, 0, 1)] };
+  assert.deepEqual([openUnits, returnableUnits].map((offer) => offer(order).map((it) => it.most)), [[3], [3]]);
+
+  const allBack = { items: [line(1, 1, 0, 1)], fulfilledAt: "2027-01-01T00:00:00Z" };
+  const charges = [{ kind: "SHIPPING" }, { kind: "SHIPPING", refunded: true }, { kind: "TAX" }];
+  assert.deepEqual(charges.map((it) => mayReturn({ ...allBack, charges: [it] })), [true, false, false]);
+  assert.deepEqual([{ items: [line(1)] }, { items: [line(2)] }, { items: [line(2, 1)], shipments: [{}] }, allBack].map(mayCancelUnits), [false, true, true, false]);
+});
+
+test("a dialog sends the chosen units, and never an empty list", () => {
+  assert.deepEqual(chosenUnits({ "line-1": "0", "line-2": "3", "line-3": "", "line-14": "on", restock: "on" }), [{ line: 2, quantity: 3 }, { line: 14, quantity: 1 }]);
+  assert.throws(() => chosenUnits({ "line-1": "0", carrier: "DHL" }), /at least one unit/);
+});
+
+test("a rate is shown exactly, and the export offers the last month", () => {
+  assert.deepEqual(["0", "0.07", "0.08875", "0.000001"].map(percent), ["0%", "7%", "8.875%", "0.0001%"]);
+  assert.deepEqual([new Date(2027, 0, 1), new Date(2028, 2, 31, 23)].map(lastMonth), [{ from: "2026-12-01", to: "2026-12-31" }, { from: "2028-02-01", to: "2028-02-29" }]);
+});
+
+test("an order says that it is partly shipped, and which article was short", () => {
+  const orders = [{ stage: "CONFIRMED", hasShipments: true }, { status: "CONFIRMED", shipments: [{}] }, { stage: "CONFIRMED", hasShipments: false }, { stage: "FULFILLED", hasShipments: true }];
+  assert.deepEqual(orders.map((it) => orderInWords(it).state), ["Partly shipped", "Partly shipped", "Confirmed", "Fulfilled"]);
+  assert.match(orderInWords({ status: "CANCELLED", reason: "APPROVAL_REFUSED", refusalCode: "out-of-stock", refusedSku: "MUG" }).why, /\(out-of-stock: MUG\)/);
 });
 
 test("a request is not offered again to a payment that waits for a person or a bank", async () => {

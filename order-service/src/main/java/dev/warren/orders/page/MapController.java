@@ -7,7 +7,7 @@ import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
 import dev.warren.events.CancellationReason;
 import dev.warren.events.OrderId;
-import dev.warren.events.OrderItem;
+import dev.warren.events.OrderLine;
 import dev.warren.events.UserId;
 import dev.warren.messaging.database.Sql;
 import dev.warren.orders.saga.Order;
@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -121,6 +122,10 @@ class MapController {
                 .getFirst();
     }
 
+    /** One line of goods. */
+    @Introspected
+    record Item(String sku, int quantity) {}
+
     /**
      * A line of the page's order lists. Customers read it too, so it names no approver.
      *
@@ -130,7 +135,7 @@ class MapController {
     record Line(
             OrderId id,
             UserId userId,
-            List<OrderItem> items,
+            List<Item> items,
             Money total,
             @Nullable String reference,
             Stage stage,
@@ -138,7 +143,8 @@ class MapController {
             @Nullable CancellationReason reason,
             boolean cancelledByStaff,
             @Nullable String refusalCode,
-            Instant placedAt) {
+            Instant placedAt,
+            boolean hasShipments) {
 
         static Line of(Order order) {
             var placed = order.purchase().placed();
@@ -146,7 +152,10 @@ class MapController {
             return new Line(
                     order.id(),
                     placed.userId(),
-                    placed.items(),
+                    order.purchase().lines().stream()
+                            .filter(it -> it.kind() == OrderLine.Kind.GOODS)
+                            .map(it -> new Item(Objects.requireNonNull(it.sku()), it.quantity()))
+                            .toList(),
                     placed.total(),
                     order.purchase().reference(),
                     Stage.of(order).getFirst(),
@@ -154,7 +163,8 @@ class MapController {
                     order instanceof Order.Cancelled cancelled ? cancelled.reason() : null,
                     order instanceof Order.Cancelled cancelled && cancelled.byStaff(),
                     refusal == null ? null : refusal.code(),
-                    order.progress().placedAt());
+                    order.progress().placedAt(),
+                    !order.history().shipments().isEmpty());
         }
 
         private static @Nullable String waitingFor(Order order) {

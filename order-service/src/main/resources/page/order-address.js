@@ -1,0 +1,41 @@
+// The card of an order's delivery address.
+import {api} from "./api.js";
+import {blank, partCard} from "./cards.js";
+import {ask, field} from "./console/dialog.js";
+import {h} from "./console/dom.js";
+import {button} from "./console/parts.js";
+import {filledIn} from "./words.js";
+
+const TITLE = "Delivery address";
+
+const FIELDS = [
+  ["Name", "name", true], ["Company", "company"], ["Street and number", "line1", true], ["Second line", "line2"],
+  ["Postal code", "postalCode"], ["City", "city", true], ["State or region", "region"], ["Phone", "phone"],
+];
+
+const mayChange = ({status, fulfilledAt, shipments}) => status !== "CANCELLED" && !fulfilledAt && !shipments;
+
+const lines = ({name, company, line1, line2, postalCode, city, region, country, phone}) =>
+  [name, company, line1, line2, [postalCode, city].filter(Boolean).join(" "), region, country, phone].filter(Boolean).join("\n");
+
+/** @param read the result of `tryGet`; undefined if the order has no address */
+export function addressCard(read, order) {
+  const edit = (label) => mayChange(order) && button(label, () => askForAddress(order, read?.data ?? {}));
+  if (!read) return mayChange(order) && partCard(TITLE, {}, () => blank("This order has no address."), edit("Add address"));
+  if (read.problem?.status === 410) return partCard(TITLE, {}, () => blank("The address was erased."));
+  return partCard(TITLE, read, (address) => h("p", {id: "order-address", class: "padded prose"}, lines(address)), edit("Change address"));
+}
+
+function askForAddress({id, deliveryCountry}, address) {
+  const isFixed = deliveryCountry !== "ZZ";
+  ask({
+    title: TITLE,
+    text: `The address can be changed until the first shipment.${isFixed ? " Its country cannot be changed." : ""}`,
+    fields: [
+      FIELDS.map(([label, name, required]) => field(required ? label : `${label} (optional)`, name, {value: address[name], required})),
+      field("Country code, such as DE", "country", {value: isFixed ? deliveryCountry : address.country, readonly: isFixed, required: true, pattern: "[A-Za-z]{2}"}),
+    ],
+    confirm: "Save address",
+    perform: (form) => api.put(`/orders/${id}/address`, filledIn({...form, country: form.country.toUpperCase()})),
+  });
+}
