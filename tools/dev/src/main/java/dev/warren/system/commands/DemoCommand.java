@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
 /** Shows every way an order can go, on the running system. */
 @Command(
         name = "demo",
-        description = "Place eight sample orders that succeed or fail in different ways, and show their events.",
+        description = "Place nine sample orders that succeed or fail in different ways, and show their events.",
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:every order had the expected outcome",

@@ -48,7 +48,7 @@ record UrlTable(Home home, State state) {
     private String next() {
         String first = new StripePart(home).isWanted()
                 ? "place sample orders on the live page"
-                : "./warren demo places eight sample orders";
+                : "./warren demo places nine sample orders";
         return ("%n%nThe live page: %s/%nNext: %s; ./warren help lists the commands; ./warren down"
                         + " stops everything.")
                 .formatted(state.url(Service.ORDER), first);

@@ -1,15 +1,15 @@
 package dev.warren.system.demo;
 
-import static dev.warren.system.demo.Demo.Story.Cancel.AFTER_PAYMENT;
-import static dev.warren.system.demo.Demo.Story.Cancel.BEFORE_PAYMENT;
-import static dev.warren.system.demo.Demo.Story.Cancel.NEVER;
 import static dev.warren.system.demo.Demo.Story.Customer.POOR;
 import static dev.warren.system.demo.Demo.Story.Customer.RICH;
 import static dev.warren.system.demo.Demo.Story.Customer.UNKNOWN;
+import static dev.warren.system.demo.Demo.Story.Sequel.CANCEL_PAID;
+import static dev.warren.system.demo.Demo.Story.Sequel.CANCEL_UNPAID;
+import static dev.warren.system.demo.Demo.Story.Sequel.NONE;
+import static dev.warren.system.demo.Demo.Story.Sequel.SHIP_AND_RETURN;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.system.check.collect.LiveSystem;
-import dev.warren.system.demo.Demo.Story.Cancel;
 import dev.warren.system.demo.Demo.Story.Customer;
 import dev.warren.system.demo.EventTap.Overheard;
 import dev.warren.system.load.Looking;
@@ -82,7 +82,7 @@ public final class Demo {
                         customers.getOrDefault(story.customer(), stranger)));
             }
             for (int i = 0; i < stories.length; i++) {
-                cancel(i + 1, stories[i], ids.get(i));
+                follow(i + 1, stories[i], ids.get(i));
             }
             var endings = new ArrayList<Ending>();
             for (int i = 0; i < stories.length; i++) {
@@ -101,7 +101,9 @@ public final class Demo {
     }
 
     private synchronized String place(Story story, SampleItem item, String userId) throws IOException {
-        var body = item.order(userId, story.paymentMethod());
+        var body = story.sequel() == SHIP_AND_RETURN
+                ? Delivery.order(item, userId, story.paymentMethod())
+                : item.order(userId, story.paymentMethod());
         String id = system.edge("order-service")
                 .post("/orders", body)
                 .expect(202)
@@ -112,14 +114,18 @@ public final class Demo {
         return id;
     }
 
-    private void cancel(int number, Story story, String id) throws IOException {
-        if (story.cancel() == Cancel.NEVER) {
+    private void follow(int number, Story story, String id) throws IOException {
+        if (story.sequel() == NONE) {
             return;
         }
-        if (story.cancel() == Cancel.AFTER_PAYMENT) {
+        if (story.sequel() != CANCEL_UNPAID) {
             await(
                     "order " + id + " to be confirmed",
                     () -> order(id).get("status").asText().equals("CONFIRMED"));
+        }
+        if (story.sequel() == SHIP_AND_RETURN) {
+            new Delivery(system.edge("order-service"), telling).shipAndReturn(number, id);
+            return;
         }
         system.edge("order-service").post("/orders/" + id + "/cancel", Map.of()).expect(202);
         telling.say("#%s POST /orders/%s/cancel → 202".formatted(number, id));
@@ -138,13 +144,12 @@ public final class Demo {
                 "order " + id + " to settle",
                 () -> TERMINAL.contains(order(id).get("status").asText())
                         && order(id).get("settled").asBoolean());
-        int outcomes = story.cancel() == Cancel.AFTER_PAYMENT ? 2 : 1;
         await(
                 "the emails about order " + id,
                 () -> ofOrder(id, "notification").stream()
                                 .filter(n -> TOLD.contains(n.get("status").asText()))
                                 .count()
-                        == outcomes);
+                        == story.sequel().emails);
         JsonNode order = order(id);
         String status = order.get("status").asText();
         String reason =
@@ -194,7 +199,7 @@ public final class Demo {
             Customer customer,
             String unitPrice,
             String paymentMethod,
-            Cancel cancel,
+            Sequel sequel,
             String status,
             @Nullable String reason) {
 
@@ -204,33 +209,42 @@ public final class Demo {
             UNKNOWN
         }
 
-        enum Cancel {
-            NEVER,
-            BEFORE_PAYMENT,
-            AFTER_PAYMENT
+        /** What the demo does with the order after it has placed it. */
+        enum Sequel {
+            NONE(1),
+            CANCEL_UNPAID(1),
+            CANCEL_PAID(2),
+            SHIP_AND_RETURN(3);
+
+            /** The number of emails about such an order. */
+            final int emails;
+
+            Sequel(int emails) {
+                this.emails = emails;
+            }
         }
 
         static Story[] all() {
             return new Story[] {
-                new Story("confirmed", RICH, "12.50", "pm_card_visa", NEVER, "CONFIRMED", null),
-                new Story("card declined", RICH, "20.00", "pm_card_declined", NEVER, "CANCELLED", "PAYMENT_DECLINED"),
+                new Story("confirmed", RICH, "12.50", "pm_card_visa", NONE, "CONFIRMED", null),
+                new Story("card declined", RICH, "20.00", "pm_card_declined", NONE, "CANCELLED", "PAYMENT_DECLINED"),
                 new Story(
                         "over the credit limit",
                         POOR,
                         "99.99",
                         "pm_card_visa",
-                        NEVER,
+                        NONE,
                         "CANCELLED",
                         "INSUFFICIENT_CREDIT"),
-                new Story("unknown user", UNKNOWN, "5.00", "pm_card_visa", NEVER, "CANCELLED", "UNKNOWN_USER"),
-                new Story("provider fails twice", RICH, "30.00", "pm_card_flaky", NEVER, "CONFIRMED", null),
-                new Story("provider's reply is lost", RICH, "40.00", "pm_card_lost_reply", NEVER, "CONFIRMED", null),
+                new Story("unknown user", UNKNOWN, "5.00", "pm_card_visa", NONE, "CANCELLED", "UNKNOWN_USER"),
+                new Story("provider fails twice", RICH, "30.00", "pm_card_flaky", NONE, "CONFIRMED", null),
+                new Story("provider's reply is lost", RICH, "40.00", "pm_card_lost_reply", NONE, "CONFIRMED", null),
                 new Story(
                         "cancelled before payment",
                         RICH,
                         "50.00",
                         "pm_card_slow",
-                        BEFORE_PAYMENT,
+                        CANCEL_UNPAID,
                         "CANCELLED",
                         "BY_STAFF"),
                 new Story(
@@ -238,9 +252,10 @@ public final class Demo {
                         RICH,
                         "60.00",
                         "pm_card_visa",
-                        AFTER_PAYMENT,
+                        CANCEL_PAID,
                         "CANCELLED",
                         "BY_STAFF"),
+                new Story("shipped and returned", RICH, "15.00", "pm_card_visa", SHIP_AND_RETURN, "CONFIRMED", null),
             };
         }
     }

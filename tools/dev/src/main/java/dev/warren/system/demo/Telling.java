@@ -53,7 +53,10 @@ public record Telling(PrintWriter out, Ansi ansi) {
         if (data.hasNonNull("reason")) {
             return "  " + data.get("reason").asText();
         }
-        for (String field : List.of("total", "amount")) {
+        if (data.has("tracking")) {
+            return "  " + data.at("/tracking/trackingNumber").asText();
+        }
+        for (String field : List.of("refund", "total", "amount")) {
             if (data.has(field)) {
                 return "  %s %s"
                         .formatted(

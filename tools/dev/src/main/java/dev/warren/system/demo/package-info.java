@@ -1,4 +1,4 @@
-/** Eight orders that end in every way an order can, watched as they happen. */
+/** Nine orders that end in every way an order can, watched as they happen. */
 @NullMarked
 package dev.warren.system.demo;
 

@@ -70,9 +70,13 @@ public record SampleItem(String sku, BigDecimal price, String currency) {
 
     /** Returns the body of {@code POST /orders} for one unit. */
     public Map<String, Object> order(String userId, String paymentMethod) {
+        return order(userId, paymentMethod, 1);
+    }
+
+    public Map<String, Object> order(String userId, String paymentMethod, int quantity) {
         return Map.of(
                 "userId", userId,
-                "items", List.of(Map.of("sku", sku, "quantity", 1, "unitPrice", money(price))),
+                "items", List.of(Map.of("sku", sku, "quantity", quantity, "unitPrice", money(price))),
                 "paymentMethod", paymentMethod);
     }
 

@@ -64,7 +64,7 @@ abstract class Journeys {
         try (var tap = new EventTap(system().administrator(), event -> overhear(flows, event))) {
             endings = new Demo(system(), telling).run();
             assertThat(endings)
-                    .hasSize(8)
+                    .hasSize(9)
                     .allSatisfy(ending -> assertThat(ending.asAnnounced())
                             .as("%s%n%s", ending, told)
                             .isTrue());
@@ -75,6 +75,7 @@ abstract class Journeys {
                         .containsExactlyInAnyOrderElementsOf(Flow.ofFixture(fixture.getValue())));
             }
         }
+        assertThat(endings.getLast().mails()).contains("order-shipped SENT", "refund-succeeded SENT");
         String confirmed = endings.getFirst().orderId();
         telling.endings(endings, page -> page);
         assertThat(told.toString()).contains("/#/orders/" + confirmed);

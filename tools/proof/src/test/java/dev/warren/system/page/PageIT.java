@@ -96,7 +96,7 @@ class PageIT {
             visit.sees("10 orders placed");
 
             var endings = new Demo(system.live(), new Telling(new PrintWriter(new StringWriter()), Ansi.OFF)).run();
-            assertThat(endings).hasSize(8).allMatch(Demo.Ending::asAnnounced);
+            assertThat(endings).hasSize(9).allMatch(Demo.Ending::asAnnounced);
         }
     }
 
