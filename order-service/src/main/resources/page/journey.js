@@ -27,7 +27,7 @@ export const EDGES = {
   "PAYMENT>CANCELLED": "declined, timed out",
   "DELAYED>CONFIRMED": "",
   "DELAYED>CANCELLED": "",
-  "CONFIRMED>CONFIRMED": "shipment, refund, dispute",
+  "CONFIRMED>CONFIRMED": "shipment or refund",
   "CONFIRMED>FULFILLED": "",
   "CONFIRMED>CANCELLED": "on request",
   "FULFILLED>FULFILLED": "return",
