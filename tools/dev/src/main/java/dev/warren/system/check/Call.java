@@ -22,6 +22,9 @@ public record Call(long number, String client, Instant askedAt, Request request,
         @Type(value = Cancel.class, name = "cancel"),
         @Type(value = CancelOwn.class, name = "cancel-own"),
         @Type(value = Fulfill.class, name = "fulfill"),
+        @Type(value = Ship.class, name = "ship"),
+        @Type(value = Return.class, name = "return"),
+        @Type(value = Correct.class, name = "correct"),
         @Type(value = Look.class, name = "look"),
         @Type(value = Resend.class, name = "resend")
     })
@@ -36,8 +39,22 @@ public record Call(long number, String client, Instant askedAt, Request request,
     /** {@code POST /orders/{id}/cancel}, with the customer's token. */
     public record CancelOwn(UUID orderId) implements Request {}
 
-    /** {@code POST /orders/{id}/fulfill}. */
-    public record Fulfill(UUID orderId) implements Request {}
+    /** A request that lets goods leave. */
+    public sealed interface Shipping extends Request {
+        UUID orderId();
+    }
+
+    /** {@code POST /orders/{id}/fulfill} without a body. */
+    public record Fulfill(UUID orderId) implements Shipping {}
+
+    /** {@code POST /orders/{id}/fulfill} with a shipment. Requests with different keys must have different tracking. */
+    public record Ship(UUID orderId, String key) implements Shipping {}
+
+    /** {@code POST /orders/{id}/returns}. */
+    public record Return(UUID orderId, String key) implements Request {}
+
+    /** {@code PUT /orders/{id}/address} or {@code PUT /orders/{id}/shipments/{number}}. */
+    public record Correct(UUID orderId) implements Request {}
 
     /** {@code GET /orders/{id}}. */
     public record Look(UUID orderId) implements Request {}

@@ -37,6 +37,9 @@ final class Cancellations {
             case "BY_CUSTOMER" -> {
                 requested(new Call.CancelOwn(order.id()), cancelled, facts, found);
                 withinWindow(cancelled, facts, found);
+                if (facts.said(order.id(), SagaTable.SHIPPED).isPresent()) {
+                    found.add("customer's cancellation of order", order.id(), "before the first shipment", "after it");
+                }
             }
             case "PAYMENT_DECLINED", "PAYMENT_ABANDONED" -> asDeclined(cancelled, facts, found);
             default -> {}

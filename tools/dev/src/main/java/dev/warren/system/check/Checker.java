@@ -50,6 +50,7 @@ public final class Checker {
             new Rule(Invariant.I1, Set.of(SYSTEM), CALLS, Clients::answersHold),
             new Rule(Invariant.I2, Set.of(SYSTEM), NOTHING_MORE, Clients::oneOrderPerKey),
             new Rule(Invariant.I2, Set.of(SYSTEM), CALLS, Clients::nobodysOrders),
+            new Rule(Invariant.I2, Set.of(SYSTEM), CALLS, Clients::oneAmendmentPerKey),
             new Rule(Invariant.I3, Set.of(ORDER), NOTHING_MORE, Sagas::settled),
             new Rule(Invariant.I3, Set.of(ORDER), EVENTS, Sagas::end),
             new Rule(Invariant.I3, Set.of(ORDER), EVENTS, Approvals::stored),
@@ -73,6 +74,7 @@ public final class Checker {
             new Rule(Invariant.I12, Set.of(SYSTEM), BROKER, Deliveries::brokerIsAtRest),
             new Rule(Invariant.I13, Set.of(ORDER), NOTHING_MORE, Mails::toldEverybody),
             new Rule(Invariant.I13, Set.of(ORDER), EVENTS, Mails::toldOfRefunds),
+            new Rule(Invariant.I13, Set.of(ORDER), EVENTS, Mails::oneForEachShipment),
             new Rule(Invariant.I13, Set.of(SYSTEM), MAILROOM, Mails::arrived),
             new Rule(Invariant.I14, Set.of(SYSTEM), CALLS, Clients::neverBackwards),
             new Rule(Invariant.I15, Set.of(SYSTEM), INSTANCES, Processes::registry),
@@ -81,7 +83,9 @@ public final class Checker {
             new Rule(Invariant.I18, Set.of(ORDER), EVENTS, Fulfillments::paidFor),
             new Rule(Invariant.I19, Set.of(ORDER), EVENTS, RefundClaims::ofEvents),
             new Rule(Invariant.I19, Set.of(ORDER), EVENTS, RefundClaims::ofEmails),
-            new Rule(Invariant.I20, Set.of(ORDER), NOTHING_MORE, FreeOrders::withoutMoney));
+            new Rule(Invariant.I20, Set.of(ORDER), NOTHING_MORE, FreeOrders::withoutMoney),
+            new Rule(Invariant.I21, Set.of(ORDER), EVENTS, UnitCounts::addUp),
+            new Rule(Invariant.I22, Set.of(ORDER), EVENTS, ReturnRefunds::exact));
 
     private Checker() {}
 

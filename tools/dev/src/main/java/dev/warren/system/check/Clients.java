@@ -30,6 +30,9 @@ final class Clients {
 
     private record Watched(String client, UUID order) {}
 
+    /** The shipments or the returns of an order, by the kind of their event. */
+    private record Amendments(UUID order, String kind) {}
+
     private Clients() {}
 
     /** I1. */
@@ -63,8 +66,10 @@ final class Clients {
                 found.equal("status after an accepted cancellation of order", order.id(), "CANCELLED", order.status());
             case Call.CancelOwn cancel ->
                 found.equal("status after an accepted cancellation of order", order.id(), "CANCELLED", order.status());
-            case Call.Fulfill fulfill ->
-                found.equal("id in the fulfill response for order", fulfill.orderId(), fulfill.orderId(), order.id());
+            case Call.Shipping it ->
+                found.equal("id in the fulfill response for order", it.orderId(), it.orderId(), order.id());
+            case Call.Return it -> found.equal("id in the response for order", it.orderId(), it.orderId(), order.id());
+            case Call.Correct it -> found.equal("id in the response for order", it.orderId(), it.orderId(), order.id());
             case Look look -> found.equal("id in the response for order", look.orderId(), look.orderId(), order.id());
             case Resend resend ->
                 found.equal("id in the resend response for order", resend.orderId(), resend.orderId(), order.id());
@@ -124,6 +129,42 @@ final class Clients {
                         order.id(),
                         "an order that a client requested",
                         "an unrequested order of user " + order.userId());
+            }
+        }
+    }
+
+    /** I2, of shipments and returns. No event has their keys, so only their numbers can be compared. */
+    static void oneAmendmentPerKey(Facts facts, Findings found) {
+        Map<Amendments, Set<Call.Request>> accepted = new HashMap<>();
+        Map<Amendments, Set<Call.Request>> possible = new HashMap<>();
+        for (Call call : facts.evidence.calls().orElseThrow()) {
+            Amendments amendments = switch (call.request()) {
+                case Call.Ship it -> new Amendments(it.orderId(), SagaTable.SHIPPED);
+                case Call.Return it -> new Amendments(it.orderId(), SagaTable.RETURNED);
+                default -> null;
+            };
+            if (amendments != null && !(call.outcome() instanceof Fail)) {
+                possible.computeIfAbsent(amendments, it -> new HashSet<>()).add(call.request());
+                if (call.outcome() instanceof Ok) {
+                    accepted.computeIfAbsent(amendments, it -> new HashSet<>()).add(call.request());
+                }
+            }
+        }
+        for (UUID order : facts.orders.keySet()) {
+            for (String kind : List.of(SagaTable.SHIPPED, SagaTable.RETURNED)) {
+                var amendments = new Amendments(order, kind);
+                int least = accepted.getOrDefault(amendments, Set.of()).size();
+                int most = possible.getOrDefault(amendments, Set.of()).size();
+                long events = facts.historyOf(order).stream()
+                        .filter(it -> it.kind().equals(kind))
+                        .count();
+                if (events < least || events > most) {
+                    found.add(
+                            "number of %s events of order".formatted(kind),
+                            order,
+                            "%s to %s, one for each idempotency key".formatted(least, most),
+                            events);
+                }
             }
         }
     }

@@ -28,7 +28,8 @@ final class EarlierEvents {
                 reason,
                 event.approver(),
                 event.byStaff(),
-                event.abandoned());
+                event.abandoned(),
+                event.contents());
     }
 
     private static @Nullable String shopsReason(@Nullable Order order) {

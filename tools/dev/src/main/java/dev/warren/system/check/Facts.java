@@ -42,6 +42,9 @@ final class Facts {
     /** When each request was first made without being refused. */
     private final Map<Call.Request, Instant> requested = new HashMap<>();
 
+    /** The requests to ship or fulfill each order that were not refused. */
+    private final Map<UUID, List<Call>> shipping = new HashMap<>();
+
     /** Orders whose operators had them say their request again. */
     private final Set<UUID> resent = new HashSet<>();
 
@@ -74,6 +77,10 @@ final class Facts {
             }
             if (!(call.outcome() instanceof Call.Fail)) {
                 requested.merge(call.request(), call.askedAt(), BinaryOperator.minBy(Comparator.naturalOrder()));
+                if (call.request() instanceof Call.Shipping it) {
+                    shipping.computeIfAbsent(it.orderId(), order -> new ArrayList<>())
+                            .add(call);
+                }
             }
         });
         lives.values().forEach(life -> life.sort(Comparator.comparingLong(Event::sequence)));
@@ -84,31 +91,45 @@ final class Facts {
         return event.type().substring(0, event.type().indexOf('.'));
     }
 
-    /** What an order has said, step by step; what it only said again at an operator's wish is no step. */
+    /** Returns the events with which an order changed its state, without shipments, returns and addresses. */
     List<Event> lifeOf(UUID order) {
-        return stepsOf(new Aggregate("order", order));
+        return historyOf(order).stream()
+                .filter(event -> !SagaTable.BETWEEN.containsKey(event.kind()))
+                .toList();
     }
 
-    /** The same of any aggregate; only orders have operators who wish so. */
-    List<Event> stepsOf(Aggregate aggregate) {
-        List<Event> life = lives.getOrDefault(aggregate, List.of());
+    /** Returns the events of an order by sequence, without those that an operator had resent. */
+    List<Event> historyOf(UUID order) {
+        List<Event> all = lives.getOrDefault(new Aggregate("order", order), List.of());
         // Without a record of the clients' requests, any order may have been resent.
-        boolean mayBeResent = evidence.calls().isEmpty() || resent.contains(aggregate.id());
-        if (!mayBeResent || !aggregate.noun().equals("order")) {
-            return life;
+        if (evidence.calls().isPresent() && !resent.contains(order)) {
+            return all;
         }
+        var history = new ArrayList<Event>();
         var steps = new ArrayList<Event>();
-        for (Event event : life) {
-            if (!SagaTable.isResent(event, steps)) {
+        for (Event event : all) {
+            if (SagaTable.BETWEEN.containsKey(event.kind())) {
+                history.add(event);
+            } else if (!SagaTable.isResent(event, steps)) {
+                history.add(event);
                 steps.add(event);
             }
         }
-        return steps;
+        return history;
+    }
+
+    /** Returns the lines of an order; none unless it was confirmed by a release that publishes its items. */
+    List<Contents.Line> linesOf(UUID order) {
+        return said(order, "order.confirmed")
+                .map(it -> it.contentsOrNone().lines())
+                .orElse(List.of());
     }
 
     /** When, or whether, the order said so. */
     Optional<Event> said(UUID order, String type) {
-        return lifeOf(order).stream().filter(event -> event.kind().equals(type)).findFirst();
+        return historyOf(order).stream()
+                .filter(event -> event.kind().equals(type))
+                .findFirst();
     }
 
     /** Returns the events of an order's payment, by sequence. */
@@ -119,6 +140,14 @@ final class Facts {
     /** Returns when a client first made this request without being refused; empty if none did or nobody recorded it. */
     Optional<Instant> requestedAt(Call.Request request) {
         return Optional.ofNullable(requested.get(request));
+    }
+
+    /** Returns the start of the first request to ship an order that may still have been running at this time. */
+    Optional<Instant> shippingRequestedAt(UUID order, Instant time) {
+        return shipping.getOrDefault(order, List.of()).stream()
+                .filter(it -> !(it.outcome() instanceof Call.Ok ok && ok.at().isBefore(time)))
+                .map(Call::askedAt)
+                .min(Comparator.naturalOrder());
     }
 
     /**

@@ -13,7 +13,15 @@ final class Fulfillments {
     static void paidFor(Facts facts, Findings found) {
         for (Order order : facts.evidence.books().orders()) {
             if (facts.isOfThisRelease(order)) {
-                facts.said(order.id(), "order.fulfilled").ifPresent(event -> check(order, event, facts, found));
+                // The fulfillment that follows the last shipment or cancelled unit ships nothing itself.
+                boolean isAnyOpen = true;
+                for (Event event : facts.historyOf(order.id())) {
+                    if (event.kind().equals(SagaTable.SHIPPED)
+                            || (event.kind().equals(SagaTable.FULFILLED) && isAnyOpen)) {
+                        check(order, event, facts, found);
+                    }
+                    isAnyOpen &= !event.contentsOrNone().leavesNothingOpen();
+                }
             }
         }
     }
@@ -21,7 +29,7 @@ final class Fulfillments {
     /** A refund or a dispute can arrive while the request is handled, so only a hold that lasted throughout counts. */
     private static void check(Order order, Event fulfilled, Facts facts, Findings found) {
         Limits limits = facts.evidence.limits();
-        Instant from = facts.requestedAt(new Call.Fulfill(order.id()))
+        Instant from = facts.shippingRequestedAt(order.id(), fulfilled.at().minus(limits.clocks()))
                 .orElse(fulfilled.at().minus(limits.slack()))
                 .minus(limits.clocks());
         Instant until = fulfilled.at().plus(limits.clocks());

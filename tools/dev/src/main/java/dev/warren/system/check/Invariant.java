@@ -5,7 +5,7 @@ public enum Invariant {
     I1("every accepted order exists; a request that got no response and is retried with its"
             + " idempotency key creates one order"),
     I2("every order was requested by a client; each user and idempotency key has one order, and every"
-            + " response returns that order"),
+            + " response returns that order; each key of a shipment or a return takes effect once"),
     I3("every order is confirmed or cancelled, is settled, and enters each state at most once"),
     I4("every state transition is allowed by the saga table; the sequence numbers of each"
             + " aggregate start at 1 and have no gaps; an order's timeline lists each of its events"
@@ -20,18 +20,21 @@ public enum Invariant {
     I10("all outboxes are empty; every consumer of an event has handled or parked it"),
     I11("no message takes effect twice; only published messages are handled"),
     I12("all queues are empty; only deliberately injected poison messages are parked; all bindings exist"),
-    I13(
-            "every customer with an email address gets an email for each outcome of an order, copies of one email share a Message-ID, and no"
-                    + " email goes to another recipient"),
+    I13("every customer with an email address gets an email for each outcome of an order and each shipment,"
+            + " copies of one email share a Message-ID, and no email goes to another recipient"),
     I14("a client never sees an order return to an earlier state"),
     I15("the service registry lists exactly the running instances; a paused instance is removed and"
             + " returns when it resumes"),
     I16("the numbers of connections, channels, threads and idle transactions return to their initial values"),
     I17("every cancellation states its real reason, and a customer cancels a confirmed order only within the"
-            + " cancellation window"),
-    I18("no order is fulfilled while its whole payment has gone back or is disputed"),
+            + " cancellation window and before its first shipment"),
+    I18("no order is shipped or fulfilled while its whole payment has gone back or is disputed"),
     I19("no event or email claims a refund or a chargeback that did not happen"),
     I20("a free order has no credit check and no payment"),
+    I21("shipped and cancelled units never exceed the ordered ones, nor returned units the shipped ones; the last"
+            + " unit fulfills the order; events report these counts to a stock service"),
+    I22("a return is worth what its units were paid; its refunds never exceed that, and equal it while the"
+            + " payment has money left and waits for nothing"),
     QUIET("the system becomes idle");
 
     private final String text;

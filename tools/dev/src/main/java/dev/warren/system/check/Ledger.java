@@ -2,6 +2,7 @@ package dev.warren.system.check;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -88,6 +89,8 @@ public record Ledger(
      * @param returned what it says has gone back, in minor units; null unless there is more to it than one whole refund
      * @param kept what rightly stays at the provider after a cancellation, in minor units: the customer was repaid
      *     another way, or the shop cancelled the refund; null for nothing
+     * @param refunds the amounts that it has asked the provider to refund, in minor units by key; may be null unless
+     *     there is more to it than one whole refund
      */
     public record Payment(
             @Nullable UUID id,
@@ -98,7 +101,8 @@ public record Ledger(
             @Nullable String captureReference,
             @Nullable String refundReference,
             @Nullable Long returned,
-            @Nullable Long kept) {}
+            @Nullable Long kept,
+            @Nullable Map<String, Long> refunds) {}
 
     /**
      * One line of the provider's books.

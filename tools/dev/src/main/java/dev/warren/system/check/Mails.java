@@ -9,6 +9,7 @@ import dev.warren.system.check.Traffic.Event;
 import dev.warren.system.check.Violation.Findings;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -28,6 +29,8 @@ final class Mails {
 
     private static final int SERIALS_OF_A_STEP = 16;
 
+    private static final String OF_A_SHIPMENT = "ORDER_SHIPPED#";
+
     private Mails() {}
 
     /** What the notifications say, whatever the mail server saw. */
@@ -39,16 +42,42 @@ final class Mails {
                 continue;
             }
             var about = new About(order.id(), "ORDER_" + order.status());
-            Notification it = told.get(about);
-            if (it == null) {
-                found.add("notification", about, "one", "none");
-            } else if (hasAddress(recipients.get(order.userId()))) {
-                boolean refused = "REFUSED_BY_MAIL_SERVER".equals(it.failure());
-                if (!it.status().equals("SENT") && !refused) {
-                    found.add("notification", about, "SENT", it.status() + " " + it.failure());
+            requireSent(about, told.get(about), recipients.get(order.userId()), found);
+        }
+    }
+
+    private static void requireSent(
+            About about, @Nullable Notification it, @Nullable Recipient recipient, Findings found) {
+        if (it == null) {
+            found.add("notification", about, "one", "none");
+        } else if (hasAddress(recipient)) {
+            boolean refused = "REFUSED_BY_MAIL_SERVER".equals(it.failure());
+            if (!it.status().equals("SENT") && !refused) {
+                found.add("notification", about, "SENT", it.status() + " " + it.failure());
+            }
+        } else if (!it.status().equals("FAILED") && !it.status().equals("SENT")) {
+            found.add("notification", about, "SENT before the address was erased, or FAILED", it.status());
+        }
+    }
+
+    /** Each shipment and each correction has an email, which is never outdated. No other event has such an email. */
+    static void oneForEachShipment(Facts facts, Findings found) {
+        Map<About, Notification> told = notifications(facts);
+        Map<UUID, Recipient> recipients = recipients(facts);
+        var due = new HashSet<About>();
+        for (Order order : facts.evidence.books().orders()) {
+            for (Event event : facts.historyOf(order.id())) {
+                var about = new About(order.id(), template(event));
+                if (about.template().startsWith(OF_A_SHIPMENT)) {
+                    due.add(about);
+                    requireSent(about, told.get(about), recipients.get(order.userId()), found);
                 }
-            } else if (!it.status().equals("FAILED") && !it.status().equals("SENT")) {
-                found.add("notification", about, "SENT before the address was erased, or FAILED", it.status());
+            }
+        }
+        for (About about : told.keySet()) {
+            if (about.template().startsWith(OF_A_SHIPMENT)
+                    && !due.contains(new About(about.order(), original(about.template())))) {
+                found.add("notification", about, "about a shipment", "without one");
             }
         }
     }
@@ -142,6 +171,7 @@ final class Mails {
         return switch (event.kind()) {
             case "order.confirmed" -> "ORDER_CONFIRMED";
             case "order.cancelled" -> "ORDER_CANCELLED";
+            case SagaTable.SHIPPED, SagaTable.CORRECTED -> OF_A_SHIPMENT + event.sequence() * SERIALS_OF_A_STEP;
             case "payment.refund-succeeded" -> "REFUND_SUCCEEDED#" + event.sequence() * SERIALS_OF_A_STEP;
             case "payment.refund-failed" -> "REFUND_FAILED#" + event.sequence() * SERIALS_OF_A_STEP;
             default -> "";

@@ -1,5 +1,7 @@
 package dev.warren.system.check;
 
+import static java.util.Map.entry;
+
 import dev.warren.system.check.Traffic.Event;
 import java.time.Duration;
 import java.util.List;
@@ -42,8 +44,12 @@ final class SagaTable {
     static final String APPROVAL_REFUSED = "order-approval.refused";
     private static final String REQUESTED = "order.payment-requested";
     private static final String CONFIRMED = "order.confirmed";
-    private static final String CANCELLED = "order.cancelled";
-    private static final String FULFILLED = "order.fulfilled";
+    static final String CANCELLED = "order.cancelled";
+    static final String FULFILLED = "order.fulfilled";
+    static final String SHIPPED = "order.shipped";
+    static final String CORRECTED = "order.shipment-corrected";
+    static final String RETURNED = "order.items-returned";
+    static final String ADDRESS_CHANGED = "order.address-changed";
     private static final String RESERVED = "user.credit-reserved";
     private static final String REFUSED = "user.credit-refused";
     private static final String RELEASED = "user.credit-released";
@@ -134,22 +140,19 @@ final class SagaTable {
             new Row(CAPTURED, CHARGED_BACK, null, CANCELLED),
             new Row(CAPTURED, CHARGED_BACK, null, null));
 
-    /** The steps of a payment that are no answer to its order, and the answers after which each may come. */
-    static final Map<String, Set<String>> BETWEEN = Map.of(
-            "payment.action-required",
-            Set.of("nothing"),
-            "payment.settling",
-            Set.of("nothing"),
-            "payment.refund-succeeded",
-            Set.of(CAPTURED, REFUNDED, CHARGED_BACK),
-            "payment.refund-failed",
-            Set.of(CAPTURED, REFUNDED, CHARGED_BACK),
-            "payment.refund-cancelled",
-            Set.of(CAPTURED, REFUNDED, CHARGED_BACK),
-            "payment.disputed",
-            Set.of(CAPTURED, REFUNDED, CHARGED_BACK),
-            "payment.dispute-closed",
-            Set.of(CAPTURED, REFUNDED, CHARGED_BACK));
+    /** The events of an order or a payment that are in no row, and the rows' events after which each may come. */
+    static final Map<String, Set<String>> BETWEEN = Map.ofEntries(
+            entry(ADDRESS_CHANGED, Set.of(PLACED, APPROVAL_REQUESTED, REQUESTED, CONFIRMED)),
+            entry(SHIPPED, Set.of(CONFIRMED)),
+            entry(CORRECTED, Set.of(CONFIRMED, FULFILLED, CANCELLED)),
+            entry(RETURNED, Set.of(CONFIRMED, FULFILLED)),
+            entry("payment.action-required", Set.of("nothing")),
+            entry("payment.settling", Set.of("nothing")),
+            entry("payment.refund-succeeded", Set.of(CAPTURED, REFUNDED, CHARGED_BACK)),
+            entry("payment.refund-failed", Set.of(CAPTURED, REFUNDED, CHARGED_BACK)),
+            entry("payment.refund-cancelled", Set.of(CAPTURED, REFUNDED, CHARGED_BACK)),
+            entry("payment.disputed", Set.of(CAPTURED, REFUNDED, CHARGED_BACK)),
+            entry("payment.dispute-closed", Set.of(CAPTURED, REFUNDED, CHARGED_BACK)));
 
     private SagaTable() {}
 

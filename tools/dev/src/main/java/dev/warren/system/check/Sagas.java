@@ -89,7 +89,7 @@ final class Sagas {
                 case "order" -> {
                     Amount total = life.getFirst().amount();
                     var table = total != null && total.minor() == 0 ? SagaTable.FREE_ORDER : SagaTable.ORDER;
-                    follow(table, aggregate, facts.stepsOf(aggregate), facts, found);
+                    follow(table, aggregate, facts.historyOf(aggregate.id()), facts, found);
                     if (!facts.orders.containsKey(aggregate.id())) {
                         found.add("events of order", aggregate.id(), "a stored order", "missing");
                     }

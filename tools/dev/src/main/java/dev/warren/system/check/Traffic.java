@@ -1,5 +1,6 @@
 package dev.warren.system.check;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ public record Traffic(
      * @param approver of an answer to an approval request; otherwise null
      * @param byStaff of a cancellation
      * @param abandoned of a declined payment
+     * @param contents the lines or units in an order's event, or null
      */
     public record Event(
             UUID id,
@@ -47,7 +49,8 @@ public record Traffic(
             @Nullable String reason,
             @Nullable String approver,
             boolean byStaff,
-            boolean abandoned) {
+            boolean abandoned,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Contents contents) {
 
         /** An event without flags that is not an approver's answer. */
         public Event(
@@ -60,7 +63,7 @@ public record Traffic(
                 @Nullable UUID cause,
                 @Nullable Amount amount,
                 @Nullable String reason) {
-            this(id, type, subject, sequence, at, order, cause, amount, reason, null, false, false);
+            this(id, type, subject, sequence, at, order, cause, amount, reason, null, false, false, null);
         }
 
         /**
@@ -70,12 +73,18 @@ public record Traffic(
          */
         public static Event ofApprover(
                 UUID id, String type, UUID order, Instant at, String approver, @Nullable String code) {
-            return new Event(id, type, order, 1, at, order, null, null, code, approver, false, false);
+            return new Event(id, type, order, 1, at, order, null, null, code, approver, false, false, null);
         }
 
         /** Returns a copy without an amount. */
         public Event withoutAmount() {
-            return new Event(id, type, subject, sequence, at, order, cause, null, reason, approver, byStaff, abandoned);
+            return new Event(
+                    id, type, subject, sequence, at, order, cause, null, reason, approver, byStaff, abandoned,
+                    contents);
+        }
+
+        Contents contentsOrNone() {
+            return contents == null ? Contents.NONE : contents;
         }
 
         /** Returns the type without its version, so that a new version of an event needs no change of the checks. */

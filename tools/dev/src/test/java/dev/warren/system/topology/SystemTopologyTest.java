@@ -3,6 +3,7 @@ package dev.warren.system.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.warren.events.Catalogue;
 import dev.warren.events.EventType;
 import dev.warren.events.ShopEvents;
 import dev.warren.internal.support.Participant;
@@ -31,6 +32,11 @@ class SystemTopologyTest {
                 assertThat(journalled()).contains(type.name());
             }
         }
+    }
+
+    @Test
+    void nor_does_a_request_with_an_address() throws IOException {
+        assertThat(journalled()).doesNotContain(Catalogue.ADDRESS_STORE.name(), Catalogue.ADDRESS_LOOKUP.name());
     }
 
     private static Set<String> journalled() throws IOException {

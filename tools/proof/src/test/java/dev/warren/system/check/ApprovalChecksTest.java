@@ -107,8 +107,8 @@ class ApprovalChecksTest {
 
     private UUID publish(String type, UUID cause) {
         UUID id = UUID.randomUUID();
-        run.events.add(
-                new Event(id, type, ORDER, ++sequence, now, ORDER, cause, total, reason, null, reason != null, false));
+        run.events.add(new Event(
+                id, type, ORDER, ++sequence, now, ORDER, cause, total, reason, null, reason != null, false, null));
         run.timelines.add(new Ledger.Line(ORDER, id, true));
         return id;
     }

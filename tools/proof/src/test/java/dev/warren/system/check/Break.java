@@ -13,6 +13,8 @@ import static dev.warren.system.check.Invariant.I18;
 import static dev.warren.system.check.Invariant.I19;
 import static dev.warren.system.check.Invariant.I2;
 import static dev.warren.system.check.Invariant.I20;
+import static dev.warren.system.check.Invariant.I21;
+import static dev.warren.system.check.Invariant.I22;
 import static dev.warren.system.check.Invariant.I3;
 import static dev.warren.system.check.Invariant.I4;
 import static dev.warren.system.check.Invariant.I5;
@@ -207,9 +209,39 @@ public enum Break {
             I19),
     AN_EMAIL_CLAIMS_A_REFUND(it -> it.notify(confirmed(it), "REFUND_SUCCEEDED#32"), I19),
     A_FREE_ORDER_HAS_A_PAYMENT(
-            it -> it.payments.add(
-                    new Ledger.Payment(null, it.addFreeOrder().id(), null, "TOMBSTONE", null, null, null, null, null)),
-            I20);
+            it -> it.payments.add(new Ledger.Payment(
+                    null, it.addFreeOrder().id(), null, "TOMBSTONE", null, null, null, null, null, null)),
+            I20),
+    A_SHIPMENT_HAS_NO_EMAIL(
+            it -> {
+                new AmendedOrder(it).ship(1, 3, 1);
+                it.notifications.removeLast();
+                it.mails.removeLast();
+            },
+            I13),
+    A_RETURN_IS_RECORDED_TWICE(
+            it -> {
+                var order = new AmendedOrder(it);
+                order.cancelUnits(1, 3, 0);
+                order.cancelUnits(1, 2, 0);
+                it.calls.removeLast();
+            },
+            I2),
+    A_UNIT_IS_RETURNED_TWICE(
+            it -> {
+                var order = new AmendedOrder(it);
+                order.ship(1, 3, 1);
+                order.takeBack(1, 3, 1);
+                order.takeBack(1, 3, 1);
+            },
+            I21),
+    A_RETURN_IS_NOT_REFUNDED(
+            it -> {
+                var order = new AmendedOrder(it);
+                order.ship(1, 3, 1);
+                order.publishReturn(new Contents.Units(1, 1, true, order.price), 3, 1);
+            },
+            I22);
 
     private final Consumer<Tampered> change;
     private final Set<Invariant> told;

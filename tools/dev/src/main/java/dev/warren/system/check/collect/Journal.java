@@ -5,9 +5,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.events.ApprovalEvent;
 import dev.warren.events.EventType;
+import dev.warren.events.InvalidEventException;
 import dev.warren.events.ShopEvents;
 import dev.warren.local.errors.LocalException;
 import dev.warren.system.check.Amount;
+import dev.warren.system.check.Contents;
 import dev.warren.system.check.Traffic.Event;
 import dev.warren.system.replay.JournalSource;
 import dev.warren.system.replay.Told;
@@ -72,7 +74,8 @@ final class Journal {
     private static Optional<Event> event(Told told, LiveSystem system) {
         BasicProperties properties = told.properties();
         try {
-            JsonNode data = JSON.readTree(told.inJson().body());
+            byte[] body = told.inJson().body();
+            JsonNode data = JSON.readTree(body);
             String type = told.attribute("type").orElse("");
             String id = told.attribute("id").orElse("");
             boolean isForged = !id.equals(properties.getMessageId()) || !type.equals(properties.getType());
@@ -112,9 +115,22 @@ final class Journal {
                     reason(data),
                     null,
                     data.path("byStaff").asBoolean(),
-                    data.path("abandoned").asBoolean()));
+                    data.path("abandoned").asBoolean(),
+                    contents(type, data, body)));
         } catch (IOException | IllegalArgumentException | DateTimeException | ArithmeticException e) {
             return Optional.empty();
+        }
+    }
+
+    /** The other rules also judge an event that is not valid, because a service has published or parked it. */
+    private static @Nullable Contents contents(String type, JsonNode data, byte[] body) {
+        if (!type.startsWith("order.confirmed.") && !data.has("units") && !data.has("shipment")) {
+            return null;
+        }
+        try {
+            return EventContents.of(ShopEvents.read(type, body));
+        } catch (InvalidEventException e) {
+            return null;
         }
     }
 
@@ -127,8 +143,9 @@ final class Journal {
         return null;
     }
 
+    /** In an approval request that has an {@code orderTotal}, {@code total} is only the sum of the goods. */
     private static @Nullable Amount amount(JsonNode data) {
-        for (String field : List.of("total", "amount", "creditLimit")) {
+        for (String field : List.of("orderTotal", "total", "amount", "creditLimit")) {
             JsonNode money = data.path(field);
             if (money.isObject()) {
                 String currency = money.path("currency").asText().intern();

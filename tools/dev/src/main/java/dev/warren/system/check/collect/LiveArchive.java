@@ -113,7 +113,10 @@ final class LiveArchive implements Archive {
             Payment.class,
             new Table("payment-service", """
                     select payment_id, order_id, amount_minor, currency, status, reason, capture_reference, refund_reference,
-                        (details::json ->> 'returnedMinor')::bigint, (details::json ->> 'keptMinor')::bigint
+                        (details::json ->> 'returnedMinor')::bigint, (details::json ->> 'keptMinor')::bigint,
+                        (select json_object_agg(it ->> 'key', replace(it -> 'amount' ->> 'amount', '.', '')::bigint)
+                            from json_array_elements(details::json -> 'returns' -> 'refunds') as it
+                            where it ->> 'status' <> 'WITHDRAWN')
                     from payments""", "order_id"),
             Entry.class,
             new Table("payment-service", """

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 public final class SinkMails implements Supplier<List<Mail>> {
 
     private static final int MOST = 999_999;
-    private static final Pattern ORDER = Pattern.compile("Order: ([0-9a-f-]{36})");
+    private static final Pattern ORDER = Pattern.compile("(?m)^(?:Order|Bestellung): ([0-9a-f-]{36})");
 
     private final Edge sink;
 
@@ -55,8 +55,8 @@ public final class SinkMails implements Supplier<List<Mail>> {
 
     private static String template(String subject) {
         return switch (subject) {
-            case "Your order is confirmed" -> "ORDER_CONFIRMED";
-            case "Your order is cancelled" -> "ORDER_CANCELLED";
+            case "Your order is confirmed", "Ihre Bestellung ist bestätigt" -> "ORDER_CONFIRMED";
+            case "Your order is cancelled", "Ihre Bestellung wurde storniert" -> "ORDER_CANCELLED";
             default -> subject;
         };
     }

@@ -1,5 +1,8 @@
 package dev.warren.system.check.collect;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import dev.warren.local.errors.LocalException;
 import dev.warren.system.check.Amount;
 import java.lang.reflect.RecordComponent;
@@ -12,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -21,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class Snapshot implements AutoCloseable {
 
     private static final int AT_ONCE = 2_000;
+    private static final ObjectReader NUMBERS = new ObjectMapper().readerForMapOf(Long.class);
 
     private final String service;
     private final Connection connection;
@@ -64,7 +69,7 @@ final class Snapshot implements AutoCloseable {
      * The rows one by one, of which the driver holds some at a time.
      *
      * @param type of the first column, or a record that has a component for each column in their order; an amount takes two, its minor units and
-     *     its currency
+     *     its currency, and a map is read from a JSON object of numbers
      */
     <T> Iterator<T> each(Class<T> type, String query) {
         try {
@@ -147,7 +152,15 @@ final class Snapshot implements AutoCloseable {
                 var time = result.getObject(column, OffsetDateTime.class);
                 return time == null ? null : time.toInstant();
             }
-            return result.getObject(column);
+            return wanted == Map.class ? numbers(result.getString(column)) : result.getObject(column);
+        }
+
+        private @Nullable Map<String, Long> numbers(@Nullable String json) throws SQLException {
+            try {
+                return json == null ? null : NUMBERS.readValue(json);
+            } catch (JsonProcessingException e) {
+                throw new SQLException("A column is not a JSON object of numbers: " + json, e);
+            }
         }
     }
 

@@ -21,8 +21,18 @@ record Upgrade(String service, Instant at) {
             "user-service", new Change(11, "order.confirmed.v1"),
             "notification-service", new Change(11, "payment.refund-cancelled.v1"));
 
-    private static final Set<String> NEW_TYPES =
-            Set.of("payment.charged-back.v1", "order.open.v1", "payment.open.v1", "payment.holds.v1");
+    private static final Set<String> NEW_TYPES = Set.of(
+            "payment.charged-back.v1",
+            "order.shipped.v1",
+            "order.shipment-corrected.v1",
+            "order.items-returned.v1",
+            "order.address-changed.v1",
+            "order.open.v1",
+            "order.taxes.v1",
+            "payment.open.v1",
+            "payment.holds.v1",
+            "user.address-store.v1",
+            "user.address-lookup.v1");
 
     private record Installed(Instant at, boolean isUpgrade) {}
 

@@ -21,6 +21,8 @@ import dev.warren.local.TestVhost;
 import dev.warren.local.WithBrokerAndDatabase;
 import dev.warren.local.internal.service.TestInfrastructure;
 import dev.warren.messaging.database.Sql;
+import dev.warren.system.check.Amount;
+import dev.warren.system.check.Contents;
 import dev.warren.system.check.Evidence;
 import dev.warren.system.check.Ledger;
 import dev.warren.system.check.Limits;
@@ -47,7 +49,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the tools read about approvals from a real broker and database. */
+/** What the tools read about approvals, lines and returns from a real broker and database. */
 @WithBrokerAndDatabase
 @Tag("slow")
 class ApprovalEvidenceIT {
@@ -136,6 +138,52 @@ class ApprovalEvidenceIT {
     }
 
     @Test
+    void an_approval_request_counts_with_the_total_of_its_order_and_a_return_with_its_units() throws Exception {
+        importDefinitions(SystemTopology.definitions(vhost.name()));
+        publishOfOrder(ApprovalEvent.REQUESTED, """
+                "items":[{"sku":"TEA","quantity":3,"unitPrice":EUR(0.00),"taxRate":"0"}],"total":EUR(0.00),
+                "deliveryCountry":"DE","orderTotal":EUR(4.90)""");
+        publishOfOrder("order.confirmed.v1", """
+                "total":EUR(4.90),"lines":[{"kind":"GOODS","sku":"TEA","quantity":3,"unitPrice":EUR(0.00)},
+                {"kind":"SHIPPING","quantity":1,"unitPrice":EUR(4.90)}]""");
+        publishOfOrder("order.items-returned.v1", """
+                "total":EUR(4.90),"number":1,"items":[{"line":2,"quantity":1,"shipped":false,"amount":EUR(4.90)}],
+                "restock":true,"refund":EUR(4.90),
+                "units":{"revision":1,"articles":[{"sku":"TEA","open":3,"removed":0}]}""");
+
+        List<Traffic.Event> events = Journal.read(system(), Instant.EPOCH);
+
+        var lines = List.of(new Contents.Line("TEA", false, 3, 0), new Contents.Line(null, false, 1, 490));
+        var stock = new Contents.Stock(1, Set.of(new Contents.Article("TEA", 3, 0)));
+        assertThat(events).extracting(Traffic.Event::amount).containsOnly(new Amount(490, "EUR"));
+        assertThat(events)
+                .extracting(Traffic.Event::contents)
+                .containsExactly(
+                        null,
+                        new Contents(lines, 0, List.of(), false, 0, null),
+                        new Contents(List.of(), 1, List.of(new Contents.Units(2, 1, false, 490)), true, 490, stock));
+    }
+
+    @Test
+    void a_payment_is_read_with_the_refunds_that_were_sent() throws SQLException {
+        run("""
+                create table payments as
+                select gen_random_uuid() as payment_id, gen_random_uuid() as order_id, 5000::bigint as amount_minor,
+                    'KWD' as currency, 'CAPTURED' as status, null as reason, 'pi_1' as capture_reference,
+                    null as refund_reference, details
+                from (values (null), ('{"returnedMinor":1250,"returns":{"disputes":[],"refunds":[
+                    {"key":"first","amount":{"amount":"1.250","currency":"KWD"},"status":"WITHDRAWN"},
+                    {"key":"second","amount":{"amount":"1.250","currency":"KWD"},"status":"SUCCEEDED"}]}}'))
+                    as examples (details)""");
+        try (var archive = new LiveArchive(system(), Limits.DEFAULT)) {
+            assertThat(archive.rows(Ledger.Payment.class))
+                    .toIterable()
+                    .extracting(Ledger.Payment::refunds)
+                    .containsExactlyInAnyOrder(null, Map.of("second", 1250L));
+        }
+    }
+
+    @Test
     void orders_are_read_from_the_columns_of_format_13() throws SQLException {
         run("""
                 create table orders as
@@ -186,6 +234,26 @@ class ApprovalEvidenceIT {
 
     private void run(String sql) throws SQLException {
         Sql.transact(database, transaction -> Sql.update(transaction, sql));
+    }
+
+    /** @param fields those after the ids, with {@code EUR(1.00)} for an amount */
+    private void publishOfOrder(String type, String fields) throws Exception {
+        String id = UUID.randomUUID().toString();
+        Map<String, Object> headers = Map.of(
+                "cloudEvents:specversion", "1.0",
+                "cloudEvents:id", id,
+                "cloudEvents:source", "/order-service",
+                "cloudEvents:type", type,
+                "cloudEvents:subject", order.toString(),
+                "cloudEvents:time", Instant.now().toString(),
+                "cloudEvents:sequence", "1");
+        var properties = new BasicProperties.Builder()
+                .contentType("application/json")
+                .messageId(id)
+                .type(type)
+                .headers(headers);
+        String data = fields.replaceAll("EUR\\((.*?)\\)", "{\"amount\":\"$1\",\"currency\":\"EUR\"}");
+        publish(type, properties.build(), "{\"orderId\":\"%s\",\"userId\":\"%s\",%s}".formatted(order, id, data));
     }
 
     private UUID publishBinary(String type, String bodyFormat) throws Exception {
