@@ -1,11 +1,12 @@
 package dev.warren.system.simulation;
 
-import dev.warren.edge.problem.ProblemException;
 import dev.warren.events.OrderEvent.FreeOrderConfirmed;
 import dev.warren.events.OrderEvent.OrderPlaced;
 import dev.warren.events.OrderEvent.Placement;
 import dev.warren.events.OrderId;
 import dev.warren.events.OrderItem;
+import dev.warren.events.OrderLine;
+import dev.warren.events.OrderLines;
 import dev.warren.events.PaymentMethod;
 import dev.warren.events.UserId;
 import dev.warren.messaging.NonRetryableException;
@@ -26,9 +27,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import org.joda.money.CurrencyUnit;
 import org.joda.money.Money;
@@ -82,7 +81,8 @@ final class Customers {
             boolean isFree = !user.equals(stranger) && (withApproversOneIn(4) || rarely(12));
             var items =
                     List.of(new OrderItem("sku-" + i, 1 + world.chance.below(3), isFree ? Money.zero(EURO) : price()));
-            shoppers.add(new Shopper("shopper-" + i, user, world.chance.below(4) > 0, items));
+            var lines = world.clerks.map(it -> it.lines(items)).orElseGet(() -> OrderLines.of(items));
+            shoppers.add(new Shopper("shopper-" + i, user, world.chance.below(4) > 0, lines));
         }
     }
 
@@ -141,7 +141,7 @@ final class Customers {
         private final String name;
         private final UserId user;
         private final @Nullable String key;
-        private final List<OrderItem> items;
+        private final List<OrderLine> lines;
         private final PaymentMethod method;
 
         /** Whether it waits for the order's outcome before it does anything else. */
@@ -159,11 +159,11 @@ final class Customers {
         private boolean asking;
         private boolean givenUp;
 
-        Shopper(String name, UserId user, boolean keyed, List<OrderItem> items) {
+        Shopper(String name, UserId user, boolean keyed, List<OrderLine> lines) {
             this.name = name;
             this.user = user;
             this.key = keyed ? name : null;
-            this.items = items;
+            this.lines = lines;
             this.method = PaymentMethod.spelled(world.provider.method(user));
             this.cancels = world.chance.below(isPatient ? 2 : 3) == 0 ? 1 + world.chance.below(2) : 0;
             this.looks = world.chance.below(3);
@@ -217,11 +217,12 @@ final class Customers {
         }
 
         private void order(Process<OrderId, Order, OrderInput, Void> edge) {
-            Money total = OrderItem.total(items);
+            Money total = OrderLines.total(lines);
             var amount = new Amount(
                     total.getAmountMinorLong(), total.getCurrencyUnit().getCode());
 
-            Function<OrderId, Purchase> purchase = id -> new Purchase(placement(id, total), key);
+            Function<OrderId, Purchase> purchase =
+                    id -> new Purchase(placement(id, total), key, null, lines, null, null);
             ask(
                     edge,
                     new Call.Place(user.value(), key, amount),
@@ -230,6 +231,7 @@ final class Customers {
         }
 
         private Placement placement(OrderId id, Money total) {
+            List<OrderItem> items = OrderLines.items(lines);
             return total.isZero()
                     ? new FreeOrderConfirmed(id, user, items, total, OrderPlaced.UNKNOWN_COUNTRY)
                     : new OrderPlaced(id, user, items, total, method, OrderPlaced.UNKNOWN_COUNTRY);
@@ -261,7 +263,7 @@ final class Customers {
         /** A read of what is committed. */
         private void look(OrderId order) {
             Instant now = world.clock.instant();
-            var outcome = world.order(order).<Call.Outcome>map(this::shown).orElseGet(() -> new Call.Fail(now, 404));
+            var outcome = world.order(order).<Call.Outcome>map(world::shown).orElseGet(() -> new Call.Fail(now, 404));
             world.note(name, now, new Call.Look(order.value()), outcome);
         }
 
@@ -282,22 +284,13 @@ final class Customers {
             if (request instanceof Call.Place) {
                 placed = order.id();
             }
-            return shown(order);
+            return world.shown(order);
         }
 
         private Call.Outcome failed(Call.Request request, Throwable failure) {
-            Throwable cause =
-                    failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-            boolean refused = cause instanceof NonRetryableException || cause instanceof ProblemException;
-            givenUp |= request instanceof Call.Place && (refused || key == null);
-            return refused
-                    ? new Call.Fail(world.clock.instant(), 409)
-                    : new Call.Unknown(cause.getClass().getSimpleName());
-        }
-
-        private Call.Ok shown(Order order) {
-            UUID id = order.id().value();
-            return new Call.Ok(world.clock.instant(), id, order.status().name(), order.isSettled());
+            Call.Outcome outcome = world.failed(failure);
+            givenUp |= request instanceof Call.Place && (outcome instanceof Call.Fail || key == null);
+            return outcome;
         }
     }
 }

@@ -25,16 +25,25 @@ record Life(long seed, int orders, List<Long> ways, List<Violation> violations) 
         return Setting.by(new Dice(seed, coverage::hit)).orders();
     }
 
-    /** Lives the world of a seed; the same seed gives the same life. A quarter of the worlds have approvers. */
+    /**
+     * Lives the world of a seed; the same seed gives the same life. A quarter of the worlds have approvers, and a third
+     * have clerks.
+     */
     static Life of(long seed, Parts parts, Coverage coverage) {
-        var random = new SplittableRandom(seed).split();
+        var streams = new SplittableRandom(seed);
+        var ofApprovers = streams.split();
+        var ofClerks = streams.split();
         return of(
-                seed, parts, coverage, random.nextInt(4) == 0 ? Optional.of(new Approvers(random)) : Optional.empty());
+                seed,
+                parts,
+                coverage,
+                ofApprovers.nextInt(4) == 0 ? Optional.of(new Approvers(ofApprovers)) : Optional.empty(),
+                ofClerks.nextInt(3) == 0 ? Optional.of(new Clerks(ofClerks)) : Optional.empty());
     }
 
-    static Life of(long seed, Parts parts, Coverage coverage, Optional<Approvers> approvers) {
+    static Life of(long seed, Parts parts, Coverage coverage, Optional<Approvers> approvers, Optional<Clerks> clerks) {
         var dice = new Dice(seed, coverage::hit);
-        var world = new Shop(dice, Setting.by(dice), parts, coverage, approvers);
+        var world = new Shop(dice, Setting.by(dice), parts, coverage, approvers, clerks);
         var violations = new ArrayList<Violation>();
         if (!world.live(world.setting.chaos())) {
             violations.add(

@@ -1,10 +1,12 @@
 package dev.warren.system.simulation;
 
 import dev.warren.edge.beans.ShopContract;
+import dev.warren.edge.problem.ProblemException;
 import dev.warren.events.OrderId;
 import dev.warren.events.ShopEvents;
 import dev.warren.internal.codec.Contract;
 import dev.warren.internal.support.Privacy;
+import dev.warren.messaging.NonRetryableException;
 import dev.warren.orders.saga.Order;
 import dev.warren.simulation.internal.Chance;
 import dev.warren.simulation.internal.World;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 
 /** The world of the four services, with their customers, the provider and the mail server. */
 final class Shop extends World {
@@ -24,6 +27,7 @@ final class Shop extends World {
     final Setting setting;
     final Parts parts;
     final Optional<Approvers> approvers;
+    final Optional<Clerks> clerks;
     final WorldEvents events = new WorldEvents();
     final List<Contract<?>> contracts =
             List.of(events.contract(Map.of()), events.contract(Map.of("order.placed.v2", "order.placed.v1")));
@@ -38,10 +42,16 @@ final class Shop extends World {
     final List<Call> calls = new ArrayList<>();
 
     Shop(Chance chance, Setting setting, Parts parts, Coverage coverage) {
-        this(chance, setting, parts, coverage, Optional.empty());
+        this(chance, setting, parts, coverage, Optional.empty(), Optional.empty());
     }
 
-    Shop(Chance chance, Setting setting, Parts parts, Coverage coverage, Optional<Approvers> approvers) {
+    Shop(
+            Chance chance,
+            Setting setting,
+            Parts parts,
+            Coverage coverage,
+            Optional<Approvers> approvers,
+            Optional<Clerks> clerks) {
         super(
                 chance,
                 setting.batchSize(),
@@ -49,6 +59,7 @@ final class Shop extends World {
         this.setting = setting;
         this.parts = parts;
         this.approvers = approvers;
+        this.clerks = clerks;
         this.cancellationWindow = switch (chance.below(3)) {
             case 0 -> Duration.ZERO;
             case 1 -> Duration.ofMillis(1 + chance.millis(50));
@@ -69,11 +80,12 @@ final class Shop extends World {
         provider.offer(this, services, steps);
         customers.offer(steps, services);
         approvers.ifPresent(it -> it.offer(this, steps));
+        clerks.ifPresent(it -> it.offer(this, services, steps));
     }
 
     @Override
     protected boolean areClientsDone() {
-        return customers.areDone();
+        return customers.areDone() && clerks.map(it -> it.areDone(this)).orElse(true);
     }
 
     @Override
@@ -98,6 +110,20 @@ final class Shop extends World {
 
     void note(String client, Instant askedAt, Call.Request request, Call.Outcome outcome) {
         calls.add(new Call(calls.size() + 1L, client, askedAt, request, outcome));
+    }
+
+    /** Returns the outcome of a request whose response shows this order. */
+    Call.Ok shown(Order order) {
+        return new Call.Ok(clock.instant(), order.id().value(), order.status().name(), order.isSettled());
+    }
+
+    /** Returns the outcome of a request that was refused, or got no response. */
+    Call.Outcome failed(Throwable failure) {
+        Throwable cause =
+                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        return cause instanceof NonRetryableException || cause instanceof ProblemException
+                ? new Call.Fail(clock.instant(), 409)
+                : new Call.Unknown(cause.getClass().getSimpleName());
     }
 
     Optional<Order> order(OrderId id) {

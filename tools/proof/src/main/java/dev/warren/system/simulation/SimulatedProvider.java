@@ -76,7 +76,7 @@ class SimulatedProvider implements PaymentProvider, Acquirer {
 
     @Override
     public Refund refund(String key, String captureReference, Money amount) {
-        call(key, () -> giveBack(key, captureReference));
+        call(key, () -> giveBack(key, captureReference, amount));
         return new Refund(key, amount, Refund.RefundStatus.SUCCEEDED, reference(key));
     }
 
@@ -123,13 +123,10 @@ class SimulatedProvider implements PaymentProvider, Acquirer {
                 : entry(key, "CAPTURE", reference(key), new Amount(amount.getAmountMinorLong(), currency), null);
     }
 
-    private Entry giveBack(String key, String captureReference) {
-        Amount captured = done.values().stream()
-                .filter(it -> captureReference.equals(it.reference()))
-                .findFirst()
-                .orElseThrow()
-                .amount();
-        var back = new Amount(-captured.minor(), captured.currency());
+    /** Unlike a real provider, it refunds more than remains, so that the checker sees such a request. */
+    private Entry giveBack(String key, String captureReference, Money amount) {
+        var back = new Amount(
+                -amount.getAmountMinorLong(), amount.getCurrencyUnit().getCode());
         return entry(key, "REFUND", reference(key), back, captureReference);
     }
 

@@ -1,5 +1,6 @@
 package dev.warren.system.simulation;
 
+import dev.warren.system.check.Contents;
 import dev.warren.system.check.Traffic.Event;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -15,6 +16,14 @@ public enum Situation {
     FREE_AND_CONFIRMED(has("order.confirmed", Situation::isFree)),
     FREE_AND_CANCELLED(has("order.cancelled", Situation::isFree)),
     FULFILLED(has("order.fulfilled")),
+    ADDRESS_CHANGED(has("order.address-changed")),
+    SHIPPED_IN_PARTS(has("order.shipped", contents(it -> it.number() > 1))),
+    SHIPMENT_CORRECTED(has("order.shipment-corrected")),
+    SHIPPED_AND_CANCELLED(has("order.shipped").and(has("order.cancelled"))),
+    RETURNED(has("order.items-returned", anyUnits(Contents.Units::shipped))),
+    UNITS_CANCELLED(has("order.items-returned", anyUnits(it -> !it.shipped()))),
+    RETURNED_AND_CANCELLED(has("order.items-returned").and(has("order.cancelled"))),
+    RETURNED_AND_DISPUTED(has("order.items-returned").and(has("payment.disputed"))),
     PAID_AND_CANCELLED_BY_CUSTOMER(has("order.confirmed", it -> !isFree(it)).and(cancelled("BY_CUSTOMER"))),
     PAID_AND_CANCELLED_BY_STAFF(has("order.confirmed", it -> !isFree(it)).and(cancelled("BY_STAFF"))),
     APPROVAL_REFUSED(cancelled("APPROVAL_REFUSED")),
@@ -60,6 +69,14 @@ public enum Situation {
 
     private static Predicate<List<Event>> has(String kind, Predicate<Event> is) {
         return events -> events.stream().anyMatch(it -> it.kind().equals(kind) && is.test(it));
+    }
+
+    private static Predicate<Event> contents(Predicate<Contents> is) {
+        return event -> event.contents() != null && is.test(event.contents());
+    }
+
+    private static Predicate<Event> anyUnits(Predicate<Contents.Units> is) {
+        return contents(it -> it.units().stream().anyMatch(is));
     }
 
     private static boolean isFree(Event event) {

@@ -21,6 +21,7 @@ import dev.warren.system.check.Evidence.Instances;
 import dev.warren.system.check.Ledger;
 import dev.warren.system.check.Limits;
 import dev.warren.system.check.Traffic;
+import dev.warren.system.check.collect.EventContents;
 import dev.warren.users.domain.Reservation;
 import dev.warren.users.domain.User;
 import java.time.Duration;
@@ -33,6 +34,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
@@ -150,7 +152,14 @@ final class Witness {
                 payment instanceof Payment.Captured it ? it.receipt().refund() : null,
                 payment instanceof Payment.Captured it ? returned(it) : null,
                 // The staff pay again what they cancel of a cancellation's refund, so nothing may be kept.
-                null);
+                null,
+                payment instanceof Payment.Captured it ? refunds(it) : null);
+    }
+
+    private static Map<String, Long> refunds(Payment.Captured payment) {
+        return payment.returns().refunds().stream()
+                .filter(it -> it.status() != Refund.RefundStatus.WITHDRAWN)
+                .collect(Collectors.toMap(Refund::key, it -> it.amount().getAmountMinorLong()));
     }
 
     /** Null unless more has happened than the one whole refund of a cancellation. */
@@ -243,16 +252,20 @@ final class Witness {
                 reason(event),
                 null,
                 event instanceof OrderEvent.OrderCancelled it && Boolean.TRUE.equals(it.byStaff()),
-                event instanceof PaymentEvent.PaymentDeclined it && Boolean.TRUE.equals(it.abandoned()));
+                event instanceof PaymentEvent.PaymentDeclined it && Boolean.TRUE.equals(it.abandoned()),
+                EventContents.of(event));
     }
 
     private static @Nullable Money money(Object event) {
         return switch (event) {
             case OrderEvent.OrderPlaced it -> it.total();
-            case ApprovalEvent.ApprovalRequested it -> it.total();
+            case ApprovalEvent.ApprovalRequested it -> Objects.requireNonNullElse(it.orderTotal(), it.total());
             case OrderEvent.PaymentRequested it -> it.amount();
             case OrderEvent.OrderConfirmed it -> it.total();
             case OrderEvent.OrderCancelled it -> it.total();
+            case OrderEvent.OrderShipped it -> it.total();
+            case OrderEvent.ShipmentCorrected it -> it.total();
+            case OrderEvent.ItemsReturned it -> it.total();
             case PaymentEvent it -> it.amount();
             case UserEvent.CreditReserved it -> Boolean.TRUE.equals(it.waived()) ? null : it.amount();
             case UserEvent.CreditReleased it -> it.amount();

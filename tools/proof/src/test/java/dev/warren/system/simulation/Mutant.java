@@ -1,6 +1,7 @@
 package dev.warren.system.simulation;
 
 import dev.warren.events.CreditRefusal;
+import dev.warren.events.OrderEvent;
 import dev.warren.events.OrderId;
 import dev.warren.events.PaymentEvent;
 import dev.warren.events.PaymentRefusal;
@@ -57,6 +58,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.joda.money.Money;
 
@@ -243,6 +245,28 @@ enum Mutant {
                                             refund.key().equals(it.bill().refundKey()))
                     ? Decided.of(withoutAskedRefunds(it), decided.published(), List.of())
                     : decider.decide(state, input, now))),
+    FORGETS_THE_KEY_OF_A_RETURN(orders((decider, state, input, now) -> decider.decide(
+            state,
+            state != null && input instanceof OrderInput.ReturnItems it
+                    ? Tampered.with(
+                            Tampered.with(it, "key", "at-" + state.progress().sequence()),
+                            "expectedVersion",
+                            state.progress().sequence())
+                    : input,
+            now))),
+    FORGETS_EARLIER_RETURNS(orders((decider, state, input, now) ->
+            decider.decide(input instanceof OrderInput.ReturnItems ? without("returns", state) : state, input, now))),
+    LETS_THE_CUSTOMER_CANCEL_AFTER_A_SHIPMENT(orders((decider, state, input, now) -> decider.decide(
+            input instanceof OrderInput.CancelOwnOrder ? without("shipments", state) : state, input, now))),
+    REPORTS_NO_UNITS_WITH_A_CANCELLATION(orders((decider, state, input, now) ->
+            decider.decide(state, input, now) instanceof Decided<Order, Void> decided
+                    ? Decided.of(
+                            decided.state(),
+                            decided.published().stream().map(Mutant::withoutUnits).toList(),
+                            List.of())
+                    : decider.decide(state, input, now))),
+    REFUNDS_NO_RETURN(refunding(it -> it.refund().multipliedBy(0))),
+    REFUNDS_THE_WHOLE_ORDER_FOR_A_RETURN(refunding(OrderEvent.ItemsReturned::total)),
     KEEPS_A_PAYMENT_FOR_A_FREE_ORDER(
             payments((decider, state, input, now) -> state == null && input instanceof PaymentInput.OrderCancelled
                     ? Decision.become(new Payment.Tombstone(input.orderId(), now))
@@ -368,10 +392,15 @@ enum Mutant {
 
     private static <K extends Comparable<K>, S, I, F> Decider<K, S, I, F> changed(
             Decider<K, S, I, F> right, Mistake<K, S, I, F> mistake) {
+        return changed(right, UnaryOperator.identity(), mistake);
+    }
+
+    private static <K extends Comparable<K>, S, I, F> Decider<K, S, I, F> changed(
+            Decider<K, S, I, F> right, UnaryOperator<Object> misread, Mistake<K, S, I, F> mistake) {
         return new Decider<>() {
             @Override
             public I toInput(Object event, long sequence) {
-                return right.toInput(event, sequence);
+                return right.toInput(misread.apply(event), sequence);
             }
 
             @Override
@@ -437,6 +466,32 @@ enum Mutant {
                         new PaymentEvent.PaymentRefunded(
                                 it.paymentId(), it.orderId(), it.userId(), it.amount(), it.providerReference()))
                 : published;
+    }
+
+    /** A payment-service that reads another refund from each return. */
+    private static Parts refunding(Function<OrderEvent.ItemsReturned, Money> refund) {
+        return new Parts() {
+            @Override
+            Decider<OrderId, Payment, PaymentInput, ProviderCall> payments() {
+                return changed(
+                        super.payments(),
+                        event -> event instanceof OrderEvent.ItemsReturned it
+                                ? Tampered.with(it, "refund", refund.apply(it))
+                                : event,
+                        Decider::decide);
+            }
+        };
+    }
+
+    private static PublishedEvent withoutUnits(PublishedEvent published) {
+        return published.event() instanceof OrderEvent.OrderCancelled it
+                ? Tampered.with(published, "event", Tampered.with(it, "units", null))
+                : published;
+    }
+
+    /** @param list the component of the order's history that is emptied */
+    private static Order without(String list, Order order) {
+        return order.with(order.progress().with(Tampered.with(order.history(), list, List.of())));
     }
 
     private static Payment withoutAskedRefunds(Payment.Captured it) {

@@ -44,7 +44,17 @@ class SimulationTest {
                         "AwaitingApproval × CreditReserved",
                         "AwaitingPayment × Approval",
                         "Confirmed × Approval",
-                        "Cancelled × Approval");
+                        "Cancelled × Approval",
+                        "AwaitingCredit × ChangeAddress",
+                        "AwaitingApproval × ChangeAddress",
+                        "AwaitingPayment × ChangeAddress",
+                        "Confirmed × ChangeAddress",
+                        "Confirmed × Ship",
+                        "Confirmed × CorrectShipment",
+                        "Confirmed × ReturnItems",
+                        "Cancelled × Ship",
+                        "Cancelled × CorrectShipment",
+                        "Cancelled × ReturnItems");
     }
 
     @Test
@@ -69,9 +79,9 @@ class SimulationTest {
             assertThat(Life.of(seed, new Parts(), new Coverage()).violations())
                     .as("./warren simulate --orders 1 --seed %s", seed)
                     .isEmpty();
-            assertThat(Life.of(seed, new Parts(), new Coverage(), Optional.empty())
+            assertThat(Life.of(seed, new Parts(), new Coverage(), Optional.empty(), Optional.empty())
                             .violations())
-                    .as("seed %s without approvers", seed)
+                    .as("seed %s without approvers and clerks", seed)
                     .isEmpty();
         }
     }

@@ -1,0 +1,177 @@
+package dev.warren.system.simulation;
+
+import dev.warren.events.ExactRate;
+import dev.warren.events.OrderId;
+import dev.warren.events.OrderItem;
+import dev.warren.events.OrderLine;
+import dev.warren.events.OrderLine.Kind;
+import dev.warren.events.OrderLines;
+import dev.warren.events.Provider;
+import dev.warren.events.Tracking;
+import dev.warren.orders.saga.Order;
+import dev.warren.orders.saga.OrderInput;
+import dev.warren.orders.saga.OrderInput.Units;
+import dev.warren.simulation.internal.Process;
+import dev.warren.system.check.Call;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import org.joda.money.Money;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Careless staff who add charges to orders, change addresses, ship in parts and take returns. They work on one order at
+ * the same time, name units that may be gone, and repeat earlier requests. They have their own random stream, so they
+ * change nothing in a world without them.
+ */
+final class Clerks {
+
+    private static final int MOST_REQUESTS = 12;
+
+    private record Request(Call.Request call, OrderInput command) {}
+
+    /** The work on one order. */
+    private final class Desk {
+        private final List<Request> made = new ArrayList<>();
+        private final boolean isHasty = oneIn(3);
+        private int remaining = random.nextInt(MOST_REQUESTS + 1);
+        private boolean correctsEarly = oneIn(3);
+        private int unanswered;
+
+        boolean canAct(Order order) {
+            return remaining > 0
+                    && unanswered < (isHasty ? 2 : 1)
+                    && (correctsEarly || !order.status().isOpen());
+        }
+    }
+
+    private final SplittableRandom random;
+    private final Map<OrderId, Desk> desks = new HashMap<>();
+    private int requests;
+
+    Clerks(SplittableRandom random) {
+        this.random = random;
+    }
+
+    /** Returns the lines of an order for these items. They are free only if the items are. */
+    List<OrderLine> lines(List<OrderItem> items) {
+        var lines = new ArrayList<>(OrderLines.of(items));
+        OrderLine first = lines.getFirst();
+        Money price = first.unitPrice();
+        if (oneIn(2)) {
+            String sku = oneIn(3) ? first.sku() : "gift";
+            lines.add(new OrderLine(Kind.GOODS, sku, "Gift", 1 + random.nextInt(3), price, null, null, null));
+        }
+        if (price.isZero()) {
+            return lines;
+        }
+        if (oneIn(2)) {
+            lines.add(charge(Kind.SHIPPING, cents(price, 490), "0.19", null));
+        }
+        if (oneIn(2)) {
+            lines.add(charge(Kind.TAX, cents(price, 1 + random.nextInt(99)), "0.08875", List.of(1)));
+        }
+        return OrderLines.discounted(lines, cents(price, random.nextInt(8)));
+    }
+
+    private static OrderLine charge(Kind kind, Money amount, String rate, @Nullable List<Integer> covers) {
+        return new OrderLine(kind, null, null, 1, amount, null, ExactRate.parse(rate), covers);
+    }
+
+    private static Money cents(Money like, int minor) {
+        return Money.ofMinor(like.getCurrencyUnit(), minor);
+    }
+
+    /** Adds a step for each order on which they can work now. */
+    void offer(Shop world, Services services, List<Runnable> steps) {
+        var edge = Services.free(services.orders);
+        for (Order order : world.tables.orders.rows.values()) {
+            Desk desk = desks.computeIfAbsent(order.id(), it -> new Desk());
+            if (edge != null && desk.canAct(order)) {
+                steps.add(() -> act(order, desk, world, edge));
+            }
+        }
+    }
+
+    boolean areDone(Shop world) {
+        return desks.size() == world.tables.orders.rows.size()
+                && desks.values().stream().allMatch(it -> it.remaining == 0 && it.unanswered == 0);
+    }
+
+    private void act(Order order, Desk desk, Shop world, Process<OrderId, Order, OrderInput, Void> edge) {
+        Request request = desk.correctsEarly
+                ? changeAddress(order)
+                : !desk.made.isEmpty() && oneIn(4) ? desk.made.get(random.nextInt(desk.made.size())) : next(order);
+        desk.correctsEarly = false;
+        desk.remaining--;
+        // The shipping hold is checked in the HTTP layer, which a world lacks. The chaos run covers it.
+        if (request.call() instanceof Call.Shipping && world.provider.hasReturns(order.id())) {
+            return;
+        }
+        desk.made.add(request);
+        desk.unanswered++;
+        // Their requests overlap, so each is a client of its own.
+        String client = "clerk-" + ++requests;
+        Instant askedAt = world.clock.instant();
+        var answer = edge.commands().submit(request.command());
+        edge.whenKilled(() -> answer.completeExceptionally(
+                new IllegalStateException("The simulated service was killed before it replied")));
+        answer.whenComplete((shown, failure) -> {
+            desk.unanswered--;
+            world.note(client, askedAt, request.call(), failure == null ? world.shown(shown) : world.failed(failure));
+        });
+    }
+
+    private Request next(Order order) {
+        OrderId id = order.id();
+        String key = "key-" + requests;
+        var tracking = new Tracking("DHL", "parcel-" + requests, null);
+        long version = order.progress().sequence();
+        return switch (random.nextInt(16)) {
+            case 0 -> changeAddress(order);
+            case 1 -> new Request(new Call.Cancel(id.value()), new OrderInput.CancelOrder(id));
+            case 2 -> new Request(new Call.Fulfill(id.value()), new OrderInput.FulfillOrder(id));
+            case 3 -> new Request(new Call.Ship(id.value(), key), new OrderInput.Ship(id, null, tracking, key, null));
+            case 4, 5 ->
+                new Request(
+                        new Call.Correct(id.value()),
+                        new OrderInput.CorrectShipment(id, 1 + random.nextInt(2), tracking));
+            case 6, 7, 8, 9 ->
+                new Request(
+                        new Call.Ship(id.value(), key), new OrderInput.Ship(id, units(order), tracking, key, version));
+            default ->
+                new Request(
+                        new Call.Return(id.value(), key),
+                        new OrderInput.ReturnItems(
+                                id,
+                                units(order),
+                                oneIn(2),
+                                oneIn(2) ? null : Boolean.valueOf(oneIn(2)),
+                                key,
+                                version,
+                                Provider.STRIPE,
+                                null));
+        };
+    }
+
+    private Request changeAddress(Order order) {
+        var address = new UUID(0, random.nextInt(3));
+        return new Request(new Call.Correct(order.id().value()), new OrderInput.ChangeAddress(order.id(), address));
+    }
+
+    /** Usually one unit of one line. */
+    private List<Units> units(Order order) {
+        int lines = order.purchase().lines().size();
+        int line = 1 + random.nextInt(lines);
+        var units = new Units(line, null, oneIn(4) ? 2 : 1);
+        return line > 1 && oneIn(4) ? List.of(new Units(1, null, 1), units) : List.of(units);
+    }
+
+    private boolean oneIn(int cases) {
+        return random.nextInt(cases) == 0;
+    }
+}
