@@ -99,10 +99,15 @@ record Outcome(Plan plan, List<Done> faults, List<Sampler.Sample> samples, int a
         }
     }
 
-    /** Counts the orders that are not free twice a second, past everything that is in trouble. While the database does not answer, nothing ends. */
+    /** Counts the customers' orders in the database twice a second. While it does not answer, no order ends. */
     static final class Sampler implements AutoCloseable {
         private static final Logger log = LoggerFactory.getLogger(Sampler.class);
         private static final Duration INTERVAL = Duration.ofMillis(500);
+
+        /** The warehouse's orders are free or have details. */
+        private static final String ENDED = """
+                select count(*) from orders
+                where status in ('CONFIRMED', 'CANCELLED') and total_minor > 0 and details is null""";
 
         private final Database database;
         private final IntSupplier accepted;
@@ -138,8 +143,7 @@ record Outcome(Plan plan, List<Done> faults, List<Sampler.Sample> samples, int a
                     }
                 }
                 try (var sql = connection.createStatement();
-                        var count = sql.executeQuery(
-                                "select count(*) from orders where status in ('CONFIRMED', 'CANCELLED') and total_minor > 0")) {
+                        var count = sql.executeQuery(ENDED)) {
                     count.next();
                     ended = count.getLong(1);
                 }

@@ -11,7 +11,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
@@ -20,21 +22,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Careless staff during a chaos run. They try to fulfill confirmed orders, including those that are disputed and those
- * that they have just refunded in full. They also give samples away as free orders. Thread-safe.
+ * Careless staff during a chaos run. They try to ship confirmed orders, whole or in parts, including those that are
+ * disputed and those that they have just refunded in full. They take returns, give samples away as free orders, and
+ * place orders that come by phone. Thread-safe.
  */
 final class Warehouse {
 
     private static final Logger log = LoggerFactory.getLogger(Warehouse.class);
     private static final String CLIENT = "warehouse";
     private static final int EVERY_NTH_ORDER = 2;
+    private static final int EVERY_NTH_GOES_IN_PARTS = 6;
     private static final int EVERY_NTH_IS_REFUNDED = 8;
     private static final int EVERY_NTH_TURN_HAS_A_SAMPLE = 5;
 
     /** Longer than clocks may be apart, so that the checker can tell that the refund came first. */
     private static final Duration PACKING = Duration.ofSeconds(2);
 
-    private record Parcel(UUID order, Instant due) {}
+    private record Parcel(UUID order, Instant due, boolean inParts) {}
+
+    private interface Exchange {
+        Answer send() throws IOException;
+    }
 
     private final Edge orders;
     private final Edge payments;
@@ -61,7 +69,7 @@ final class Warehouse {
         }
         try {
             while (!parcels.isEmpty() && parcels.element().due().isBefore(Instant.now())) {
-                ship(parcels.element().order());
+                ship(parcels.element());
                 parcels.remove();
             }
             for (JsonNode order :
@@ -70,6 +78,7 @@ final class Warehouse {
             }
             if (turns++ % EVERY_NTH_TURN_HAS_A_SAMPLE == 0) {
                 giveSample();
+                takePhoneOrder();
             }
         } catch (IOException e) {
             log.debug("The warehouse got no response: {}", e.getMessage());
@@ -88,15 +97,81 @@ final class Warehouse {
             }
         }
         if (seen.size() % EVERY_NTH_ORDER == 0 || order.has("shippingHold")) {
-            parcels.add(new Parcel(id, Instant.now().plus(PACKING)));
+            parcels.add(new Parcel(id, Instant.now().plus(PACKING), seen.size() % EVERY_NTH_GOES_IN_PARTS == 0));
         }
     }
 
-    private void ship(UUID order) throws IOException {
-        Answer answer = post(new Call.Fulfill(order), "/orders/" + order + "/fulfill", Map.of());
-        if (answer.body().path("code").asText().equals("SHIPPING_HOLD")) {
-            held++;
+    /** After a fault, all steps are repeated with the same keys. A step that the order has no units for is refused. */
+    private void ship(Parcel parcel) throws IOException {
+        UUID order = parcel.order();
+        if (!parcel.inParts()) {
+            post(new Call.Fulfill(order), "/orders/" + order + "/fulfill", Map.of());
+            return;
         }
+        amend(new Call.Ship(order, "part"), Map.of("trackingNumber", "1", "items", oneUnitOf(1)));
+        put(order, "shipments/1", Map.of("carrier", "DHL", "trackingNumber", "2"));
+        amend(new Call.Return(order, "broken"), Map.of("items", oneUnitOf(1), "shipped", true, "restock", false));
+        amend(new Call.Return(order, "sold-out"), Map.of("items", oneUnitOf(2), "shipped", false, "restock", true));
+        amend(new Call.Ship(order, "rest"), Map.of("trackingNumber", "3"));
+        // A client that has missed the response repeats a return.
+        amend(new Call.Return(order, "broken"), Map.of("items", oneUnitOf(1), "shipped", true, "restock", false));
+    }
+
+    private static List<Map<String, Integer>> oneUnitOf(int line) {
+        return List.of(Map.of("line", line, "quantity", 1));
+    }
+
+    private void amend(Call.Ship request, Map<String, Object> fields) throws IOException {
+        amend(request, request.orderId(), "fulfill", request.key(), fields);
+    }
+
+    private void amend(Call.Return request, Map<String, Object> fields) throws IOException {
+        amend(request, request.orderId(), "returns", request.key(), fields);
+    }
+
+    private void amend(Call.Request request, UUID order, String route, String key, Map<String, Object> fields)
+            throws IOException {
+        JsonNode version = orders.get("/orders/" + order).body().path("version");
+        if (!version.isNumber()) {
+            throw new IOException("Order " + order + " could not be read");
+        }
+        var body = new HashMap<>(fields);
+        body.put("expectedVersion", version.asLong());
+        record(request, () -> orders.post("/orders/" + order + "/" + route, body, Map.of("Idempotency-Key", key)));
+    }
+
+    /** The order has all that the customers' orders lack: a language, an address, rates, charges and a discount. */
+    private void takePhoneOrder() throws IOException {
+        var body = Map.of(
+                "userId", sampleUser,
+                "paymentMethod", "pm_card_visa",
+                "locale", "de-DE",
+                "deliveryAddress", address("Hauptstraße 1"),
+                "items",
+                        List.of(
+                                Map.of("sku", "tea", "quantity", 3, "unitPrice", euros("4.00"), "taxRate", "0.07"),
+                                Map.of("sku", "mug", "quantity", 2, "unitPrice", euros("9.00"))),
+                "charges",
+                        List.of(
+                                Map.of("kind", "SHIPPING", "amount", euros("4.90"), "taxRate", "0.19"),
+                                Map.of("kind", "TAX", "amount", euros("1.53"), "covers", List.of(2))),
+                "discounts", List.of(Map.of("amount", euros("1.00"))));
+        var place = new Call.Place(UUID.fromString(sampleUser), null, new Amount(3543, "EUR"));
+        Answer answer = post(place, "/orders", body);
+        if (answer.status() == 202) {
+            UUID order = UUID.fromString(answer.body().get("id").asText());
+            seen.add(order);
+            parcels.add(new Parcel(order, Instant.now().plus(PACKING), true));
+            put(order, "address", address("Hauptstraße 2"));
+        }
+    }
+
+    private static Map<String, String> address(String street) {
+        return Map.of("name", "Erika Muster", "line1", street, "postalCode", "50667", "city", "Köln", "country", "DE");
+    }
+
+    private static Map<String, String> euros(String amount) {
+        return Map.of("amount", amount, "currency", "EUR");
     }
 
     /** Every second sample is cancelled again. */
@@ -111,12 +186,23 @@ final class Warehouse {
         }
     }
 
-    /** @throws IOException if the outcome is unknown */
     private Answer post(Call.Request request, String path, Object body) throws IOException {
+        return record(request, () -> orders.post(path, body));
+    }
+
+    private void put(UUID order, String route, Object body) throws IOException {
+        record(new Call.Correct(order), () -> orders.put("/orders/" + order + "/" + route, body));
+    }
+
+    /** @throws IOException if the outcome is unknown */
+    private Answer record(Call.Request request, Exchange exchange) throws IOException {
         long call = history.invoke(CLIENT, request);
-        Answer answer = orders.post(path, body);
+        Answer answer = exchange.send();
         if (answer.status() >= 500) {
-            throw new IOException("HTTP status " + answer.status() + " for " + path);
+            throw new IOException("HTTP status " + answer.status() + " for " + request);
+        }
+        if (answer.body().path("code").asText().equals("SHIPPING_HOLD")) {
+            held++;
         }
         if (answer.status() >= 300) {
             history.fail(call, answer.status());

@@ -47,7 +47,15 @@ class ChaosIT {
             assertThat(outcome.kinds()).isEqualTo(FAULTS);
             assertThat(run.held()).as("refused fulfillments of refunded orders").isPositive();
             assertThat(run.situations())
-                    .containsKeys(Situation.FULFILLED, Situation.FREE_AND_CONFIRMED, Situation.NO_CREDIT_LIMIT);
+                    .containsKeys(
+                            Situation.FULFILLED,
+                            Situation.FREE_AND_CONFIRMED,
+                            Situation.NO_CREDIT_LIMIT,
+                            Situation.ADDRESS_CHANGED,
+                            Situation.SHIPPED_IN_PARTS,
+                            Situation.SHIPMENT_CORRECTED,
+                            Situation.RETURNED,
+                            Situation.UNITS_CANCELLED);
         }
     }
 
