@@ -11,6 +11,9 @@ import dev.warren.events.Tracking;
 import dev.warren.orders.saga.Order;
 import dev.warren.orders.saga.OrderInput;
 import dev.warren.orders.saga.OrderInput.Units;
+import dev.warren.payments.domain.Payment;
+import dev.warren.payments.domain.PaymentInput;
+import dev.warren.payments.domain.ProviderCall;
 import dev.warren.simulation.internal.Process;
 import dev.warren.system.check.Call;
 import java.time.Instant;
@@ -18,8 +21,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +43,10 @@ final class Clerks {
     private final class Desk {
         private final List<Request> made = new ArrayList<>();
         private final boolean isHasty = oneIn(3);
+
+        /** Random requests alone would rarely get as far as a second shipment. */
+        private final boolean shipsFirst = oneIn(2);
+
         private int remaining = random.nextInt(MOST_REQUESTS + 1);
         private boolean correctsEarly = oneIn(3);
         private int unanswered;
@@ -52,6 +61,7 @@ final class Clerks {
     private final SplittableRandom random;
     private final Map<OrderId, Desk> desks = new HashMap<>();
     private int requests;
+    private boolean isRetrying;
 
     Clerks(SplittableRandom random) {
         this.random = random;
@@ -95,17 +105,40 @@ final class Clerks {
                 steps.add(() -> act(order, desk, world, edge));
             }
         }
+        var payments = Services.free(services.payments);
+        if (payments != null && !isRetrying) {
+            unresolved(world).ifPresent(order -> steps.add(() -> retry(order, payments)));
+        }
+    }
+
+    /** If Stripe has stored an error under the key of a small refund, payment-service ends up asking an operator. */
+    private static Optional<OrderId> unresolved(Shop world) {
+        return world.tables.payments.rows.values().stream()
+                .filter(it -> it instanceof Payment.Unresolved)
+                .map(Payment::orderId)
+                .findFirst();
+    }
+
+    private void retry(OrderId order, Process<OrderId, Payment, PaymentInput, ProviderCall> edge) {
+        isRetrying = true;
+        submit(new PaymentInput.RetryAsked(order, null), edge).whenComplete((payment, failure) -> isRetrying = false);
+    }
+
+    private static <S, I> CompletableFuture<S> submit(I command, Process<OrderId, S, I, ?> edge) {
+        var answer = edge.commands().submit(command);
+        edge.whenKilled(() -> answer.completeExceptionally(
+                new IllegalStateException("The simulated service was killed before it replied")));
+        return answer;
     }
 
     boolean areDone(Shop world) {
         return desks.size() == world.tables.orders.rows.size()
+                && unresolved(world).isEmpty()
                 && desks.values().stream().allMatch(it -> it.remaining == 0 && it.unanswered == 0);
     }
 
     private void act(Order order, Desk desk, Shop world, Process<OrderId, Order, OrderInput, Void> edge) {
-        Request request = desk.correctsEarly
-                ? changeAddress(order)
-                : !desk.made.isEmpty() && oneIn(4) ? desk.made.get(random.nextInt(desk.made.size())) : next(order);
+        Request request = choose(order, desk);
         desk.correctsEarly = false;
         desk.remaining--;
         // The shipping hold is checked in the HTTP layer, which a world lacks. The chaos run covers it.
@@ -117,21 +150,27 @@ final class Clerks {
         // Their requests overlap, so each is a client of its own.
         String client = "clerk-" + ++requests;
         Instant askedAt = world.clock.instant();
-        var answer = edge.commands().submit(request.command());
-        edge.whenKilled(() -> answer.completeExceptionally(
-                new IllegalStateException("The simulated service was killed before it replied")));
-        answer.whenComplete((shown, failure) -> {
+        submit(request.command(), edge).whenComplete((shown, failure) -> {
             desk.unanswered--;
             world.note(client, askedAt, request.call(), failure == null ? world.shown(shown) : world.failed(failure));
         });
     }
 
-    private Request next(Order order) {
+    private Request choose(Order order, Desk desk) {
+        if (desk.correctsEarly) {
+            return changeAddress(order);
+        }
+        if (!desk.made.isEmpty() && oneIn(4)) {
+            return desk.made.get(random.nextInt(desk.made.size()));
+        }
+        boolean isPacking = desk.shipsFirst
+                && order.fulfilledAt() == null
+                && order.history().shipments().size() < 2;
         OrderId id = order.id();
         String key = "key-" + requests;
         var tracking = new Tracking("DHL", "parcel-" + requests, null);
         long version = order.progress().sequence();
-        return switch (random.nextInt(16)) {
+        return switch (isPacking ? 6 : random.nextInt(16)) {
             case 0 -> changeAddress(order);
             case 1 -> new Request(new Call.Cancel(id.value()), new OrderInput.CancelOrder(id));
             case 2 -> new Request(new Call.Fulfill(id.value()), new OrderInput.FulfillOrder(id));

@@ -7,8 +7,10 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -19,6 +21,8 @@ class SimulationTest {
 
     private static final int INTERLEAVINGS = SampleSize.of(20_000);
     private static final long SEED = TestSeed.of(SimulationTest.class, 17);
+    private static final EnumSet<Situation> OF_CLERKS =
+            EnumSet.range(Situation.ADDRESS_CHANGED, Situation.RETURNED_AND_DISPUTED);
 
     @Test
     void thousands_of_interleavings_break_nothing() {
@@ -62,7 +66,21 @@ class SimulationTest {
         var outcome = new Simulation(SimulatedStripe.PARTS).run(SampleSize.of(2_400), SEED, 1, done -> {});
 
         assertThat(outcome.failures()).as("seed %s", SEED).isEmpty();
-        assertThat(outcome.situations()).as("seed %s", SEED).containsOnlyKeys(Situation.values());
+        assertThat(outcome.situations().keySet()).as("seed %s", SEED).containsAll(EnumSet.complementOf(OF_CLERKS));
+    }
+
+    @Test
+    void nor_do_shipments_and_returns_that_meet_refunds_and_disputes_at_stripe() {
+        var coverage = new Coverage();
+        for (int world = 0; world < SampleSize.of(1_200); world++) {
+            long seed = Life.Seeds.of(SEED, world);
+            var clerks = Optional.of(new Clerks(new SplittableRandom(seed).split()));
+            assertThat(Life.of(seed, SimulatedStripe.PARTS, coverage, Optional.empty(), clerks)
+                            .violations())
+                    .as("world %s of seed %s", world, SEED)
+                    .isEmpty();
+        }
+        assertThat(coverage.situations.keySet()).as("seed %s", SEED).containsAll(OF_CLERKS);
     }
 
     @Test
