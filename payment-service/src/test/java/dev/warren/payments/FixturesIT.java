@@ -34,6 +34,8 @@ class FixturesIT extends FixtureTest {
         private static final List<String> SIMULATED =
                 List.of("payment.captured", "payment.declined", "payment.refunded", "payment.refund-succeeded");
 
+        private Flow replayed;
+
         PaymentStage() {
             super(
                     PaymentService.DESCRIPTION.participant().name(),
@@ -83,6 +85,7 @@ class FixturesIT extends FixtureTest {
         /** An injected fault can have declined a payment method that would succeed. */
         @Override
         protected void prepare(Flow flow, Scene scene) {
+            replayed = flow;
             boolean isInjected = flow.publishes("payment.declined", "DECLINED_BY_PROVIDER")
                     && flow.events().stream()
                             .noneMatch(it ->
@@ -94,7 +97,7 @@ class FixturesIT extends FixtureTest {
 
         @Override
         protected void begin(FlowEvent event, Scene scene) {
-            if (event.isA("payment.refund-succeeded")) {
+            if (event.isA("payment.refund-succeeded") && !paysReturn(event)) {
                 scene.client()
                         .post(
                                 "/payments/%s/refunds".formatted(scene.actual(event.subject())),
@@ -103,6 +106,19 @@ class FixturesIT extends FixtureTest {
                                 event.id())
                         .json(202);
             }
+        }
+
+        /** No event names the cause of a refund. A return is paid by the next refund, unless its own is zero. */
+        private boolean paysReturn(FlowEvent refund) {
+            int unpaid = 0;
+            for (FlowEvent event : replayed.events().subList(0, replayed.events().indexOf(refund))) {
+                if (event.isA("order.items-returned")) {
+                    unpaid += event.data().at("/refund/amount").asDouble() > 0 ? 1 : 0;
+                } else if (event.isA("payment.refund-succeeded") && unpaid > 0) {
+                    unpaid--;
+                }
+            }
+            return unpaid > 0;
         }
 
         @Override
