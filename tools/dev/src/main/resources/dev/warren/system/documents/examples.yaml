@@ -2,7 +2,7 @@
 # responses are generated from them.
 OrderRequest:
   userId: &user 019b2f4e-6a10-7c3d-9f21-0b5e8d4c7a62
-  items: &items
+  items:
     - sku: TEA-DARJEELING-250G
       quantity: 3
       unitPrice: {amount: "12.50", currency: EUR}
@@ -16,7 +16,12 @@ OrderRequest:
 OrderView: &order
   id: &orderId 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
   userId: *user
-  items: *items
+  version: 1
+  items:
+    - {line: 1, sku: TEA-DARJEELING-250G, quantity: 3, unitPrice: {amount: "12.50", currency: EUR}, taxRate: "0.07",
+       amount: {amount: "37.50", currency: EUR}, shipped: 0, cancelled: 0, returned: 0}
+    - {line: 2, sku: TEAPOT-CAST-IRON, quantity: 1, unitPrice: {amount: "26.90", currency: EUR}, taxRate: "0.19",
+       amount: {amount: "26.90", currency: EUR}, shipped: 0, cancelled: 0, returned: 0}
   total: &total {amount: "64.40", currency: EUR}
   paymentMethod: pm_card_visa
   deliveryCountry: DE
@@ -29,6 +34,20 @@ OrderView: &order
   placedAt: &placed "2026-01-31T12:00:00.123Z"
   updatedAt: *placed
   fulfilledAt: null
+ShipmentsController.NewShipment:
+  carrier: DHL
+  trackingNumber: "00340434"
+  trackingUrl: https://example.org/track/00340434
+  items: [{line: 1, quantity: 2}]
+  expectedVersion: 3
+ShipmentsController.NewTracking:
+  carrier: DHL
+  trackingNumber: "00340435"
+ReturnsController.NewReturn:
+  items: [{line: 1, quantity: 1}]
+  restock: true
+  shipped: true
+  expectedVersion: 4
 ApprovalsController.Approver:
   name: stock
   running: true
@@ -107,6 +126,7 @@ PaymentSummary:
   declineReason: null
   actionType: null
   clientSecret: null
+  capturedAt: "2026-01-31T12:00:00.163Z"
 
 PaymentController.OtherMethod:
   paymentMethod: pm_card_visa
@@ -120,6 +140,8 @@ Price: &price
   price: {amount: "12.50", currency: EUR}
   from: "2026-01-01T00:00:00Z"
   until: "2027-01-01T00:00:00Z"
+  name: Darjeeling, 250 g
+  taxRate: "0.07"
 
 PriceController.NewPrices:
   prices: [*price]

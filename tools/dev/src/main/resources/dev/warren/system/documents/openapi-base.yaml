@@ -246,7 +246,7 @@ components:
     Idempotency-Key:
       name: Idempotency-Key
       in: header
-      description: A key that the client chooses so that it can retry safely. A repeated request with the same key is executed only once and returns the same resource. A refund with an amount requires it.
+      description: A key that the client chooses so that it can retry safely. A repeated request with the same key is executed only once and returns the same resource. A refund with an amount, a return and a shipment with items require it.
       schema:
         type: string
         pattern: ^[!-~]{1,128}$
@@ -517,6 +517,9 @@ components:
         instance:
           type: string
           description: The path of the request.
+        price:
+          $ref: "#/components/schemas/Money"
+          description: The item's current price. Present only if the code is `PRICE_CHANGED`.
       examples:
         - type: about:blank
           title: Bad Request
