@@ -79,16 +79,16 @@ class AnyEventTest {
         private static final Arbitrary<Boolean> FLAG = Arbitraries.of(true, false);
         private static final Arbitrary<Integer> NUMBER = Arbitraries.integers().greaterOrEqual(1);
         private static final Arbitrary<Integer> LINE = Arbitraries.integers().between(1, 100);
-        private static final Arbitrary<Integer> QUANTITY = Arbitraries.integers().between(1, 10_000);
+        private static final Arbitrary<Integer> QUANTITY =
+                Arbitraries.integers().between(1, 10_000);
 
         /** Whose money may be nothing. */
-        private static final Set<Class<?>> MAY_BE_ZERO =
-                Set.of(
-                        CreditLimitChanged.class,
-                        CreditReleased.class,
-                        OrderEvent.OrderCancelled.class,
-                        OrderEvent.OrderShipped.class,
-                        OrderEvent.ShipmentCorrected.class);
+        private static final Set<Class<?>> MAY_BE_ZERO = Set.of(
+                CreditLimitChanged.class,
+                CreditReleased.class,
+                OrderEvent.OrderCancelled.class,
+                OrderEvent.OrderShipped.class,
+                OrderEvent.ShipmentCorrected.class);
 
         private static final Map<EventType, Arbitrary<? extends Event>> BY_TYPE =
                 Catalogue.types().stream().collect(Collectors.toMap(type -> type, AnyEvent::any));
@@ -131,7 +131,15 @@ class AnyEventTest {
                                 REFERENCE,
                                 LOCALE)
                         .as((order, user, amount, method, reference, locale) -> new OrderEvent.PaymentRequested(
-                                order, user, amount, method.token(), method.exactToken(), null, null, reference, locale));
+                                order,
+                                user,
+                                amount,
+                                method.token(),
+                                method.exactToken(),
+                                null,
+                                null,
+                                reference,
+                                locale));
             }
             var values = Stream.of(type.eventClass().getRecordComponents())
                     .map(AnyEvent::value)
@@ -141,8 +149,8 @@ class AnyEventTest {
 
         private static Arbitrary<Event> confirmations() {
             return Combinators.combine(uuids().map(OrderId::new), uuids().map(UserId::new), orders(), FLAG)
-                    .as((order, user, items, hasItems) ->
-                            new OrderEvent.OrderConfirmed(order, user, OrderItem.total(items), hasItems ? items : null));
+                    .as((order, user, items, hasItems) -> new OrderEvent.OrderConfirmed(
+                            order, user, OrderItem.total(items), hasItems ? items : null));
         }
 
         private static Arbitrary<Event> confirmationsWithLines() {
@@ -186,7 +194,8 @@ class AnyEventTest {
         }
 
         private static Arbitrary<Tracking> trackings() {
-            var urls = Arbitraries.of("http://example.org", "HTTPS://example.org:8443/a@b?n=1&m=%20#c", "http://[::1]/");
+            var urls =
+                    Arbitraries.of("http://example.org", "HTTPS://example.org:8443/a@b?n=1&m=%20#c", "http://[::1]/");
             return Combinators.combine(texts(64).injectNull(0.5), texts(128).injectNull(0.5), urls.injectNull(0.5))
                     .as(Tracking::new);
         }

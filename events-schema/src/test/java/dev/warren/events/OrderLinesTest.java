@@ -52,7 +52,8 @@ class OrderLinesTest {
                 tax("0.50", null, 2));
 
         assertThat(OrderLines.taxes(lines))
-                .containsExactly(row("0.04", "1.00", "0.04"), row("0.08875", "30.00", "2.66"), row(null, "5.00", "0.50"));
+                .containsExactly(
+                        row("0.04", "1.00", "0.04"), row("0.08875", "30.00", "2.66"), row(null, "5.00", "0.50"));
         assertThat(IntStream.rangeClosed(1, 5).map(line -> OrderLines.taxRow(lines, line)))
                 .containsExactly(1, 2, 3, 0, 3);
         assertThat(IntStream.rangeClosed(0, 3).mapToObj(units -> OrderLines.paid(lines, 1, units)))

@@ -57,7 +57,8 @@ class SharesTest {
 
             assertThat(Money.total(shares)).as("%s over %s", amount, weights).isEqualTo(amount);
             for (int k = 0; k < weights.size(); k++) {
-                BigDecimal exact = amount.getAmountMinor().multiply(weights.get(k).getAmountMinor());
+                BigDecimal exact =
+                        amount.getAmountMinor().multiply(weights.get(k).getAmountMinor());
                 assertThat(shares.get(k).getAmountMinor())
                         .as("%s over %s", amount, weights)
                         .isBetween(exact.divide(sum, RoundingMode.FLOOR), exact.divide(sum, RoundingMode.CEILING));

@@ -111,7 +111,8 @@ class FixturesIT extends FixtureTest {
         /** No event names the cause of a refund. A return is paid by the next refund, unless its own is zero. */
         private boolean paysReturn(FlowEvent refund) {
             int unpaid = 0;
-            for (FlowEvent event : replayed.events().subList(0, replayed.events().indexOf(refund))) {
+            for (FlowEvent event :
+                    replayed.events().subList(0, replayed.events().indexOf(refund))) {
                 if (event.isA("order.items-returned")) {
                     unpaid += event.data().at("/refund/amount").asDouble() > 0 ? 1 : 0;
                 } else if (event.isA("payment.refund-succeeded") && unpaid > 0) {

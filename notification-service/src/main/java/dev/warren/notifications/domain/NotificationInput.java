@@ -65,8 +65,7 @@ public sealed interface NotificationInput {
             Topic topic,
             Money amount,
             @Nullable String refund,
-            Details details)
-            implements Further {}
+            Details details) implements Further {}
 
     /** Units were shipped, or the tracking of a shipment was corrected. */
     record Shipped(OrderId orderId, UserId userId, Topic topic, Money total, Details details) implements Further {}

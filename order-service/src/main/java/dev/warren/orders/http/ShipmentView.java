@@ -27,6 +27,11 @@ record ShipmentView(
     static ShipmentView of(History.Shipment it) {
         Tracking tracking = it.tracking();
         return new ShipmentView(
-                it.number(), it.at(), it.items(), tracking.carrier(), tracking.trackingNumber(), tracking.trackingUrl());
+                it.number(),
+                it.at(),
+                it.items(),
+                tracking.carrier(),
+                tracking.trackingNumber(),
+                tracking.trackingUrl());
     }
 }

@@ -66,8 +66,12 @@ class ShipmentsController {
     @Introspected
     record NewShipment(
             @Nullable @Schema(minLength = 1, maxLength = 64) String carrier,
-            @Nullable @Schema(minLength = 1, maxLength = 128) String trackingNumber,
-            @Nullable @Schema(minLength = 1, maxLength = 2000) String trackingUrl,
+
+            @Nullable @Schema(minLength = 1, maxLength = 128)
+            String trackingNumber,
+
+            @Nullable @Schema(minLength = 1, maxLength = 2000)
+            String trackingUrl,
 
             @Nullable @ArraySchema(minItems = 1, maxItems = OrderLines.MOST_LINES)
             List<@NotNull(message = PRESENT) @Valid UnitsRequest> items,
@@ -85,8 +89,12 @@ class ShipmentsController {
     @Introspected
     record NewTracking(
             @Nullable @Schema(minLength = 1, maxLength = 64) String carrier,
-            @Nullable @Schema(minLength = 1, maxLength = 128) String trackingNumber,
-            @Nullable @Schema(minLength = 1, maxLength = 2000) String trackingUrl) {}
+
+            @Nullable @Schema(minLength = 1, maxLength = 128)
+            String trackingNumber,
+
+            @Nullable @Schema(minLength = 1, maxLength = 2000)
+            String trackingUrl) {}
 
     /**
      * Ships a confirmed order or some of its units, which ends the customer's right to cancel it. Hand over the goods

@@ -43,7 +43,9 @@ public record AddressRequest(
         @Nullable @Pattern(regexp = TEXT, message = TEXT_RULE)
         String region,
 
-        @NotNull(message = PRESENT) @Country(allowsUnknown = false) @Schema(pattern = "^(" + Countries.REAL_CODES + ")$")
+        @NotNull(message = PRESENT)
+        @Country(allowsUnknown = false)
+        @Schema(pattern = "^(" + Countries.REAL_CODES + ")$")
         String country,
 
         @Nullable @Pattern(regexp = TEXT, message = TEXT_RULE)

@@ -55,8 +55,8 @@ final class LineBuilder {
     private void add(Item item) {
         Money price = item.requirePrice(lines.size());
         checkAmount("items[" + lines.size() + "].unitPrice", price);
-        lines.add(new OrderLine(
-                Kind.GOODS, item.sku(), item.name(), item.quantity(), price, null, item.taxRate(), null));
+        lines.add(
+                new OrderLine(Kind.GOODS, item.sku(), item.name(), item.quantity(), price, null, item.taxRate(), null));
     }
 
     private void add(Charge charge) {

@@ -353,7 +353,8 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                 var twice = once.again(now);
                 yield Decision.<Order, Void>become(twice)
                         .publish(Events.cancelled(it), once.progress().sequence(), now)
-                        .publish(Events.paymentRequested(order), twice.progress().sequence(), now);
+                        .publish(
+                                Events.paymentRequested(order), twice.progress().sequence(), now);
             }
         };
     }

@@ -39,8 +39,8 @@ final class Returns {
                     "order %s has reached the limit of %s returns. Refund an amount of its payment, or cancel the order"
                             .formatted(order.id(), MOST_RETURNS));
         }
-        Money before = worth(
-                order, earlier.stream().flatMap(it -> it.items().stream()).toList());
+        Money before =
+                worth(order, earlier.stream().flatMap(it -> it.items().stream()).toList());
         var added = new Return(
                 earlier.size() + 1,
                 Amendments.nextSequence(order),

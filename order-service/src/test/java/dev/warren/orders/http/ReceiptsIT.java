@@ -56,23 +56,26 @@ class ReceiptsIT {
         }
         assertThat(included.json(202).at("/items/0/taxRate").asText()).isEqualTo("0.08875");
         // An earlier release refuses an event with a fifth decimal.
-        JsonNode event = new ObjectMapper().readTree(service.hearOf(included.id()).getBody());
+        JsonNode event =
+                new ObjectMapper().readTree(service.hearOf(included.id()).getBody());
         assertThat(event.at("/items/0/taxRate").asText()).isEqualTo("0");
     }
 
     @Test
     void the_example_of_the_manual_has_its_receipt() {
-        JsonNode order = service.post("/orders", """
+        JsonNode order = service.post(
+                        "/orders", """
                         {"userId": "%s", "paymentMethod": "pm_card_visa", "items": [
                           {"sku": "TEA", "name": "Green tea", "quantity": 3, "unitPrice": %s, "taxRate": "0.07"},
                           {"sku": "MUG", "name": "Mug", "quantity": 1, "unitPrice": %s, "taxRate": "0.19"}],
                          "charges": [{"kind": "SHIPPING", "name": "DHL", "amount": %s, "taxRate": "0.19"}],
-                         "discounts": [{"amount": %s}]}""".formatted(
-                                Bodies.USER, eur("12.50"), eur("9.90"), eur("4.90"), eur("5.00")))
+                         "discounts": [{"amount": %s}]}""".formatted(Bodies.USER, eur("12.50"), eur("9.90"), eur("4.90"), eur("5.00")))
                 .json(202);
 
         assertThat(order.at("/total/amount").asText()).isEqualTo("47.30");
-        assertThat(order.findValues("discount")).map(it -> it.get("amount").asText()).containsExactly("3.96", "1.04");
+        assertThat(order.findValues("discount"))
+                .map(it -> it.get("amount").asText())
+                .containsExactly("3.96", "1.04");
         assertThat(order.findValuesAsText("name")).containsExactly("Green tea", "Mug", "DHL");
         assertThat(taxes(order)).containsExactly("0.07: 31.35 + 2.19 = 33.54", "0.19: 11.56 + 2.20 = 13.76");
     }
@@ -173,7 +176,9 @@ class ReceiptsIT {
         var stored = new ConcurrentHashMap<UUID, Address>();
         try (var users = service.somebodyKeepsAddresses(stored, UserId.parse(Bodies.USER)::equals)) {
             service.post("/orders", Bodies.with(ADDRESSED, discount("99.00"))).problem(400, "INVALID_VALUE");
-            service.post("/orders", ADDRESSED.replace(Bodies.USER, UUID.randomUUID().toString()))
+            service.post(
+                            "/orders",
+                            ADDRESSED.replace(Bodies.USER, UUID.randomUUID().toString()))
                     .problem(400, "INVALID_VALUE");
             assertThat(stored).isEmpty();
 

@@ -65,8 +65,11 @@ class ShipmentsIT {
         assertThat(first.get("fulfilledAt").isNull()).isTrue();
 
         String tracking = json("{'trackingUrl':'https://example.org/1'}");
-        JsonNode corrected = service.put("/orders/" + id + "/shipments/1", tracking).json(202);
-        assertThat(corrected.at("/shipments/0").toString()).contains("example.org").doesNotContain("DHL");
+        JsonNode corrected =
+                service.put("/orders/" + id + "/shipments/1", tracking).json(202);
+        assertThat(corrected.at("/shipments/0").toString())
+                .contains("example.org")
+                .doesNotContain("DHL");
         service.put("/orders/" + id + "/shipments/2", tracking).problem(404, "NOT_FOUND");
 
         assertThat(post(id, "fulfill", "{'carrier':'UPS'}").json(202).hasNonNull("fulfilledAt"))
@@ -89,7 +92,8 @@ class ShipmentsIT {
     @ParameterizedTest
     @ValueSource(strings = {"", "{}", "null", "\n"})
     void a_body_without_fields_ships_everything_and_records_no_shipment(String body) {
-        JsonNode order = post(confirmed(), "fulfill", body, "Content-Type", FORM).json(202);
+        JsonNode order =
+                post(confirmed(), "fulfill", body, "Content-Type", FORM).json(202);
 
         assertThat(order.hasNonNull("fulfilledAt")).isTrue();
         assertThat(order.has("shipments")).isFalse();
@@ -97,8 +101,8 @@ class ShipmentsIT {
 
     @Test
     void items_that_are_declared_as_a_form_ship_only_those_units() {
-        JsonNode order =
-                post(confirmed(), "fulfill", ONE_TEA, KEY, "a", "Content-Type", FORM).json(202);
+        JsonNode order = post(confirmed(), "fulfill", ONE_TEA, KEY, "a", "Content-Type", FORM)
+                .json(202);
 
         assertThat(order.get("items").findValuesAsText("shipped")).containsExactly("1", "0");
     }
@@ -169,7 +173,8 @@ class ShipmentsIT {
         List<Answer> retries = atOnce(n -> post(retried, "returns", body, KEY, "same"));
         List<Answer> rivals = atOnce(n -> post(contested, "returns", body, KEY, "operator-" + n));
 
-        assertThat(retries).allSatisfy(it -> assertThat(it.json(202).get("returns")).hasSize(1));
+        assertThat(retries)
+                .allSatisfy(it -> assertThat(it.json(202).get("returns")).hasSize(1));
         assertThat(rivals)
                 .filteredOn(it -> it.status() != 202)
                 .hasSize(7)

@@ -136,7 +136,8 @@ class StaffActionsIT {
         pay(id);
 
         try (var payments = service.nothingIsHeld()) {
-            await().until(() -> post(path + "/fulfill", "{\"carrier\":\"UPS\"}", BACKEND).status() == 202);
+            await().until(() ->
+                    post(path + "/fulfill", "{\"carrier\":\"UPS\"}", BACKEND).status() == 202);
         }
         for (int i = 0; i < 2; i++) {
             service.client().send("PUT", path + "/shipments/1", "{}", headers).json(202);

@@ -42,8 +42,7 @@ class CheckoutRulesTest {
 
     @Test
     void without_a_list_no_return_url_is_allowed_and_a_malformed_list_prevents_the_start() {
-        assertThatThrownBy(() ->
-                        new CheckoutRules(Duration.ZERO, null, false).requireAllowed("https://shop.example/"))
+        assertThatThrownBy(() -> new CheckoutRules(Duration.ZERO, null, false).requireAllowed("https://shop.example/"))
                 .hasMessageContaining("orders.return-urls");
         assertThatThrownBy(() -> new CheckoutRules(Duration.ZERO, List.of("shop.example"), false))
                 .hasMessageContaining("contained shop.example");

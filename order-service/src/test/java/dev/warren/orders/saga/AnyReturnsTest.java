@@ -109,7 +109,8 @@ class AnyReturnsTest {
             check();
             accepted.forEach(it -> assertThat(order.submit(it)).isEqualTo("ignored"));
             assertThat(order.published.stream().mapToLong(PublishedEvent::sequence))
-                    .isEqualTo(LongStream.rangeClosed(4, order.version()).boxed().toList());
+                    .isEqualTo(
+                            LongStream.rangeClosed(4, order.version()).boxed().toList());
         }
 
         private void step() {
@@ -179,8 +180,9 @@ class AnyReturnsTest {
         }
 
         private Money refunded() {
-            List<Money> refunds =
-                    order.all(ItemsReturned.class).stream().map(ItemsReturned::refund).toList();
+            List<Money> refunds = order.all(ItemsReturned.class).stream()
+                    .map(ItemsReturned::refund)
+                    .toList();
             assertThat(refunds).allMatch(it -> Provider.STRIPE.refuses(it).isEmpty());
             return Money.total(currency, refunds);
         }

@@ -33,7 +33,10 @@ class ChangeAddressTest {
             Order after = decided.state();
 
             assertThat(after.addressId()).isEqualTo(ADDRESS);
-            assertThat(after).usingRecursiveComparison().ignoringFields("progress").isEqualTo(before);
+            assertThat(after)
+                    .usingRecursiveComparison()
+                    .ignoringFields("progress")
+                    .isEqualTo(before);
             assertThat(decided.published()).singleElement().satisfies(it -> {
                 assertThat(it.event()).isEqualTo(new AddressChanged(ORDER, USER, ADDRESS));
                 assertThat(it.sequence()).isEqualTo(before.progress().sequence() + 1);

@@ -301,8 +301,8 @@ class PaymentController {
 
     private static CompletionStage<HttpResponse<PaymentSummary>> accepted(
             Caller caller, PaymentSummary before, CompletionStage<Payment> result) {
-        return result.thenApply(
-                after -> HttpResponse.accepted().body(visible(PaymentSummary.of(after, before.capturedAt()), caller)));
+        return result.thenApply(after ->
+                HttpResponse.accepted().body(visible(PaymentSummary.of(after, before.capturedAt()), caller)));
     }
 
     /**

@@ -11,7 +11,18 @@ class CellsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "=A1", "+A1", "-A1", "@A1", " =A1", "'A1", "007", "1E5", "2026-0001", "12/3", "DEC-1", "true",
+                "=A1",
+                "+A1",
+                "-A1",
+                "@A1",
+                " =A1",
+                "'A1",
+                "007",
+                "1E5",
+                "2026-0001",
+                "12/3",
+                "DEC-1",
+                "true",
                 "1234567890123456"
             })
     void a_text_that_a_spreadsheet_would_convert_gets_an_apostrophe(String text) {

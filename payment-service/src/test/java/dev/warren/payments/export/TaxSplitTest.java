@@ -105,8 +105,7 @@ class TaxSplitTest {
         var returned = new ArrayList<Money>();
         for (String rate : List.of("0", "0.07", "0.08875").subList(0, random.nextInt(4))) {
             long gross = random.nextLong(most);
-            taxes.add(row(
-                    rate, Money.ofMinor(currency, random.nextLong(gross + 1)), Money.ofMinor(currency, gross)));
+            taxes.add(row(rate, Money.ofMinor(currency, random.nextLong(gross + 1)), Money.ofMinor(currency, gross)));
             returned.add(Money.ofMinor(currency, random.nextLong(gross + 1)));
         }
         returned.add(Money.ofMinor(currency, 1));
@@ -133,7 +132,9 @@ class TaxSplitTest {
             List<Part> parts = refunded.stream()
                     .filter(it -> Objects.equals(it.rate(), row.rate()))
                     .toList();
-            assertThat(List.of(sum(parts.stream().map(Part::tax)), sum(parts.stream().map(Part::gross))))
+            assertThat(List.of(
+                            sum(parts.stream().map(Part::tax)),
+                            sum(parts.stream().map(Part::gross))))
                     .as("seed %s", seed)
                     .containsExactly(row.tax(), row.gross());
         }

@@ -182,8 +182,8 @@ class ExportIT {
     }
 
     private List<CSVRecord> recent() throws IOException {
-        String file = client.get("/payments/export?from=2021-01-01&to=9999-12-31")
-                .text();
+        String file =
+                client.get("/payments/export?from=2021-01-01&to=9999-12-31").text();
         return CSVParser.parse(file, CSVFormat.RFC4180.builder().setHeader().get())
                 .getRecords();
     }

@@ -64,9 +64,8 @@ public final class Addresses {
             return JSON.readValue(row.text("address"), Address.class);
         } catch (JsonProcessingException e) {
             // The cause can quote the address, and this exception is logged.
-            throw new IllegalStateException(
-                    "Address %s cannot be parsed; it may have been modified outside the service"
-                            .formatted(row.id("id")));
+            throw new IllegalStateException("Address %s cannot be parsed; it may have been modified outside the service"
+                    .formatted(row.id("id")));
         }
     }
 }

@@ -90,7 +90,8 @@ final class ReturnRefunds {
             worth += amount;
         }
         if (isAllReturned) {
-            found.equal("amount of all units of order", order.id(), order.total().minor(), worth);
+            found.equal(
+                    "amount of all units of order", order.id(), order.total().minor(), worth);
         }
     }
 
@@ -118,7 +119,8 @@ final class ReturnRefunds {
                 sums.merge(Integer.valueOf(ofReturn.group(1)), amount, Long::sum);
             }
         });
-        boolean isPayable = order.status().equals("CONFIRMED") && payment.status().equals("CAPTURED");
+        boolean isPayable =
+                order.status().equals("CONFIRMED") && payment.status().equals("CAPTURED");
         sent.forEach((number, amount) -> {
             long claim = claimed.getOrDefault(number, 0L);
             if (amount > claim || (isPayable && amount + adopted.getOrDefault(number, 0L) < claim)) {

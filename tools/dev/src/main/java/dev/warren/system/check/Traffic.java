@@ -50,7 +50,9 @@ public record Traffic(
             @Nullable String approver,
             boolean byStaff,
             boolean abandoned,
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Contents contents) {
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Contents contents) {
 
         /** An event without flags that is not an approver's answer. */
         public Event(

@@ -248,13 +248,7 @@ public final class Demo {
                         "CANCELLED",
                         "BY_STAFF"),
                 new Story(
-                        "cancelled after payment",
-                        RICH,
-                        "60.00",
-                        "pm_card_visa",
-                        CANCEL_PAID,
-                        "CANCELLED",
-                        "BY_STAFF"),
+                        "cancelled after payment", RICH, "60.00", "pm_card_visa", CANCEL_PAID, "CANCELLED", "BY_STAFF"),
                 new Story("shipped and returned", RICH, "15.00", "pm_card_visa", SHIP_AND_RETURN, "CONFIRMED", null),
             };
         }

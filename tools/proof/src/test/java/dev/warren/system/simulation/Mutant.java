@@ -258,13 +258,13 @@ enum Mutant {
             decider.decide(input instanceof OrderInput.ReturnItems ? without("returns", state) : state, input, now))),
     LETS_THE_CUSTOMER_CANCEL_AFTER_A_SHIPMENT(orders((decider, state, input, now) -> decider.decide(
             input instanceof OrderInput.CancelOwnOrder ? without("shipments", state) : state, input, now))),
-    REPORTS_NO_UNITS_WITH_A_CANCELLATION(orders((decider, state, input, now) ->
-            decider.decide(state, input, now) instanceof Decided<Order, Void> decided
-                    ? Decided.of(
-                            decided.state(),
-                            decided.published().stream().map(Mutant::withoutUnits).toList(),
-                            List.of())
-                    : decider.decide(state, input, now))),
+    REPORTS_NO_UNITS_WITH_A_CANCELLATION(orders((decider, state, input, now) -> decider.decide(state, input, now)
+                    instanceof Decided<Order, Void> decided
+            ? Decided.of(
+                    decided.state(),
+                    decided.published().stream().map(Mutant::withoutUnits).toList(),
+                    List.of())
+            : decider.decide(state, input, now))),
     REFUNDS_NO_RETURN(refunding(it -> it.refund().multipliedBy(0))),
     REFUNDS_THE_WHOLE_ORDER_FOR_A_RETURN(refunding(OrderEvent.ItemsReturned::total)),
     KEEPS_A_PAYMENT_FOR_A_FREE_ORDER(

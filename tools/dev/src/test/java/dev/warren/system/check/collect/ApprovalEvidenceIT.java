@@ -240,13 +240,20 @@ class ApprovalEvidenceIT {
     private void publishOfOrder(String type, String fields) throws Exception {
         String id = UUID.randomUUID().toString();
         Map<String, Object> headers = Map.of(
-                "cloudEvents:specversion", "1.0",
-                "cloudEvents:id", id,
-                "cloudEvents:source", "/order-service",
-                "cloudEvents:type", type,
-                "cloudEvents:subject", order.toString(),
-                "cloudEvents:time", Instant.now().toString(),
-                "cloudEvents:sequence", "1");
+                "cloudEvents:specversion",
+                "1.0",
+                "cloudEvents:id",
+                id,
+                "cloudEvents:source",
+                "/order-service",
+                "cloudEvents:type",
+                type,
+                "cloudEvents:subject",
+                order.toString(),
+                "cloudEvents:time",
+                Instant.now().toString(),
+                "cloudEvents:sequence",
+                "1");
         var properties = new BasicProperties.Builder()
                 .contentType("application/json")
                 .messageId(id)
