@@ -222,6 +222,66 @@ channels:
           autoDelete: false
           vhost: warren
         bindingVersion: 0.3.0
+  order.shipped.v1:
+    address: order.shipped.v1
+    messages:
+      order.shipped.v1:
+        $ref: "#/components/messages/order.shipped.v1"
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: order.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: warren
+        bindingVersion: 0.3.0
+  order.shipment-corrected.v1:
+    address: order.shipment-corrected.v1
+    messages:
+      order.shipment-corrected.v1:
+        $ref: "#/components/messages/order.shipment-corrected.v1"
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: order.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: warren
+        bindingVersion: 0.3.0
+  order.items-returned.v1:
+    address: order.items-returned.v1
+    messages:
+      order.items-returned.v1:
+        $ref: "#/components/messages/order.items-returned.v1"
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: order.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: warren
+        bindingVersion: 0.3.0
+  order.address-changed.v1:
+    address: order.address-changed.v1
+    messages:
+      order.address-changed.v1:
+        $ref: "#/components/messages/order.address-changed.v1"
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: order.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: warren
+        bindingVersion: 0.3.0
   order.free-confirmed.v1:
     address: order.free-confirmed.v1
     messages:
@@ -708,6 +768,99 @@ channels:
           vhost: warren
         bindingVersion: 0.3.0
     description: The routing key is the reply-to property of the request.
+  user.address-store.v1.question:
+    address: user.address-store.v1
+    messages:
+      user.address-store.v1.question:
+        $ref: "#/components/messages/user.address-store.v1.question"
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: requests
+          type: direct
+          durable: true
+          autoDelete: false
+          vhost: warren
+        bindingVersion: 0.3.0
+  user.address-store.v1.answer:
+    address: null
+    messages:
+      user.address-store.v1.answer:
+        $ref: "#/components/messages/user.address-store.v1.answer"
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: replies
+          type: direct
+          durable: true
+          autoDelete: false
+          vhost: warren
+        bindingVersion: 0.3.0
+    description: The routing key is the reply-to property of the request.
+  user.address-lookup.v1.question:
+    address: user.address-lookup.v1
+    messages:
+      user.address-lookup.v1.question:
+        $ref: "#/components/messages/user.address-lookup.v1.question"
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: requests
+          type: direct
+          durable: true
+          autoDelete: false
+          vhost: warren
+        bindingVersion: 0.3.0
+  user.address-lookup.v1.answer:
+    address: null
+    messages:
+      user.address-lookup.v1.answer:
+        $ref: "#/components/messages/user.address-lookup.v1.answer"
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: replies
+          type: direct
+          durable: true
+          autoDelete: false
+          vhost: warren
+        bindingVersion: 0.3.0
+    description: The routing key is the reply-to property of the request.
+  order.taxes.v1.question:
+    address: order.taxes.v1
+    messages:
+      order.taxes.v1.question:
+        $ref: "#/components/messages/order.taxes.v1.question"
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: requests
+          type: direct
+          durable: true
+          autoDelete: false
+          vhost: warren
+        bindingVersion: 0.3.0
+  order.taxes.v1.answer:
+    address: null
+    messages:
+      order.taxes.v1.answer:
+        $ref: "#/components/messages/order.taxes.v1.answer"
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: replies
+          type: direct
+          durable: true
+          autoDelete: false
+          vhost: warren
+        bindingVersion: 0.3.0
+    description: The routing key is the reply-to property of the request.
 operations:
   order-service.says.order.placed.v1:
     action: send
@@ -768,6 +921,50 @@ operations:
     action: send
     channel:
       $ref: "#/channels/order.fulfilled.v1"
+    summary: order-service publishes this event.
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        timestamp: true
+        bindingVersion: 0.3.0
+  order-service.says.order.shipped.v1:
+    action: send
+    channel:
+      $ref: "#/channels/order.shipped.v1"
+    summary: order-service publishes this event.
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        timestamp: true
+        bindingVersion: 0.3.0
+  order-service.says.order.shipment-corrected.v1:
+    action: send
+    channel:
+      $ref: "#/channels/order.shipment-corrected.v1"
+    summary: order-service publishes this event.
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        timestamp: true
+        bindingVersion: 0.3.0
+  order-service.says.order.items-returned.v1:
+    action: send
+    channel:
+      $ref: "#/channels/order.items-returned.v1"
+    summary: order-service publishes this event.
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        timestamp: true
+        bindingVersion: 0.3.0
+  order-service.says.order.address-changed.v1:
+    action: send
+    channel:
+      $ref: "#/channels/order.address-changed.v1"
     summary: order-service publishes this event.
     bindings:
       amqp:
@@ -1275,6 +1472,15 @@ operations:
       amqp:
         ack: true
         bindingVersion: 0.3.0
+  payment-service.hears.order.items-returned.v1:
+    action: receive
+    channel:
+      $ref: "#/channels/order.items-returned.v1"
+    summary: payment-service consumes this event from the queue payment-service.events.
+    bindings:
+      amqp:
+        ack: true
+        bindingVersion: 0.3.0
   payment-service.hears.order.payment-requested.v1:
     action: receive
     channel:
@@ -1377,6 +1583,24 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/order.free-confirmed.v1"
+    summary: notification-service consumes this event from the queue notification-service.events.
+    bindings:
+      amqp:
+        ack: true
+        bindingVersion: 0.3.0
+  notification-service.hears.order.shipment-corrected.v1:
+    action: receive
+    channel:
+      $ref: "#/channels/order.shipment-corrected.v1"
+    summary: notification-service consumes this event from the queue notification-service.events.
+    bindings:
+      amqp:
+        ack: true
+        bindingVersion: 0.3.0
+  notification-service.hears.order.shipped.v1:
+    action: receive
+    channel:
+      $ref: "#/channels/order.shipped.v1"
     summary: notification-service consumes this event from the queue notification-service.events.
     bindings:
       amqp:
@@ -1564,6 +1788,30 @@ operations:
     reply:
       channel:
         $ref: "#/channels/payment.holds.v1.answer"
+  user-service.answers.user.address-store.v1:
+    action: receive
+    summary: user-service replies to this request.
+    channel:
+      $ref: "#/channels/user.address-store.v1.question"
+    reply:
+      channel:
+        $ref: "#/channels/user.address-store.v1.answer"
+  user-service.answers.user.address-lookup.v1:
+    action: receive
+    summary: user-service replies to this request.
+    channel:
+      $ref: "#/channels/user.address-lookup.v1.question"
+    reply:
+      channel:
+        $ref: "#/channels/user.address-lookup.v1.answer"
+  order-service.answers.order.taxes.v1:
+    action: receive
+    summary: order-service replies to this request.
+    channel:
+      $ref: "#/channels/order.taxes.v1.question"
+    reply:
+      channel:
+        $ref: "#/channels/order.taxes.v1.answer"
 components:
   securitySchemes:
     user:
@@ -1857,6 +2105,142 @@ components:
         - payload:
             orderId: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
             userId: 019b2f4e-6a10-7c3d-9f21-0b5e8d4c7a62
+    order.shipped.v1:
+      name: order.shipped.v1
+      title: Order shipped
+      summary: Some or all units of a confirmed order were shipped. The customer can no longer cancel it.
+      contentType: application/json
+      traits:
+        - $ref: "#/components/messageTraits/event"
+      payload:
+        $ref: "#/components/schemas/order.shipped.v1"
+      bindings:
+        amqp:
+          messageType: order.shipped.v1
+          bindingVersion: 0.3.0
+      examples:
+        - payload:
+            orderId: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+            userId: 019b2f4e-6a10-7c3d-9f21-0b5e8d4c7a62
+            total:
+              amount: "64.40"
+              currency: EUR
+            shipment: 1
+            items:
+              - line: 1
+                sku: TEA-DARJEELING-250G
+                name: "Darjeeling, 250 g"
+                quantity: 3
+            tracking:
+              carrier: DHL
+              trackingNumber: "00340434161094042557"
+              trackingUrl: https://tracking.example.org/00340434161094042557
+            units:
+              revision: 1
+              articles:
+                - sku: TEA-DARJEELING-250G
+                  open: 0
+                  removed: 3
+                - sku: TEAPOT-CAST-IRON
+                  open: 1
+                  removed: 0
+            reference: cart-1042
+            locale: de-DE
+            addressId: 5f0c2d7e-3b1a-4c86-9e54-a7d18b6f20c3
+    order.shipment-corrected.v1:
+      name: order.shipment-corrected.v1
+      title: Shipment corrected
+      summary: The tracking of a shipment was replaced.
+      contentType: application/json
+      traits:
+        - $ref: "#/components/messageTraits/event"
+      payload:
+        $ref: "#/components/schemas/order.shipment-corrected.v1"
+      bindings:
+        amqp:
+          messageType: order.shipment-corrected.v1
+          bindingVersion: 0.3.0
+      examples:
+        - payload:
+            orderId: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+            userId: 019b2f4e-6a10-7c3d-9f21-0b5e8d4c7a62
+            total:
+              amount: "64.40"
+              currency: EUR
+            shipment: 1
+            items:
+              - line: 1
+                sku: TEA-DARJEELING-250G
+                name: "Darjeeling, 250 g"
+                quantity: 3
+            tracking:
+              carrier: DHL
+              trackingNumber: "00340434161094042575"
+              trackingUrl: https://tracking.example.org/00340434161094042575
+            reference: cart-1042
+            locale: de-DE
+            addressId: 5f0c2d7e-3b1a-4c86-9e54-a7d18b6f20c3
+    order.items-returned.v1:
+      name: order.items-returned.v1
+      title: Items returned
+      summary: "Units of a confirmed order were returned, or cancelled before they were shipped."
+      contentType: application/json
+      traits:
+        - $ref: "#/components/messageTraits/event"
+      payload:
+        $ref: "#/components/schemas/order.items-returned.v1"
+      bindings:
+        amqp:
+          messageType: order.items-returned.v1
+          bindingVersion: 0.3.0
+      examples:
+        - payload:
+            orderId: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+            userId: 019b2f4e-6a10-7c3d-9f21-0b5e8d4c7a62
+            total:
+              amount: "64.40"
+              currency: EUR
+            number: 1
+            items:
+              - line: 1
+                sku: TEA-DARJEELING-250G
+                quantity: 1
+                shipped: true
+                amount:
+                  amount: "12.50"
+                  currency: EUR
+            restock: true
+            refund:
+              amount: "12.50"
+              currency: EUR
+            units:
+              revision: 2
+              articles:
+                - sku: TEA-DARJEELING-250G
+                  open: 0
+                  removed: 2
+                - sku: TEAPOT-CAST-IRON
+                  open: 1
+                  removed: 0
+            reference: cart-1042
+    order.address-changed.v1:
+      name: order.address-changed.v1
+      title: Address changed
+      summary: The order has a new delivery address.
+      contentType: application/json
+      traits:
+        - $ref: "#/components/messageTraits/event"
+      payload:
+        $ref: "#/components/schemas/order.address-changed.v1"
+      bindings:
+        amqp:
+          messageType: order.address-changed.v1
+          bindingVersion: 0.3.0
+      examples:
+        - payload:
+            orderId: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+            userId: 019b2f4e-6a10-7c3d-9f21-0b5e8d4c7a62
+            addressId: 5f0c2d7e-3b1a-4c86-9e54-a7d18b6f20c3
     order.free-confirmed.v1:
       name: order.free-confirmed.v1
       title: Free order confirmed
@@ -2527,6 +2911,148 @@ components:
               - 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
             disputed:
               - 019b2f52-41d7-7a03-9c6e-2e8b5d7f1a34
+    user.address-store.v1.question:
+      name: user.address-store.v1.question
+      title: Address store request
+      summary: "Stores a delivery address. Equal addresses of one user get the same ID, so the request can be repeated."
+      contentType: application/json
+      traits:
+        - $ref: "#/components/messageTraits/event"
+      payload:
+        $ref: "#/components/schemas/user.address-store.v1.question"
+      bindings:
+        amqp:
+          messageType: user.address-store.v1.question
+          bindingVersion: 0.3.0
+      examples:
+        - payload:
+            userId: 019b2f4e-6a10-7c3d-9f21-0b5e8d4c7a62
+            address:
+              name: Ada Lovelace
+              line1: Musterstrasse 1
+              postalCode: "10115"
+              city: Berlin
+              country: DE
+    user.address-store.v1.answer:
+      name: user.address-store.v1.answer
+      title: Address store reply
+      summary: The ID under which the address is stored.
+      contentType: application/json
+      traits:
+        - $ref: "#/components/messageTraits/event"
+      payload:
+        $ref: "#/components/schemas/user.address-store.v1.answer"
+      bindings:
+        amqp:
+          messageType: user.address-store.v1.answer
+          bindingVersion: 0.3.0
+      examples:
+        - payload:
+            addressId: 5f0c2d7e-3b1a-4c86-9e54-a7d18b6f20c3
+    user.address-lookup.v1.question:
+      name: user.address-lookup.v1.question
+      title: Address lookup request
+      summary: Asks for one of a user's delivery addresses.
+      contentType: application/json
+      traits:
+        - $ref: "#/components/messageTraits/event"
+      payload:
+        $ref: "#/components/schemas/user.address-lookup.v1.question"
+      bindings:
+        amqp:
+          messageType: user.address-lookup.v1.question
+          bindingVersion: 0.3.0
+      examples:
+        - payload:
+            userId: 019b2f4e-6a10-7c3d-9f21-0b5e8d4c7a62
+            addressId: 5f0c2d7e-3b1a-4c86-9e54-a7d18b6f20c3
+    user.address-lookup.v1.answer:
+      name: user.address-lookup.v1.answer
+      title: Address lookup reply
+      summary: "The address. It is personal data, which is sent only to the requester."
+      contentType: application/json
+      traits:
+        - $ref: "#/components/messageTraits/event"
+      payload:
+        $ref: "#/components/schemas/user.address-lookup.v1.answer"
+      bindings:
+        amqp:
+          messageType: user.address-lookup.v1.answer
+          bindingVersion: 0.3.0
+      examples:
+        - payload:
+            address:
+              name: Ada Lovelace
+              line1: Musterstrasse 1
+              postalCode: "10115"
+              city: Berlin
+              country: DE
+    order.taxes.v1.question:
+      name: order.taxes.v1.question
+      title: Order taxes request
+      summary: "Asks for the tax of these orders, by rate."
+      contentType: application/json
+      traits:
+        - $ref: "#/components/messageTraits/event"
+      payload:
+        $ref: "#/components/schemas/order.taxes.v1.question"
+      bindings:
+        amqp:
+          messageType: order.taxes.v1.question
+          bindingVersion: 0.3.0
+      examples:
+        - payload:
+            orderIds:
+              - 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+    order.taxes.v1.answer:
+      name: order.taxes.v1.answer
+      title: Order taxes reply
+      summary: The tax of the orders and of their returns.
+      contentType: application/json
+      traits:
+        - $ref: "#/components/messageTraits/event"
+      payload:
+        $ref: "#/components/schemas/order.taxes.v1.answer"
+      bindings:
+        amqp:
+          messageType: order.taxes.v1.answer
+          bindingVersion: 0.3.0
+      examples:
+        - payload:
+            orders:
+              - orderId: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+                reference: cart-1042
+                deliveryCountry: DE
+                taxes:
+                  - rate: "0.07"
+                    net:
+                      amount: "35.05"
+                      currency: EUR
+                    tax:
+                      amount: "2.45"
+                      currency: EUR
+                    gross:
+                      amount: "37.50"
+                      currency: EUR
+                  - rate: "0.19"
+                    net:
+                      amount: "22.61"
+                      currency: EUR
+                    tax:
+                      amount: "4.29"
+                      currency: EUR
+                    gross:
+                      amount: "26.90"
+                      currency: EUR
+                returns:
+                  - number: 1
+                    gross:
+                      - amount: "12.50"
+                        currency: EUR
+                      - amount: "0.00"
+                        currency: EUR
+                      - amount: "0.00"
+                        currency: EUR
   schemas:
     cloudEvent:
       title: Attributes of a CloudEvent
@@ -3180,6 +3706,14 @@ components:
           type: string
           description: A SHA-256 hash of the user and the order's idempotency key. An order that is placed again after a restore lost it has the same hash. Absent if the order has no key.
           pattern: "^[0-9a-f]{64}$"
+        reference:
+          type: string
+          description: The shop's own cart or order number. Absent if the order has none.
+          pattern: "^[ -~]{1,64}$"
+        locale:
+          type: string
+          description: "The customer's language, such as de or de-DE. Absent if the order has none."
+          pattern: "^[a-z]{2,3}(-[A-Z][a-z]{3})?(-([A-Z]{2}|[0-9]{3}))?$"
     order.confirmed.v1:
       title: Order confirmed
       description: "The order was confirmed because its payment was captured, or because its total is zero."
@@ -3239,6 +3773,78 @@ components:
           type: string
           description: "The delivery country, as an ISO 3166-1 alpha-2 code such as DE, or ZZ if it is unknown. Events of earlier releases do not have it."
           pattern: "^[A-Z]{2}$"
+        reference:
+          type: string
+          description: The shop's own cart or order number. Absent if the order has none.
+          pattern: "^[ -~]{1,64}$"
+        locale:
+          type: string
+          description: "The customer's language, such as de or de-DE. Absent if the order has none."
+          pattern: "^[a-z]{2,3}(-[A-Z][a-z]{3})?(-([A-Z]{2}|[0-9]{3}))?$"
+        addressId:
+          type: string
+          description: "The ID of the delivery address, for user.address-lookup.v1. Absent if the order has none."
+          pattern: "^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$"
+        lines:
+          type: array
+          description: "The exact lines, of which items is a projection. The goods come first, and the first line has the number 1. Absent if the items say the same."
+          minItems: 1
+          maxItems: 100
+          items:
+            title: Order line
+            type: object
+            description: "One line of the receipt. Its amount is quantity times unitPrice, less discount."
+            required:
+              - kind
+              - quantity
+              - unitPrice
+            properties:
+              kind:
+                description: What the line is for. TAX is a tax that is added to the prices of other lines.
+                enum:
+                  - GOODS
+                  - SHIPPING
+                  - FEE
+                  - TAX
+              sku:
+                type: string
+                description: The shop's identifier of the product (stock keeping unit). Present only for goods.
+                minLength: 1
+                maxLength: 64
+                pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
+              name:
+                type: string
+                description: The name of the product or charge. Absent if it is unknown.
+                minLength: 1
+                maxLength: 200
+                pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
+              quantity:
+                type: integer
+                description: "The number of units, which is 1 unless the line is goods."
+                minimum: 1
+                maximum: 10000
+              unitPrice:
+                description: The price of one unit before the discount. It includes the tax of the line's own rate.
+                allOf:
+                  - $ref: "#/components/schemas/money"
+              discount:
+                description: "The discount for the whole line, including its share of the order's discount."
+                allOf:
+                  - $ref: "#/components/schemas/positiveMoney"
+              taxRate:
+                type: string
+                description: "The rate that the price includes, or that a TAX line adds, such as 0.19. Absent if it is unknown."
+                pattern: "^0(\\.[0-9]{1,6})?$"
+              covers:
+                type: array
+                description: The lines on which a TAX line is levied. Absent for the other kinds.
+                minItems: 1
+                maxItems: 100
+                items:
+                  type: integer
+                  description: "The number of the order's line, from 1."
+                  minimum: 1
+                  maximum: 100
     order.cancelled.v1:
       title: Order cancelled
       description: "The order was cancelled. Any reserved credit will be released, and whatever remains of its payment refunded."
@@ -3278,6 +3884,57 @@ components:
         byStaff:
           type: boolean
           description: "True if support or an operator cancelled the order, an approver refused it or its approval timed out, and otherwise absent. In events of earlier releases, the reason is then BY_CUSTOMER."
+        reference:
+          type: string
+          description: The shop's own cart or order number. Absent if the order has none.
+          pattern: "^[ -~]{1,64}$"
+        locale:
+          type: string
+          description: "The customer's language, such as de or de-DE. Absent if the order has none."
+          pattern: "^[a-z]{2,3}(-[A-Z][a-z]{3})?(-([A-Z]{2}|[0-9]{3}))?$"
+        units:
+          title: Stock units
+          type: object
+          description: "Where all units of the order are. The numbers are cumulative: apply them unless you have seen a higher revision. Absent unless the order has a shipment or a return."
+          required:
+            - revision
+            - articles
+          properties:
+            revision:
+              type: integer
+              description: "Rises with each shipment, each return, the fulfillment and the cancellation."
+              minimum: 0
+              maximum: 2147483647
+            articles:
+              type: array
+              description: One entry for each SKU of the order.
+              minItems: 1
+              maxItems: 100
+              items:
+                title: Article
+                type: object
+                description: "The units of one SKU, on all of its lines."
+                required:
+                  - sku
+                  - open
+                  - removed
+                properties:
+                  sku:
+                    type: string
+                    description: The shop's identifier of the product (stock keeping unit).
+                    minLength: 1
+                    maxLength: 64
+                    pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
+                  open:
+                    type: integer
+                    description: The units that are still to be shipped.
+                    minimum: 0
+                    maximum: 1000000
+                  removed:
+                    type: integer
+                    description: "The units that have left the stock: shipped and not restocked, or cancelled without a restock."
+                    minimum: 0
+                    maximum: 1000000
     order.fulfilled.v1:
       title: Order fulfilled
       description: The shop has shipped or otherwise delivered a confirmed order. The customer can no longer cancel it.
@@ -3294,6 +3951,435 @@ components:
           description: "The ID of the user who placed the order, as a lowercase UUID."
           allOf:
             - $ref: "#/components/schemas/userId"
+        units:
+          title: Stock units
+          type: object
+          description: "Where all units of the order are. The numbers are cumulative: apply them unless you have seen a higher revision. Absent unless the order has a shipment or a return."
+          required:
+            - revision
+            - articles
+          properties:
+            revision:
+              type: integer
+              description: "Rises with each shipment, each return, the fulfillment and the cancellation."
+              minimum: 0
+              maximum: 2147483647
+            articles:
+              type: array
+              description: One entry for each SKU of the order.
+              minItems: 1
+              maxItems: 100
+              items:
+                title: Article
+                type: object
+                description: "The units of one SKU, on all of its lines."
+                required:
+                  - sku
+                  - open
+                  - removed
+                properties:
+                  sku:
+                    type: string
+                    description: The shop's identifier of the product (stock keeping unit).
+                    minLength: 1
+                    maxLength: 64
+                    pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
+                  open:
+                    type: integer
+                    description: The units that are still to be shipped.
+                    minimum: 0
+                    maximum: 1000000
+                  removed:
+                    type: integer
+                    description: "The units that have left the stock: shipped and not restocked, or cancelled without a restock."
+                    minimum: 0
+                    maximum: 1000000
+    order.shipped.v1:
+      title: Order shipped
+      description: Some or all units of a confirmed order were shipped. The customer can no longer cancel it.
+      type: object
+      required:
+        - orderId
+        - userId
+        - total
+        - shipment
+        - items
+        - tracking
+        - units
+      properties:
+        orderId:
+          description: "The ID of the order, as a lowercase UUID."
+          allOf:
+            - $ref: "#/components/schemas/orderId"
+        userId:
+          description: "The ID of the user who placed the order, as a lowercase UUID."
+          allOf:
+            - $ref: "#/components/schemas/userId"
+        total:
+          description: "The total of the order, which may be zero."
+          allOf:
+            - $ref: "#/components/schemas/money"
+        shipment:
+          type: integer
+          description: "The number of the shipment within its order, from 1."
+          minimum: 1
+          maximum: 2147483647
+        items:
+          type: array
+          description: The units in the shipment.
+          minItems: 1
+          maxItems: 100
+          items:
+            title: Shipped units
+            type: object
+            description: The units of one line.
+            required:
+              - line
+              - sku
+              - quantity
+            properties:
+              line:
+                type: integer
+                description: "The number of the order's line, from 1."
+                minimum: 1
+                maximum: 100
+              sku:
+                type: string
+                description: The shop's identifier of the product (stock keeping unit).
+                minLength: 1
+                maxLength: 64
+                pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
+              name:
+                type: string
+                description: The name of the product. Absent if it is unknown.
+                minLength: 1
+                maxLength: 200
+                pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
+              quantity:
+                type: integer
+                description: The number of units.
+                minimum: 1
+                maximum: 10000
+        tracking:
+          title: Tracking
+          type: object
+          description: How the customer can follow the shipment. It may be empty.
+          properties:
+            carrier:
+              type: string
+              description: The name of the carrier.
+              minLength: 1
+              maxLength: 64
+              pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
+            trackingNumber:
+              type: string
+              description: The carrier's number for the shipment.
+              minLength: 1
+              maxLength: 128
+              pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
+            trackingUrl:
+              type: string
+              description: An absolute HTTP or HTTPS URL without a user name or password.
+              pattern: "^[Hh][Tt][Tt][Pp][Ss]?://[!\"$-.0->A-~]+([/?#][!-~]*)?$"
+              maxLength: 2000
+        units:
+          title: Stock units
+          type: object
+          description: "Where all units of the order are. The numbers are cumulative: apply them unless you have seen a higher revision."
+          required:
+            - revision
+            - articles
+          properties:
+            revision:
+              type: integer
+              description: "Rises with each shipment, each return, the fulfillment and the cancellation."
+              minimum: 0
+              maximum: 2147483647
+            articles:
+              type: array
+              description: One entry for each SKU of the order.
+              minItems: 1
+              maxItems: 100
+              items:
+                title: Article
+                type: object
+                description: "The units of one SKU, on all of its lines."
+                required:
+                  - sku
+                  - open
+                  - removed
+                properties:
+                  sku:
+                    type: string
+                    description: The shop's identifier of the product (stock keeping unit).
+                    minLength: 1
+                    maxLength: 64
+                    pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
+                  open:
+                    type: integer
+                    description: The units that are still to be shipped.
+                    minimum: 0
+                    maximum: 1000000
+                  removed:
+                    type: integer
+                    description: "The units that have left the stock: shipped and not restocked, or cancelled without a restock."
+                    minimum: 0
+                    maximum: 1000000
+        reference:
+          type: string
+          description: The shop's own cart or order number. Absent if the order has none.
+          pattern: "^[ -~]{1,64}$"
+        locale:
+          type: string
+          description: "The customer's language, such as de or de-DE. Absent if the order has none."
+          pattern: "^[a-z]{2,3}(-[A-Z][a-z]{3})?(-([A-Z]{2}|[0-9]{3}))?$"
+        addressId:
+          type: string
+          description: "The ID of the delivery address, for user.address-lookup.v1. Absent if the order has none."
+          pattern: "^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$"
+    order.shipment-corrected.v1:
+      title: Shipment corrected
+      description: The tracking of a shipment was replaced.
+      type: object
+      required:
+        - orderId
+        - userId
+        - total
+        - shipment
+        - items
+        - tracking
+      properties:
+        orderId:
+          description: "The ID of the order, as a lowercase UUID."
+          allOf:
+            - $ref: "#/components/schemas/orderId"
+        userId:
+          description: "The ID of the user who placed the order, as a lowercase UUID."
+          allOf:
+            - $ref: "#/components/schemas/userId"
+        total:
+          description: "The total of the order, which may be zero."
+          allOf:
+            - $ref: "#/components/schemas/money"
+        shipment:
+          type: integer
+          description: "The number of the shipment within its order, from 1."
+          minimum: 1
+          maximum: 2147483647
+        items:
+          type: array
+          description: The units in the shipment.
+          minItems: 1
+          maxItems: 100
+          items:
+            title: Shipped units
+            type: object
+            description: The units of one line.
+            required:
+              - line
+              - sku
+              - quantity
+            properties:
+              line:
+                type: integer
+                description: "The number of the order's line, from 1."
+                minimum: 1
+                maximum: 100
+              sku:
+                type: string
+                description: The shop's identifier of the product (stock keeping unit).
+                minLength: 1
+                maxLength: 64
+                pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
+              name:
+                type: string
+                description: The name of the product. Absent if it is unknown.
+                minLength: 1
+                maxLength: 200
+                pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
+              quantity:
+                type: integer
+                description: The number of units.
+                minimum: 1
+                maximum: 10000
+        tracking:
+          title: Tracking
+          type: object
+          description: How the customer can follow the shipment. It may be empty.
+          properties:
+            carrier:
+              type: string
+              description: The name of the carrier.
+              minLength: 1
+              maxLength: 64
+              pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
+            trackingNumber:
+              type: string
+              description: The carrier's number for the shipment.
+              minLength: 1
+              maxLength: 128
+              pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
+            trackingUrl:
+              type: string
+              description: An absolute HTTP or HTTPS URL without a user name or password.
+              pattern: "^[Hh][Tt][Tt][Pp][Ss]?://[!\"$-.0->A-~]+([/?#][!-~]*)?$"
+              maxLength: 2000
+        reference:
+          type: string
+          description: The shop's own cart or order number. Absent if the order has none.
+          pattern: "^[ -~]{1,64}$"
+        locale:
+          type: string
+          description: "The customer's language, such as de or de-DE. Absent if the order has none."
+          pattern: "^[a-z]{2,3}(-[A-Z][a-z]{3})?(-([A-Z]{2}|[0-9]{3}))?$"
+        addressId:
+          type: string
+          description: "The ID of the delivery address, for user.address-lookup.v1. Absent if the order has none."
+          pattern: "^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$"
+    order.items-returned.v1:
+      title: Items returned
+      description: "Units of a confirmed order were returned, or cancelled before they were shipped."
+      type: object
+      required:
+        - orderId
+        - userId
+        - total
+        - number
+        - items
+        - restock
+        - refund
+        - units
+      properties:
+        orderId:
+          description: "The ID of the order, as a lowercase UUID."
+          allOf:
+            - $ref: "#/components/schemas/orderId"
+        userId:
+          description: "The ID of the user who placed the order, as a lowercase UUID."
+          allOf:
+            - $ref: "#/components/schemas/userId"
+        total:
+          description: "The total of the order, which may be zero."
+          allOf:
+            - $ref: "#/components/schemas/money"
+        number:
+          type: integer
+          description: "The number of the return within its order, from 1."
+          minimum: 1
+          maximum: 2147483647
+        items:
+          type: array
+          description: The units that were returned or cancelled.
+          minItems: 1
+          maxItems: 100
+          items:
+            title: Returned units
+            type: object
+            description: The units of one line.
+            required:
+              - line
+              - quantity
+              - shipped
+              - amount
+            properties:
+              line:
+                type: integer
+                description: "The number of the order's line, from 1."
+                minimum: 1
+                maximum: 100
+              sku:
+                type: string
+                description: The shop's identifier of the product (stock keeping unit). Absent for shipping or a fee.
+                minLength: 1
+                maxLength: 64
+                pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
+              quantity:
+                type: integer
+                description: The number of units.
+                minimum: 1
+                maximum: 10000
+              shipped:
+                type: boolean
+                description: "True if the units were returned, and false if they were cancelled before they were shipped."
+              amount:
+                description: "What was paid for the units, with their share of added tax. It may be zero."
+                allOf:
+                  - $ref: "#/components/schemas/money"
+        restock:
+          type: boolean
+          description: Whether the units go back into stock.
+        refund:
+          description: "What payment-service should refund, as far as the payment has it left. It may be zero."
+          allOf:
+            - $ref: "#/components/schemas/money"
+        units:
+          title: Stock units
+          type: object
+          description: "Where all units of the order are. The numbers are cumulative: apply them unless you have seen a higher revision."
+          required:
+            - revision
+            - articles
+          properties:
+            revision:
+              type: integer
+              description: "Rises with each shipment, each return, the fulfillment and the cancellation."
+              minimum: 0
+              maximum: 2147483647
+            articles:
+              type: array
+              description: One entry for each SKU of the order.
+              minItems: 1
+              maxItems: 100
+              items:
+                title: Article
+                type: object
+                description: "The units of one SKU, on all of its lines."
+                required:
+                  - sku
+                  - open
+                  - removed
+                properties:
+                  sku:
+                    type: string
+                    description: The shop's identifier of the product (stock keeping unit).
+                    minLength: 1
+                    maxLength: 64
+                    pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
+                  open:
+                    type: integer
+                    description: The units that are still to be shipped.
+                    minimum: 0
+                    maximum: 1000000
+                  removed:
+                    type: integer
+                    description: "The units that have left the stock: shipped and not restocked, or cancelled without a restock."
+                    minimum: 0
+                    maximum: 1000000
+        reference:
+          type: string
+          description: The shop's own cart or order number. Absent if the order has none.
+          pattern: "^[ -~]{1,64}$"
+    order.address-changed.v1:
+      title: Address changed
+      description: The order has a new delivery address.
+      type: object
+      required:
+        - orderId
+        - userId
+        - addressId
+      properties:
+        orderId:
+          description: "The ID of the order, as a lowercase UUID."
+          allOf:
+            - $ref: "#/components/schemas/orderId"
+        userId:
+          description: "The ID of the user who placed the order, as a lowercase UUID."
+          allOf:
+            - $ref: "#/components/schemas/userId"
+        addressId:
+          type: string
+          description: "The ID of the new delivery address, for user.address-lookup.v1."
+          pattern: "^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$"
     order.free-confirmed.v1:
       title: Free order confirmed
       description: "An order with a total of zero was accepted and confirmed in one step, without credit or a payment. Only earlier releases publish this event, instead of order.confirmed.v1."
@@ -3437,6 +4523,10 @@ components:
           description: The payment provider's ID for the capture.
           allOf:
             - $ref: "#/components/schemas/providerReference"
+        paymentMethod:
+          type: string
+          description: The provider's token for the payment method that paid. Absent if the first attempt paid.
+          pattern: "^[A-Za-z0-9_]{1,64}$"
     payment.declined.v1:
       title: Payment declined
       description: "The payment was declined. No money was captured for the order, and none will be."
@@ -3602,6 +4692,14 @@ components:
           type: string
           description: "The time by which the bank's decision is expected (RFC 3339, in UTC)."
           pattern: "^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.[0-9]{1,9})?Z$"
+        reference:
+          type: string
+          description: The shop's own cart or order number. Absent if the order has none.
+          pattern: "^[ -~]{1,64}$"
+        locale:
+          type: string
+          description: "The customer's language, such as de or de-DE. Absent if the order has none."
+          pattern: "^[a-z]{2,3}(-[A-Z][a-z]{3})?(-([A-Z]{2}|[0-9]{3}))?$"
     payment.refund-succeeded.v1:
       title: Refund succeeded
       description: A manually requested refund succeeded. The refund of a cancelled order is published as payment.refunded instead.
@@ -3840,7 +4938,7 @@ components:
             - $ref: "#/components/schemas/userId"
         items:
           type: array
-          description: The ordered items. All of them have the same currency.
+          description: "The ordered goods, without shipping, fees and added tax. All of them have the same currency."
           minItems: 1
           maxItems: 100
           items:
@@ -3873,7 +4971,7 @@ components:
                 description: "The tax rate, as a decimal such as 0.19. It is for information only, and is 0 if there is no tax or the rate is unknown."
                 pattern: "^0(\\.[0-9]{1,4})?$"
         total:
-          description: "The total of the order, which is the sum of its items and may be zero."
+          description: "The sum of the items, which may be zero. It is the total of the order unless orderTotal is present."
           allOf:
             - $ref: "#/components/schemas/money"
         deliveryCountry:
@@ -3884,6 +4982,10 @@ components:
           type: string
           description: "The text that the customer sent with the order, such as a cart number. Check that whatever it names belongs to the user."
           pattern: "^[ -~]{1,64}$"
+        orderTotal:
+          description: "What the customer pays, including shipping, fees and added tax. Absent if the order has none of these."
+          allOf:
+            - $ref: "#/components/schemas/money"
     order-approval.granted.v1:
       title: Approval granted
       description: An approver approved the order. The order continues when every approver has done so.
@@ -3923,6 +5025,12 @@ components:
           pattern: "^[a-z][a-z0-9-]{0,39}$"
           not:
             const: timeout
+        sku:
+          type: string
+          description: "The article that caused the refusal, if any. The customer can read it."
+          minLength: 1
+          maxLength: 64
+          pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
     registry.heartbeat.v1:
       title: Heartbeat
       description: An instance of a service is running. Published when the instance starts and then once per interval.
@@ -4218,3 +5326,266 @@ components:
           description: "The orders that have an open dispute, or of whose payment nothing remains after a lost one."
           items:
             $ref: "#/components/schemas/orderId"
+    user.address-store.v1.question:
+      title: Address store request
+      description: "Stores a delivery address. Equal addresses of one user get the same ID, so the request can be repeated."
+      type: object
+      required:
+        - userId
+        - address
+      properties:
+        userId:
+          description: "The ID of the user, as a lowercase UUID."
+          allOf:
+            - $ref: "#/components/schemas/userId"
+        address:
+          title: Address
+          type: object
+          description: A delivery address. This is personal data.
+          required:
+            - name
+            - line1
+            - city
+            - country
+          properties:
+            name:
+              type: string
+              description: The name of the recipient.
+              minLength: 1
+              maxLength: 200
+              pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
+            company:
+              type: string
+              description: The company.
+              minLength: 1
+              maxLength: 200
+              pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
+            line1:
+              type: string
+              description: The street and number.
+              minLength: 1
+              maxLength: 200
+              pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
+            line2:
+              type: string
+              description: "A further line, such as the floor."
+              minLength: 1
+              maxLength: 200
+              pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
+            postalCode:
+              type: string
+              description: The postal code.
+              minLength: 1
+              maxLength: 200
+              pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
+            city:
+              type: string
+              description: The city.
+              minLength: 1
+              maxLength: 200
+              pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
+            region:
+              type: string
+              description: The state or province.
+              minLength: 1
+              maxLength: 200
+              pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
+            country:
+              type: string
+              description: An ISO 3166-1 alpha-2 code such as DE.
+              pattern: "^[A-Z]{2}$"
+            phone:
+              type: string
+              description: A phone number for the carrier.
+              minLength: 1
+              maxLength: 200
+              pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
+    user.address-store.v1.answer:
+      title: Address store reply
+      description: The ID under which the address is stored.
+      type: object
+      properties:
+        addressId:
+          type: string
+          description: The ID of the address. Absent if the user is unknown or erased.
+          pattern: "^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$"
+    user.address-lookup.v1.question:
+      title: Address lookup request
+      description: Asks for one of a user's delivery addresses.
+      type: object
+      required:
+        - userId
+        - addressId
+      properties:
+        userId:
+          description: "The ID of the user, as a lowercase UUID."
+          allOf:
+            - $ref: "#/components/schemas/userId"
+        addressId:
+          type: string
+          description: "The ID of the address, as a lowercase UUID."
+          pattern: "^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$"
+    user.address-lookup.v1.answer:
+      title: Address lookup reply
+      description: "The address. It is personal data, which is sent only to the requester."
+      type: object
+      properties:
+        address:
+          title: Address
+          type: object
+          description: A delivery address. This is personal data. Absent if it has been erased.
+          required:
+            - name
+            - line1
+            - city
+            - country
+          properties:
+            name:
+              type: string
+              description: The name of the recipient.
+              minLength: 1
+              maxLength: 200
+              pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
+            company:
+              type: string
+              description: The company.
+              minLength: 1
+              maxLength: 200
+              pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
+            line1:
+              type: string
+              description: The street and number.
+              minLength: 1
+              maxLength: 200
+              pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
+            line2:
+              type: string
+              description: "A further line, such as the floor."
+              minLength: 1
+              maxLength: 200
+              pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
+            postalCode:
+              type: string
+              description: The postal code.
+              minLength: 1
+              maxLength: 200
+              pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
+            city:
+              type: string
+              description: The city.
+              minLength: 1
+              maxLength: 200
+              pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
+            region:
+              type: string
+              description: The state or province.
+              minLength: 1
+              maxLength: 200
+              pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
+            country:
+              type: string
+              description: An ISO 3166-1 alpha-2 code such as DE.
+              pattern: "^[A-Z]{2}$"
+            phone:
+              type: string
+              description: A phone number for the carrier.
+              minLength: 1
+              maxLength: 200
+              pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
+    order.taxes.v1.question:
+      title: Order taxes request
+      description: "Asks for the tax of these orders, by rate."
+      type: object
+      required:
+        - orderIds
+      properties:
+        orderIds:
+          type: array
+          description: The IDs of the orders.
+          minItems: 1
+          maxItems: 200
+          items:
+            $ref: "#/components/schemas/orderId"
+    order.taxes.v1.answer:
+      title: Order taxes reply
+      description: The tax of the orders and of their returns.
+      type: object
+      required:
+        - orders
+      properties:
+        orders:
+          type: array
+          description: "The orders, without the unknown ones."
+          maxItems: 200
+          items:
+            title: Taxes of an order
+            type: object
+            description: The tax of one order.
+            required:
+              - orderId
+              - deliveryCountry
+              - taxes
+              - returns
+            properties:
+              orderId:
+                description: "The ID of the order, as a lowercase UUID."
+                allOf:
+                  - $ref: "#/components/schemas/orderId"
+              reference:
+                type: string
+                description: The shop's own cart or order number. Absent if the order has none.
+                pattern: "^[ -~]{1,64}$"
+              deliveryCountry:
+                type: string
+                description: "The delivery country, as an ISO 3166-1 alpha-2 code such as DE, or ZZ if it is unknown."
+                pattern: "^[A-Z]{2}$"
+              taxes:
+                type: array
+                description: One row for each rate. Lines without a known tax are in no row.
+                items:
+                  title: Tax amount
+                  type: object
+                  description: What the order costs at one rate.
+                  required:
+                    - net
+                    - tax
+                    - gross
+                  properties:
+                    rate:
+                      type: string
+                      description: "The rate, such as 0.19. Absent for an added tax whose rate is unknown."
+                      pattern: "^0(\\.[0-9]{1,6})?$"
+                    net:
+                      description: The amount without tax.
+                      allOf:
+                        - $ref: "#/components/schemas/money"
+                    tax:
+                      description: The tax.
+                      allOf:
+                        - $ref: "#/components/schemas/money"
+                    gross:
+                      description: The sum of net and tax.
+                      allOf:
+                        - $ref: "#/components/schemas/money"
+              returns:
+                type: array
+                description: The returns of the order.
+                items:
+                  title: Taxes of a return
+                  type: object
+                  description: What the units of one return were paid.
+                  required:
+                    - number
+                    - gross
+                  properties:
+                    number:
+                      type: integer
+                      description: "The number of the return within its order, from 1."
+                      minimum: 1
+                      maximum: 2147483647
+                    gross:
+                      type: array
+                      description: "One amount for each row of taxes, and a last one for the lines without a row."
+                      minItems: 1
+                      items:
+                        $ref: "#/components/schemas/money"

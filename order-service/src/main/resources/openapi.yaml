@@ -897,10 +897,11 @@ paths:
         - Management
   /notifications:
     get:
-      summary: "Lists the notifications that the caller may see, optionally only those for one order."
+      summary: "Lists the notifications that the caller may see, optionally only those for one order or user."
       operationId: notifications
       parameters:
         - $ref: "#/components/parameters/orderId"
+        - $ref: "#/components/parameters/userId"
         - $ref: "#/components/parameters/limit"
         - $ref: "#/components/parameters/cursor"
       responses:
@@ -1130,6 +1131,7 @@ paths:
   /orders:
     get:
       summary: "Lists the orders that the caller may see, optionally filtered by user, status, days, fulfillment or reference."
+      description: "Lists the orders that the caller may see, optionally filtered by user, status, days, fulfillment or reference. The warehouse's role can list only the orders that are still to be shipped."
       operationId: orders
       parameters:
         - $ref: "#/components/parameters/userId"
@@ -1213,6 +1215,8 @@ paths:
             - operator
         - bearer:
             - warren-reader
+        - bearer:
+            - warren-warehouse
       tags:
         - Orders
     post:
@@ -1519,6 +1523,7 @@ paths:
   /orders/{id}:
     get:
       summary: Returns the current state of an order.
+      description: Returns the current state of an order. A warehouse's token finds only confirmed orders.
       operationId: order
       parameters:
         - $ref: "#/components/parameters/If-None-Match"
@@ -1569,6 +1574,125 @@ paths:
             - operator
         - bearer:
             - warren-reader
+        - bearer:
+            - warren-warehouse
+      tags:
+        - Orders
+  /orders/{id}/address:
+    get:
+      summary: Returns the delivery address of an order.
+      description: Returns the delivery address of an order. The warehouse's role gets only that of a confirmed order.
+      operationId: deliveryAddress
+      parameters:
+        - $ref: "#/components/parameters/id"
+      responses:
+        "200":
+          description: The current address.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Address"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          description: "There is no such order, or it has no address."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "406":
+          $ref: "#/components/responses/NotAcceptable"
+        "410":
+          description: The address has been erased with its customer.
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "431":
+          $ref: "#/components/responses/HeadersTooLarge"
+        "500":
+          $ref: "#/components/responses/Internal"
+        "502":
+          $ref: "#/components/responses/BadGateway"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+        "504":
+          $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - customer
+        - bearer:
+            - warren-support
+        - bearer:
+            - operator
+        - bearer:
+            - warren-warehouse
+      tags:
+        - Orders
+    put:
+      summary: "Replaces the delivery address of an order, or adds one, until the first shipment."
+      description: "Replaces the delivery address of an order, or adds one, until the first shipment. The country must stay the order's `deliveryCountry`, unless that is `ZZ`. Repeating the request has no further effect."
+      operationId: changeDeliveryAddress
+      parameters:
+        - $ref: "#/components/parameters/id"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AddressRequest"
+        required: true
+      responses:
+        "202":
+          description: The order has this address.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderView"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "406":
+          $ref: "#/components/responses/NotAcceptable"
+        "409":
+          description: "The order has a shipment, or is fulfilled or cancelled."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "431":
+          $ref: "#/components/responses/HeadersTooLarge"
+        "500":
+          $ref: "#/components/responses/Internal"
+        "502":
+          $ref: "#/components/responses/BadGateway"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+        "504":
+          $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - customer
+        - bearer:
+            - warren-support
+        - bearer:
+            - operator
       tags:
         - Orders
   /orders/{id}/approval:
@@ -1715,14 +1839,23 @@ paths:
         - Orders
   /orders/{id}/fulfill:
     post:
-      summary: "Marks a confirmed order as fulfilled, which ends the customer's right to cancel it."
-      description: "Marks a confirmed order as fulfilled, which ends the customer's right to cancel it. Ship the goods only after this request has succeeded. Repeating it has no further effect."
+      summary: "Ships a confirmed order or some of its units, which ends the customer's right to cancel it."
+      description: "Ships a confirmed order or some of its units, which ends the customer's right to cancel it. Hand over the goods only after this request has succeeded. With any field, it records a shipment, and the customer gets an email. Without a body, or with an empty object, it ships all open units and sends no email. A request with items needs an idempotency key. Repeating a request has no further effect."
       operationId: fulfillOrder
       parameters:
+        - $ref: "#/components/parameters/Idempotency-Key"
         - $ref: "#/components/parameters/id"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ShipmentsController.NewShipment"
       responses:
         "202":
-          description: The order is marked as fulfilled.
+          description: The units are marked as shipped. The order is fulfilled if none remain open.
+          headers:
+            Idempotent-Replayed:
+              $ref: "#/components/headers/Idempotent-Replayed"
           content:
             application/json:
               schema:
@@ -1738,7 +1871,17 @@ paths:
         "406":
           $ref: "#/components/responses/NotAcceptable"
         "409":
-          description: "The order is not confirmed, or its payment has gone back or is disputed (`SHIPPING_HOLD`)."
+          description: "The order is not confirmed, has another version (`ORDER_CHANGED`) or has fewer open units (`TOO_MANY_UNITS`), its payment has gone back or is disputed (`SHIPPING_HOLD`), or a service must be upgraded first (`CONSUMER_OUTDATED`)."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          description: The idempotency key was already used for a different request.
           content:
             application/problem+json:
               schema:
@@ -1758,6 +1901,8 @@ paths:
       security:
         - bearer:
             - operator
+        - bearer:
+            - warren-warehouse
       tags:
         - Orders
   /orders/{id}/resend:
@@ -1808,6 +1953,141 @@ paths:
             - operator
       tags:
         - Orders
+  /orders/{id}/returns:
+    post:
+      summary: "Returns shipped units of a confirmed order, or cancels open ones."
+      description: "Returns shipped units of a confirmed order, or cancels open ones. What was paid for them is refunded asynchronously, as far as it remains of the payment. The request needs an idempotency key, and repeating it has no further effect."
+      operationId: returnItems
+      parameters:
+        - $ref: "#/components/parameters/Idempotency-Key"
+        - $ref: "#/components/parameters/id"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ReturnsController.NewReturn"
+        required: true
+      responses:
+        "202":
+          description: "The return is recorded, and will be refunded."
+          headers:
+            Idempotent-Replayed:
+              $ref: "#/components/headers/Idempotent-Replayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderView"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "406":
+          $ref: "#/components/responses/NotAcceptable"
+        "409":
+          description: "The order is not confirmed, has another version (`ORDER_CHANGED`) or has fewer such units (`TOO_MANY_UNITS`), or a service must be upgraded first (`CONSUMER_OUTDATED`)."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          description: The idempotency key was already used for a different request.
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "431":
+          $ref: "#/components/responses/HeadersTooLarge"
+        "500":
+          $ref: "#/components/responses/Internal"
+        "502":
+          $ref: "#/components/responses/BadGateway"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+        "504":
+          $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - operator
+      tags:
+        - Orders
+  /orders/{id}/shipments/{number}:
+    put:
+      summary: "Replaces the carrier, the tracking number and the tracking URL of a shipment."
+      description: "Replaces the carrier, the tracking number and the tracking URL of a shipment. The customer gets another email, unless the values are the same."
+      operationId: correctShipment
+      parameters:
+        - $ref: "#/components/parameters/id"
+        - name: number
+          in: path
+          required: true
+          schema:
+            type: integer
+            format: int32
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ShipmentsController.NewTracking"
+        required: true
+      responses:
+        "202":
+          description: The shipment has the new values.
+          headers:
+            Idempotent-Replayed:
+              $ref: "#/components/headers/Idempotent-Replayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderView"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "406":
+          $ref: "#/components/responses/NotAcceptable"
+        "409":
+          description: A service must be upgraded first (`CONSUMER_OUTDATED`).
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "431":
+          $ref: "#/components/responses/HeadersTooLarge"
+        "500":
+          $ref: "#/components/responses/Internal"
+        "502":
+          $ref: "#/components/responses/BadGateway"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+        "504":
+          $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - operator
+        - bearer:
+            - warren-warehouse
+      tags:
+        - Orders
   /payments:
     get:
       summary: "Lists the payments that the caller may see, or the payment of one order."
@@ -1821,6 +2101,24 @@ paths:
           schema:
             type: boolean
             default: false
+        - $ref: "#/components/parameters/userId"
+        - name: from
+          in: query
+          description: "only payments that were captured on this day or later, the latest capture first"
+          schema:
+            type: string
+            format: date
+        - name: to
+          in: query
+          description: "only payments that were captured on this day or earlier, the latest capture first"
+          schema:
+            type: string
+            format: date
+        - name: zone
+          in: query
+          description: "the time zone of `from` and `to`, such as `Europe/Berlin`; UTC if omitted"
+          schema:
+            type: string
         - $ref: "#/components/parameters/limit"
         - $ref: "#/components/parameters/cursor"
       responses:
@@ -1855,6 +2153,65 @@ paths:
             - customer
         - bearer:
             - warren-support
+        - bearer:
+            - operator
+        - bearer:
+            - warren-reader
+      tags:
+        - Payments
+  /payments/export:
+    get:
+      summary: "Exports the sales, refunds and chargebacks of a period as CSV, with one line for each tax rate."
+      description: "Exports the sales, refunds and chargebacks of a period as CSV, with one line for each tax rate. The file is streamed. If the export fails after it has begun, the connection is closed before the response is complete."
+      operationId: exportPayments
+      parameters:
+        - name: from
+          in: query
+          description: the first day
+          required: true
+          schema:
+            type: string
+            format: date
+        - name: to
+          in: query
+          description: the last day
+          required: true
+          schema:
+            type: string
+            format: date
+        - name: zone
+          in: query
+          description: "the time zone of the days and of the file's times, such as `Europe/Berlin`; UTC if omitted"
+          schema:
+            type: string
+      responses:
+        "200":
+          description: "The file, which begins with a header line."
+          content:
+            text/csv:
+              schema:
+                type: string
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "406":
+          $ref: "#/components/responses/NotAcceptable"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "431":
+          $ref: "#/components/responses/HeadersTooLarge"
+        "500":
+          $ref: "#/components/responses/Internal"
+        "502":
+          $ref: "#/components/responses/BadGateway"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+        "504":
+          $ref: "#/components/responses/GatewayTimeout"
+      security:
         - bearer:
             - operator
         - bearer:
@@ -2275,7 +2632,7 @@ paths:
         "406":
           $ref: "#/components/responses/NotAcceptable"
         "409":
-          description: "Validity periods overlap, or one does not end after it starts. No price was changed."
+          description: "Validity periods overlap, one does not end after it starts, or a price has no tax rate and replaces prices with different ones. No price was changed."
           content:
             application/problem+json:
               schema:
@@ -3250,6 +3607,61 @@ paths:
             - operator
       tags:
         - Users
+  /users/{id}/export:
+    get:
+      summary: Returns the shop's data about a customer.
+      description: "Returns the shop's data about a customer. If a service is unavailable, the response is 503 and never a part."
+      operationId: exportUser
+      parameters:
+        - $ref: "#/components/parameters/id"
+      responses:
+        "200":
+          description: The customer's data.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/CustomerData"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "406":
+          $ref: "#/components/responses/NotAcceptable"
+        "409":
+          description: One of the lists exceeds 8 MB. Read the lists in pages instead.
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "410":
+          description: The user was erased.
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "431":
+          $ref: "#/components/responses/HeadersTooLarge"
+        "500":
+          $ref: "#/components/responses/Internal"
+        "502":
+          $ref: "#/components/responses/BadGateway"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+        "504":
+          $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - customer
+        - bearer:
+            - operator
+      tags:
+        - Users
   /users/{id}/notes:
     get:
       summary: Lists the support notes on all of a user's orders.
@@ -3474,7 +3886,7 @@ components:
     Idempotency-Key:
       name: Idempotency-Key
       in: header
-      description: A key that the client chooses so that it can retry safely. A repeated request with the same key is executed only once and returns the same resource. A refund with an amount requires it.
+      description: "A key that the client chooses so that it can retry safely. A repeated request with the same key is executed only once and returns the same resource. A refund with an amount, a return and a shipment with items require it."
       schema:
         type: string
         pattern: "^[!-~]{1,128}$"
@@ -3613,6 +4025,104 @@ components:
           schema:
             $ref: "#/components/schemas/Problem"
   schemas:
+    Address:
+      required:
+        - name
+        - company
+        - line1
+        - line2
+        - postalCode
+        - city
+        - region
+        - country
+        - phone
+      type: object
+      properties:
+        name:
+          type: string
+        company:
+          type:
+            - string
+            - "null"
+        line1:
+          type: string
+        line2:
+          type:
+            - string
+            - "null"
+        postalCode:
+          type:
+            - string
+            - "null"
+        city:
+          type: string
+        region:
+          type:
+            - string
+            - "null"
+        country:
+          type: string
+        phone:
+          type:
+            - string
+            - "null"
+    AddressRequest:
+      required:
+        - city
+        - country
+        - line1
+        - name
+      type: object
+      properties:
+        name:
+          pattern: "^(?:[^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\xa0][^\\x00-\\x1f\\x7f-\\x9f]*)$"
+          type: string
+          description: the name of the recipient
+          minLength: 1
+          maxLength: 200
+        company:
+          pattern: "^(?:[^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\xa0][^\\x00-\\x1f\\x7f-\\x9f]*)$"
+          type: string
+          minLength: 1
+          maxLength: 200
+        line1:
+          pattern: "^(?:[^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\xa0][^\\x00-\\x1f\\x7f-\\x9f]*)$"
+          type: string
+          description: the street and number
+          minLength: 1
+          maxLength: 200
+        line2:
+          pattern: "^(?:[^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\xa0][^\\x00-\\x1f\\x7f-\\x9f]*)$"
+          type: string
+          minLength: 1
+          maxLength: 200
+        postalCode:
+          pattern: "^(?:[^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\xa0][^\\x00-\\x1f\\x7f-\\x9f]*)$"
+          type: string
+          minLength: 1
+          maxLength: 200
+        city:
+          pattern: "^(?:[^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\xa0][^\\x00-\\x1f\\x7f-\\x9f]*)$"
+          type: string
+          minLength: 1
+          maxLength: 200
+        region:
+          pattern: "^(?:[^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\xa0][^\\x00-\\x1f\\x7f-\\x9f]*)$"
+          type: string
+          description: the state or province
+          minLength: 1
+          maxLength: 200
+        country:
+          pattern: ^(AD|AE|AF|AG|AI|AL|AM|AO|AQ|AR|AS|AT|AU|AW|AX|AZ|BA|BB|BD|BE|BF|BG|BH|BI|BJ|BL|BM|BN|BO|BQ|BR|BS|BT|BV|BW|BY|BZ|CA|CC|CD|CF|CG|CH|CI|CK|CL|CM|CN|CO|CR|CU|CV|CW|CX|CY|CZ|DE|DJ|DK|DM|DO|DZ|EC|EE|EG|EH|ER|ES|ET|FI|FJ|FK|FM|FO|FR|GA|GB|GD|GE|GF|GG|GH|GI|GL|GM|GN|GP|GQ|GR|GS|GT|GU|GW|GY|HK|HM|HN|HR|HT|HU|ID|IE|IL|IM|IN|IO|IQ|IR|IS|IT|JE|JM|JO|JP|KE|KG|KH|KI|KM|KN|KP|KR|KW|KY|KZ|LA|LB|LC|LI|LK|LR|LS|LT|LU|LV|LY|MA|MC|MD|ME|MF|MG|MH|MK|ML|MM|MN|MO|MP|MQ|MR|MS|MT|MU|MV|MW|MX|MY|MZ|NA|NC|NE|NF|NG|NI|NL|NO|NP|NR|NU|NZ|OM|PA|PE|PF|PG|PH|PK|PL|PM|PN|PR|PS|PT|PW|PY|QA|RE|RO|RS|RU|RW|SA|SB|SC|SD|SE|SG|SH|SI|SJ|SK|SL|SM|SN|SO|SR|SS|ST|SV|SX|SY|SZ|TC|TD|TF|TG|TH|TJ|TK|TL|TM|TN|TO|TR|TT|TV|TW|TZ|UA|UG|UM|US|UY|UZ|VA|VC|VE|VG|VI|VN|VU|WF|WS|XK|YE|YT|ZA|ZM|ZW)$
+          type: string
+          description: an ISO 3166-1 alpha-2 code
+        phone:
+          pattern: "^(?:[^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\xa0][^\\x00-\\x1f\\x7f-\\x9f]*)$"
+          type: string
+          minLength: 1
+          maxLength: 200
+      description: A delivery address. Each text has 1 to 200 characters.
+      additionalProperties: false
     ApprovalsController.ApprovalView:
       required:
         - awaiting
@@ -3703,6 +4213,39 @@ components:
       enum:
         - email
         - record
+    ChargeView:
+      required:
+        - line
+        - kind
+        - amount
+        - refunded
+      type: object
+      properties:
+        line:
+          type: integer
+          description: the number of the line; the charges follow the goods
+          format: int32
+        kind:
+          type: string
+          description: "`SHIPPING`, `FEE` or `TAX`"
+        name:
+          type: string
+        amount:
+          $ref: "#/components/schemas/Money"
+        discount:
+          $ref: "#/components/schemas/Money"
+        taxRate:
+          $ref: "#/components/schemas/ExactRate"
+        covers:
+          type: array
+          description: the numbers of the lines on which a tax is levied; omitted for the other kinds
+          items:
+            type: integer
+            format: int32
+        refunded:
+          type: boolean
+          description: "whether a return has included the shipping or fee. Always false for a tax, which is refunded with the lines that it covers"
+      description: "A line for shipping, a fee or added tax."
     CloudEvent:
       type: object
       description: An event in the structured JSON format of CloudEvents. It can have further attributes.
@@ -3742,6 +4285,43 @@ components:
       pattern: "^[A-Z][A-Z_]*$"
       examples:
         - INVALID_VALUE
+    CustomerData:
+      required:
+        - user
+        - addresses
+        - orders
+        - payments
+        - notifications
+      type: object
+      properties:
+        user:
+          $ref: "#/components/schemas/UserView"
+        addresses:
+          type: array
+          description: "every delivery address, including those that were corrected"
+          items:
+            type: object
+        notes:
+          type: array
+          description: support's notes; returned only to operators
+          items:
+            $ref: "#/components/schemas/Notes.Note"
+        orders:
+          type: array
+          description: all of the customer's items of `GET /orders`
+          items:
+            type: object
+        payments:
+          type: array
+          description: all of the customer's items of `GET /payments`
+          items:
+            type: object
+        notifications:
+          type: array
+          description: all of the customer's items of `GET /notifications`
+          items:
+            type: object
+      description: The shop's data about one customer.
     DeadLetter.Status:
       type: string
       enum:
@@ -4060,6 +4640,12 @@ components:
                   currency: EUR
           position: 4711-019b2f51-0c3a-7d52-9b84-7e1f0a2c4d63
           more: false
+    ExactRate:
+      type: string
+      description: "A tax rate, as a decimal with at most six places, such as 0.19 or 0.08875."
+      pattern: "^0(\\.[0-9]{1,6})?$"
+      examples:
+        - "0.19"
     FailedEmailsController.ResentEmails:
       required:
         - emails
@@ -4130,6 +4716,52 @@ components:
       enum:
         - UP
         - SUSPECT
+    ItemView:
+      required:
+        - line
+        - sku
+        - quantity
+        - unitPrice
+        - taxRate
+        - amount
+        - shipped
+        - cancelled
+        - returned
+      type: object
+      properties:
+        line:
+          type: integer
+          description: "the number of the line, from 1"
+          format: int32
+        sku:
+          type: string
+        name:
+          type: string
+          description: omitted if it is unknown
+        quantity:
+          type: integer
+          format: int32
+        unitPrice:
+          $ref: "#/components/schemas/Money"
+        taxRate:
+          $ref: "#/components/schemas/ExactRate"
+        discount:
+          $ref: "#/components/schemas/Money"
+        amount:
+          $ref: "#/components/schemas/Money"
+        shipped:
+          type: integer
+          description: "how many units were shipped, including those that were returned later"
+          format: int32
+        cancelled:
+          type: integer
+          description: "how many units were cancelled singly, before they were shipped"
+          format: int32
+        returned:
+          type: integer
+          description: how many of the shipped units were returned
+          format: int32
+      description: One line of goods.
     Lease:
       required:
         - id
@@ -4333,7 +4965,7 @@ components:
           $ref: "#/components/schemas/Channel"
         template:
           type: string
-          description: "the email template: order-confirmed, order-cancelled, payment-settling, refund-succeeded or refund-failed"
+          description: "the email template: order-confirmed, order-cancelled, order-shipped, payment-settling, refund-succeeded or refund-failed"
         status:
           $ref: "#/components/schemas/NotificationStatus"
         reason:
@@ -4418,23 +5050,6 @@ components:
           happenedAt: "2026-01-31T12:00:00.127Z"
           handledAt: "2026-01-31T12:00:00.131Z"
           traceId: 4bf92f3577b34da6a3ce929d0e0e4736
-    OrderItem:
-      required:
-        - sku
-        - quantity
-        - unitPrice
-        - taxRate
-      type: object
-      properties:
-        sku:
-          type: string
-        quantity:
-          type: integer
-          format: int32
-        unitPrice:
-          $ref: "#/components/schemas/Money"
-        taxRate:
-          $ref: "#/components/schemas/TaxRate"
     OrderListsController.Resent:
       required:
         - orders
@@ -4474,7 +5089,7 @@ components:
         deliveryCountry:
           pattern: ^(AD|AE|AF|AG|AI|AL|AM|AO|AQ|AR|AS|AT|AU|AW|AX|AZ|BA|BB|BD|BE|BF|BG|BH|BI|BJ|BL|BM|BN|BO|BQ|BR|BS|BT|BV|BW|BY|BZ|CA|CC|CD|CF|CG|CH|CI|CK|CL|CM|CN|CO|CR|CU|CV|CW|CX|CY|CZ|DE|DJ|DK|DM|DO|DZ|EC|EE|EG|EH|ER|ES|ET|FI|FJ|FK|FM|FO|FR|GA|GB|GD|GE|GF|GG|GH|GI|GL|GM|GN|GP|GQ|GR|GS|GT|GU|GW|GY|HK|HM|HN|HR|HT|HU|ID|IE|IL|IM|IN|IO|IQ|IR|IS|IT|JE|JM|JO|JP|KE|KG|KH|KI|KM|KN|KP|KR|KW|KY|KZ|LA|LB|LC|LI|LK|LR|LS|LT|LU|LV|LY|MA|MC|MD|ME|MF|MG|MH|MK|ML|MM|MN|MO|MP|MQ|MR|MS|MT|MU|MV|MW|MX|MY|MZ|NA|NC|NE|NF|NG|NI|NL|NO|NP|NR|NU|NZ|OM|PA|PE|PF|PG|PH|PK|PL|PM|PN|PR|PS|PT|PW|PY|QA|RE|RO|RS|RU|RW|SA|SB|SC|SD|SE|SG|SH|SI|SJ|SK|SL|SM|SN|SO|SR|SS|ST|SV|SX|SY|SZ|TC|TD|TF|TG|TH|TJ|TK|TL|TM|TN|TO|TR|TT|TV|TW|TZ|UA|UG|UM|US|UY|UZ|VA|VC|VE|VG|VI|VN|VU|WF|WS|XK|YE|YT|ZA|ZM|ZW|ZZ)$
           type: string
-          description: the destination country as an ISO 3166-1 alpha-2 code; `ZZ` (unknown) if omitted
+          description: "the destination country as an ISO 3166-1 alpha-2 code. If omitted, it is the country of the address, or else `ZZ` (unknown)"
         returnUrl:
           type: string
           description: "the page to which the customer returns after authenticating the payment. It must be allowed by `orders.return-urls`, and it must not contain personal data; the shop's default if omitted"
@@ -4482,6 +5097,24 @@ components:
           pattern: "^(?:[ -~]{1,64})$"
           type: string
           description: "your own cart or order number. It need not be unique, and it must not contain personal data"
+        locale:
+          pattern: "^(?:[a-z]{2,3}(-[A-Z][a-z]{3})?(-([A-Z]{2}|[0-9]{3}))?)$"
+          type: string
+          description: "the customer's language for emails, such as `de` or `de-DE`; the shop's if omitted"
+        deliveryAddress:
+          $ref: "#/components/schemas/AddressRequest"
+        charges:
+          maxItems: 10
+          type: array
+          description: "shipping, fees and added tax. They are numbered after the items, and there can be 100 lines in all. A customer's token cannot set them"
+          items:
+            $ref: "#/components/schemas/OrderRequest.Charge"
+        discounts:
+          maxItems: 51
+          type: array
+          description: an order with a discount can have 50 lines. A customer's token cannot set them
+          items:
+            $ref: "#/components/schemas/OrderRequest.Discount"
       description: The body of `POST /orders`.
       additionalProperties: false
       examples:
@@ -4501,6 +5134,54 @@ components:
               taxRate: "0.19"
           paymentMethod: pm_card_visa
           deliveryCountry: DE
+    OrderRequest.Charge:
+      required:
+        - amount
+        - kind
+      type: object
+      properties:
+        kind:
+          pattern: ^(?:SHIPPING|FEE|TAX)$
+          type: string
+          description: "`TAX` is a tax that is added to the prices, such as a sales tax"
+          enum:
+            - SHIPPING
+            - FEE
+            - TAX
+        amount:
+          $ref: "#/components/schemas/Money"
+        name:
+          pattern: "^(?:[^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\xa0][^\\x00-\\x1f\\x7f-\\x9f]*)$"
+          type: string
+          minLength: 1
+          maxLength: 200
+        taxRate:
+          $ref: "#/components/schemas/ExactRate"
+        covers:
+          type: array
+          description: "only for a tax: the numbers of the lines on which it is levied, from 1; all items if omitted"
+          items:
+            maximum: 100
+            minimum: 1
+            type: integer
+            format: int32
+      description: A line that is not goods.
+      additionalProperties: false
+    OrderRequest.Discount:
+      required:
+        - amount
+      type: object
+      properties:
+        amount:
+          $ref: "#/components/schemas/Money"
+        line:
+          maximum: 100
+          minimum: 1
+          type: integer
+          description: "the number of the line, from 1. If omitted, the discount is spread over all items"
+          format: int32
+      description: A discount for one line or for the whole order.
+      additionalProperties: false
     OrderRequest.Item:
       required:
         - quantity
@@ -4520,10 +5201,16 @@ components:
         unitPrice:
           $ref: "#/components/schemas/Money"
         taxRate:
-          $ref: "#/components/schemas/TaxRate"
+          $ref: "#/components/schemas/ExactRate"
         overridePrice:
           type: boolean
           description: "whether `unitPrice` applies instead of the price list. It needs an operator's token, and is an unknown field unless `orders.price-overrides` is true"
+        name:
+          pattern: "^(?:[^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\xa0][^\\x00-\\x1f\\x7f-\\x9f]*)$"
+          type: string
+          description: "the name of the article, unless the price list has one. A customer's token cannot set it"
+          minLength: 1
+          maxLength: 200
       additionalProperties: false
     OrderStatus:
       type: string
@@ -4535,6 +5222,7 @@ components:
         - CANCELLED
     OrderView:
       required:
+        - version
         - id
         - userId
         - items
@@ -4552,6 +5240,10 @@ components:
         - fulfilledAt
       type: object
       properties:
+        version:
+          type: integer
+          description: rises with each event of the order. Send it as `expectedVersion` with a shipment or a return
+          format: int64
         id:
           type: string
           format: uuid
@@ -4562,13 +5254,14 @@ components:
           pattern: "^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$"
         items:
           type: array
+          description: the goods
           items:
-            $ref: "#/components/schemas/OrderItem"
+            $ref: "#/components/schemas/ItemView"
         total:
           $ref: "#/components/schemas/Money"
         paymentMethod:
           type: string
-          description: the payment provider's token; `none` if the total is zero
+          description: "the payment provider's token, of the method that paid if the customer chose another one; `none` if the total is zero"
         deliveryCountry:
           type: string
           description: an ISO 3166-1 alpha-2 code; `ZZ` if the country is unknown
@@ -4605,7 +5298,7 @@ components:
           type:
             - string
             - "null"
-          description: "when the shop marked the order as fulfilled, also if it was cancelled later; otherwise null"
+          description: "when the last open unit was shipped or cancelled singly, also if the order was cancelled later; otherwise null"
           format: date-time
         reference:
           type: string
@@ -4619,30 +5312,74 @@ components:
           format: date-time
         cancellableUntil:
           type: string
-          description: "the time until which the customer can cancel the confirmed order; omitted if the order is not confirmed, is fulfilled, or the shop has no cancellation window"
+          description: "the time until which the customer can cancel the confirmed order; omitted if the order is not confirmed, has a shipment or is fulfilled, or if the shop has no cancellation window"
           format: date-time
         shippingHold:
           $ref: "#/components/schemas/ShippingHold"
         cancelledBy:
           type: string
           description: the member of staff who cancelled the order; returned only to support and operators
+        locale:
+          type: string
+          description: the customer's language; omitted if the order has none
+        hasAddress:
+          type: boolean
+          description: true if the order was given a delivery address; otherwise omitted
+        refusedSku:
+          type: string
+          description: the article that an approver named in its refusal; otherwise omitted
+        charges:
+          type: array
+          description: "shipping, fees and added tax; omitted if there are none"
+          items:
+            $ref: "#/components/schemas/ChargeView"
+        taxes:
+          type: array
+          description: "net, tax and gross for each rate; omitted if no rate is known and no tax is added"
+          items:
+            $ref: "#/components/schemas/TaxAmount"
+        shipments:
+          type: array
+          description: omitted if there are none
+          items:
+            $ref: "#/components/schemas/ShipmentView"
+        returns:
+          type: array
+          description: omitted if there are none
+          items:
+            $ref: "#/components/schemas/ReturnView"
       description: An order.
       examples:
         - id: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
           userId: 019b2f4e-6a10-7c3d-9f21-0b5e8d4c7a62
+          version: 1
           items:
-            - sku: TEA-DARJEELING-250G
+            - line: 1
+              sku: TEA-DARJEELING-250G
               quantity: 3
               unitPrice:
                 amount: "12.50"
                 currency: EUR
               taxRate: "0.07"
-            - sku: TEAPOT-CAST-IRON
+              amount:
+                amount: "37.50"
+                currency: EUR
+              shipped: 0
+              cancelled: 0
+              returned: 0
+            - line: 2
+              sku: TEAPOT-CAST-IRON
               quantity: 1
               unitPrice:
                 amount: "26.90"
                 currency: EUR
               taxRate: "0.19"
+              amount:
+                amount: "26.90"
+                currency: EUR
+              shipped: 0
+              cancelled: 0
+              returned: 0
           total:
             amount: "64.40"
             currency: EUR
@@ -4798,19 +5535,34 @@ components:
         - items:
             - id: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
               userId: 019b2f4e-6a10-7c3d-9f21-0b5e8d4c7a62
+              version: 1
               items:
-                - sku: TEA-DARJEELING-250G
+                - line: 1
+                  sku: TEA-DARJEELING-250G
                   quantity: 3
                   unitPrice:
                     amount: "12.50"
                     currency: EUR
                   taxRate: "0.07"
-                - sku: TEAPOT-CAST-IRON
+                  amount:
+                    amount: "37.50"
+                    currency: EUR
+                  shipped: 0
+                  cancelled: 0
+                  returned: 0
+                - line: 2
+                  sku: TEAPOT-CAST-IRON
                   quantity: 1
                   unitPrice:
                     amount: "26.90"
                     currency: EUR
                   taxRate: "0.19"
+                  amount:
+                    amount: "26.90"
+                    currency: EUR
+                  shipped: 0
+                  cancelled: 0
+                  returned: 0
               total:
                 amount: "64.40"
                 currency: EUR
@@ -4862,6 +5614,7 @@ components:
               declineReason: null
               actionType: null
               clientSecret: null
+              capturedAt: "2026-01-31T12:00:00.163Z"
           nextCursor: null
     Page_Price_:
       required:
@@ -4885,6 +5638,8 @@ components:
                 currency: EUR
               from: "2026-01-01T00:00:00Z"
               until: "2027-01-01T00:00:00Z"
+              name: "Darjeeling, 250 g"
+              taxRate: "0.07"
           nextCursor: null
     Page_RefundSummary_:
       required:
@@ -5203,6 +5958,10 @@ components:
             - string
             - "null"
           description: the secret with which Stripe.js performs the authentication; returned like `actionUrl`
+        capturedAt:
+          type: string
+          description: when the shop learned that the customer had paid; omitted if the payment was never captured
+          format: date-time
       description: The payment for an order.
       examples:
         - id: 019b2f51-0a1e-7b41-8f02-5d7c9e3a1b64
@@ -5225,6 +5984,7 @@ components:
           declineReason: null
           actionType: null
           clientSecret: null
+          capturedAt: "2026-01-31T12:00:00.163Z"
     Price:
       required:
         - sku
@@ -5249,6 +6009,11 @@ components:
             - "null"
           description: when the price expires (exclusive); null if it does not expire
           format: date-time
+        name:
+          type: string
+          description: the name of the article; omitted if it is unknown
+        taxRate:
+          $ref: "#/components/schemas/ExactRate"
       description: "The price of one unit, including tax."
       examples:
         - sku: TEA-DARJEELING-250G
@@ -5257,6 +6022,8 @@ components:
             currency: EUR
           from: "2026-01-01T00:00:00Z"
           until: "2027-01-01T00:00:00Z"
+          name: "Darjeeling, 250 g"
+          taxRate: "0.07"
     PriceController.NewPrice:
       required:
         - price
@@ -5278,6 +6045,14 @@ components:
           type: string
           description: "when the price expires (exclusive); if omitted, it does not expire"
           format: date-time
+        name:
+          pattern: "^(?:[^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\xa0][^\\x00-\\x1f\\x7f-\\x9f]*)$"
+          type: string
+          description: "the name of the article; if omitted, the stored name is kept"
+          minLength: 1
+          maxLength: 200
+        taxRate:
+          $ref: "#/components/schemas/ExactRate"
       additionalProperties: false
     PriceController.NewPrices:
       required:
@@ -5297,6 +6072,8 @@ components:
                 currency: EUR
               from: "2026-01-01T00:00:00Z"
               until: "2027-01-01T00:00:00Z"
+              name: "Darjeeling, 250 g"
+              taxRate: "0.07"
     Problem:
       type: object
       description: The details of an error (RFC 9457).
@@ -5336,6 +6113,9 @@ components:
         instance:
           type: string
           description: The path of the request.
+        price:
+          $ref: "#/components/schemas/Money"
+          description: The item's current price. Present only if the code is `PRICE_CHANGED`.
       examples:
         - type: about:blank
           title: Bad Request
@@ -5571,6 +6351,88 @@ components:
             - stock.count.v1
           openapi: /stock/openapi
           asyncapi: /stock/asyncapi
+    ReturnView:
+      required:
+        - number
+        - returnedAt
+        - items
+        - restock
+        - refund
+      type: object
+      properties:
+        number:
+          type: integer
+          description: "the number of the return within its order, from 1"
+          format: int32
+        returnedAt:
+          type: string
+          format: date-time
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/ReturnedUnits"
+        restock:
+          type: boolean
+          description: whether the units went back into stock
+        refund:
+          $ref: "#/components/schemas/Money"
+        requestedBy:
+          type: string
+          description: the operator who entered it; returned only to support and operators
+      description: "A return, or a cancellation of single units."
+    ReturnedUnits:
+      required:
+        - line
+        - quantity
+        - shipped
+        - amount
+      type: object
+      properties:
+        line:
+          type: integer
+          format: int32
+        sku:
+          type: string
+        quantity:
+          type: integer
+          format: int32
+        shipped:
+          type: boolean
+        amount:
+          $ref: "#/components/schemas/Money"
+    ReturnsController.NewReturn:
+      required:
+        - expectedVersion
+        - items
+        - restock
+      type: object
+      properties:
+        items:
+          maxItems: 100
+          minItems: 1
+          type: array
+          description: "the units of goods, and any line for shipping or a fee that is refunded too"
+          items:
+            $ref: "#/components/schemas/UnitsRequest"
+        restock:
+          type: boolean
+          description: whether the units can be sold again
+        shipped:
+          type: boolean
+          description: "true to return shipped units, and false to cancel open ones; required if a line is partly shipped"
+        expectedVersion:
+          type: integer
+          description: the `version` that the order must have
+          format: int64
+      description: "A return, or a cancellation of single units."
+      additionalProperties: false
+      examples:
+        - items:
+            - line: 1
+              quantity: 1
+          restock: true
+          shipped: true
+          expectedVersion: 4
     SchemaController.EventSchema:
       required:
         - name
@@ -5718,6 +6580,106 @@ components:
           answers: []
           documents:
             openapi: /openapi
+    ShipmentView:
+      required:
+        - number
+        - shippedAt
+        - items
+      type: object
+      properties:
+        number:
+          type: integer
+          description: "the number of the shipment within its order, from 1"
+          format: int32
+        shippedAt:
+          type: string
+          format: date-time
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/ShippedUnits"
+        carrier:
+          type: string
+        trackingNumber:
+          type: string
+        trackingUrl:
+          type: string
+      description: A shipment. The fields for tracking are omitted if it has none.
+    ShipmentsController.NewShipment:
+      type: object
+      properties:
+        carrier:
+          maxLength: 64
+          minLength: 1
+          type: string
+        trackingNumber:
+          maxLength: 128
+          minLength: 1
+          type: string
+        trackingUrl:
+          maxLength: 2000
+          minLength: 1
+          type: string
+          description: an absolute HTTP or HTTPS URL
+        items:
+          maxItems: 100
+          minItems: 1
+          type: array
+          description: the units in the shipment; all open units if omitted
+          items:
+            $ref: "#/components/schemas/UnitsRequest"
+        expectedVersion:
+          type: integer
+          description: the `version` that the order must have; required with `items`
+          format: int64
+      description: A shipment.
+      additionalProperties: false
+      examples:
+        - carrier: DHL
+          trackingNumber: "00340434"
+          trackingUrl: https://example.org/track/00340434
+          items:
+            - line: 1
+              quantity: 2
+          expectedVersion: 3
+    ShipmentsController.NewTracking:
+      type: object
+      properties:
+        carrier:
+          maxLength: 64
+          minLength: 1
+          type: string
+        trackingNumber:
+          maxLength: 128
+          minLength: 1
+          type: string
+        trackingUrl:
+          maxLength: 2000
+          minLength: 1
+          type: string
+          description: an absolute HTTP or HTTPS URL
+      description: The tracking data of a shipment. A field that is omitted is removed.
+      additionalProperties: false
+      examples:
+        - carrier: DHL
+          trackingNumber: "00340435"
+    ShippedUnits:
+      required:
+        - line
+        - sku
+        - quantity
+      type: object
+      properties:
+        line:
+          type: integer
+          format: int32
+        sku:
+          type: string
+        name:
+          type: string
+        quantity:
+          type: integer
+          format: int32
     ShippingHold:
       type: string
       description: Why a confirmed order cannot be fulfilled now.
@@ -5754,12 +6716,21 @@ components:
           failureRate: 0.0
           latency: 250ms
           outage: false
-    TaxRate:
-      type: string
-      description: "A tax rate, as a decimal such as 0.19."
-      pattern: "^0(\\.[0-9]{1,4})?$"
-      examples:
-        - "0.19"
+    TaxAmount:
+      required:
+        - net
+        - tax
+        - gross
+      type: object
+      properties:
+        rate:
+          $ref: "#/components/schemas/ExactRate"
+        net:
+          $ref: "#/components/schemas/Money"
+        tax:
+          $ref: "#/components/schemas/Money"
+        gross:
+          $ref: "#/components/schemas/Money"
     Trace:
       required:
         - traceId
@@ -5893,6 +6864,30 @@ components:
           items:
             $ref: "#/components/schemas/Trace.Link"
       description: One span.
+    UnitsRequest:
+      required:
+        - quantity
+      type: object
+      properties:
+        line:
+          maximum: 100
+          minimum: 1
+          type: integer
+          description: "the number of the line, as the order shows it"
+          format: int32
+        sku:
+          pattern: "^(?:[^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\xa0][^\\x00-\\x1f\\x7f-\\x9f]*)$"
+          type: string
+          description: "the SKU of the line, if no other line has it"
+          minLength: 1
+          maxLength: 64
+        quantity:
+          maximum: 10000
+          minimum: 1
+          type: integer
+          format: int32
+      description: Some units of one line of the order. Send either `line` or `sku`.
+      additionalProperties: false
     UserOrders:
       required:
         - user
@@ -5937,19 +6932,34 @@ components:
           orders:
             - id: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
               userId: 019b2f4e-6a10-7c3d-9f21-0b5e8d4c7a62
+              version: 1
               items:
-                - sku: TEA-DARJEELING-250G
+                - line: 1
+                  sku: TEA-DARJEELING-250G
                   quantity: 3
                   unitPrice:
                     amount: "12.50"
                     currency: EUR
                   taxRate: "0.07"
-                - sku: TEAPOT-CAST-IRON
+                  amount:
+                    amount: "37.50"
+                    currency: EUR
+                  shipped: 0
+                  cancelled: 0
+                  returned: 0
+                - line: 2
+                  sku: TEAPOT-CAST-IRON
                   quantity: 1
                   unitPrice:
                     amount: "26.90"
                     currency: EUR
                   taxRate: "0.19"
+                  amount:
+                    amount: "26.90"
+                    currency: EUR
+                  shipped: 0
+                  cancelled: 0
+                  returned: 0
               total:
                 amount: "64.40"
                 currency: EUR

@@ -28,7 +28,8 @@ class ServiceDescriptionTest {
         var service = new ServiceDescription(() -> Warren.service("accounts").publishes(UserEvent.class));
 
         assertThat(service.participant().exchange()).isEqualTo("user.events");
-        assertThat(service.participant().answers()).containsOnly("user.lookup.v1", "user.search.v1");
+        assertThat(service.participant().answers())
+                .containsOnly("user.lookup.v1", "user.search.v1", "user.address-store.v1", "user.address-lookup.v1");
     }
 
     @Test
