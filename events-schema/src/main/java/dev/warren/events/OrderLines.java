@@ -4,6 +4,7 @@ import dev.warren.events.OrderLine.Kind;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -120,8 +121,9 @@ public final class OrderLines {
     }
 
     /**
-     * Returns one row for each rate, in ascending order, with an unknown rate last. If a rate is both included and
-     * added, it has two rows, and the included tax comes first. A line that has no rate and is not covered is in no row.
+     * Returns one row for each rate, in ascending order. If a rate is both included and added, it has two rows, and the
+     * included tax comes first. Added taxes with unknown rates come last, with one row for the lines that have the same
+     * taxes. A line that has no rate and is not covered is in no row.
      *
      * <p>Included tax is {@code gross * rate / (1 + rate)}, rounded half up once for each rate. Added tax is not rounded.
      */
@@ -221,16 +223,22 @@ public final class OrderLines {
     }
 
     private static @Nullable Row row(List<OrderLine> lines, int line) {
-        Row added = null;
-        for (OrderLine tax : lines) {
+        var covering = new ArrayList<Integer>();
+        ExactRate added = ExactRate.ZERO;
+        for (int number = 1; number <= lines.size(); number++) {
+            OrderLine tax = lines.get(number - 1);
             if (tax.kind() == Kind.TAX && covers(tax).contains(line)) {
-                added = new Row(sum(added == null ? ExactRate.ZERO : added.rate(), tax.taxRate()), true);
+                covering.add(number);
+                added = sum(added, tax.taxRate());
             }
         }
+        if (!covering.isEmpty()) {
+            return new Row(added, true, added == null ? covering : List.of());
+        }
         OrderLine it = lines.get(line - 1);
-        return added != null || it.taxRate() == null || it.kind() == Kind.TAX
-                ? added
-                : new Row(it.taxRate().normalized(), false);
+        return it.taxRate() == null || it.kind() == Kind.TAX
+                ? null
+                : new Row(it.taxRate().normalized(), false, List.of());
     }
 
     private static @Nullable ExactRate sum(@Nullable ExactRate one, @Nullable ExactRate other) {
@@ -245,11 +253,16 @@ public final class OrderLines {
         return Money.zero(lines.getFirst().unitPrice().getCurrencyUnit());
     }
 
-    private record Row(@Nullable ExactRate rate, boolean isAdded) {
+    /**
+     * @param taxLines the numbers of the TAX lines if the rate is unknown, and otherwise empty. Unknown rates may
+     *     differ, and in a common row, a return would be booked with their average
+     */
+    private record Row(@Nullable ExactRate rate, boolean isAdded, List<Integer> taxLines) {
 
         /** Every known rate is below 1. */
         static final Comparator<Row> ORDER = Comparator.comparing(
                         (Row it) -> it.rate == null ? BigDecimal.ONE : it.rate.value())
-                .thenComparing(Row::isAdded);
+                .thenComparing(Row::isAdded)
+                .thenComparing(it -> it.taxLines.toArray(Integer[]::new), Arrays::compare);
     }
 }

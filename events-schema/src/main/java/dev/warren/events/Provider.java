@@ -46,11 +46,11 @@ public enum Provider {
         if (this == SIMULATED) {
             return Optional.empty();
         }
-        int decimals = amount.getAmount().stripTrailingZeros().scale();
+        boolean isExact = amount.getAmountMinorLong() % step(amount.getCurrencyUnit()) == 0;
         String rule = switch (amount.getCurrencyUnit().getCode()) {
             case "IQD", "LYD", "CLF" -> "must be in another currency";
-            case "MGA" -> decimals > 0 ? "must be a whole number" : null;
-            default -> decimals > 2 ? "must have 0 as its third decimal" : null;
+            case "MGA" -> isExact ? null : "must be a whole number";
+            default -> isExact ? null : "must have 0 as its third decimal";
         };
         return Optional.ofNullable(rule).map(it -> it + " for Stripe but was " + amount);
     }

@@ -61,6 +61,20 @@ class OrderLinesTest {
     }
 
     @Test
+    void added_taxes_with_unknown_rates_share_no_row() {
+        var lines = List.of(
+                goods(1, "100.00", null),
+                goods(1, "100.00", null),
+                goods(1, "50.00", null),
+                tax("15.00", null, 1, 3),
+                tax("1.00", null, 2));
+
+        assertThat(OrderLines.taxes(lines)).containsExactly(row(null, "150.00", "15.00"), row(null, "100.00", "1.00"));
+        assertThat(IntStream.rangeClosed(1, 3).map(line -> OrderLines.taxRow(lines, line)))
+                .containsExactly(0, 1, 0);
+    }
+
+    @Test
     void a_discount_for_the_order_is_spread_over_what_remains_of_the_goods() {
         var shipping = new OrderLine(Kind.SHIPPING, null, null, 1, usd("4.90"), null, null, null);
         var lines = List.of(goods(3, "10.00", "0.19").less(usd("10.00")), goods(1, "10.00", null), shipping);
