@@ -5,8 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.example.stock.Events.ApprovalRequested;
+import com.example.stock.Events.ArticleUnits;
 import com.example.stock.Events.Item;
+import com.example.stock.Events.ItemsReturned;
 import com.example.stock.Events.OrderCancelled;
+import com.example.stock.Events.OrderFulfilled;
+import com.example.stock.Events.OrderShipped;
+import com.example.stock.Events.Units;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
@@ -18,8 +23,10 @@ import io.micronaut.transaction.TransactionOperations;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -85,7 +92,8 @@ class ApproverTest {
                     expected.add(cancelled ? "cancelled" : "granted");
                 }
             }
-            String order = "Sequences " + events.stream().map(FlowEvent::sequence).toList();
+            String order =
+                    "Sequences " + events.stream().map(FlowEvent::sequence).toList();
 
             assertEquals(expected, replay(events), order);
             assertEquals(units, service.units(tea), order);
@@ -105,12 +113,16 @@ class ApproverTest {
         for (List<FlowEvent> permutation : permutations(read(fixture)).toList()) {
             addArticles();
             List<FlowEvent> events = asNewOrder(permutation);
-            String order = "Sequences " + events.stream().map(FlowEvent::sequence).toList();
+            String order =
+                    "Sequences " + events.stream().map(FlowEvent::sequence).toList();
 
             replay(events);
 
             assertEquals(List.of(teas, pots), List.of(service.units(tea), service.units(pot)), order);
-            assertTrue(service.http().get("/reservations?state=" + state).text().contains(events.getFirst().order()));
+            assertTrue(service.http()
+                    .get("/reservations?state=" + state)
+                    .text()
+                    .contains(events.getFirst().order()));
         }
     }
 
@@ -127,6 +139,61 @@ class ApproverTest {
 
         replay(events.subList(2, 4));
         assertEquals("2 of 2 available", service.units(tea));
+    }
+
+    /** Each order has six teas. Its events arrive shuffled among those of the others, and some arrive twice. */
+    @Test
+    void random_shipments_returns_and_cancellations_add_up() throws Exception {
+        var random = new Random(Long.getLong("warren.seed", 1));
+        Approver approver = service.beans().getBean(Approver.class);
+        var events = new ArrayList<Listener>();
+        int onHand = 1_000;
+        int reserved = 0;
+        service.set(tea, onHand);
+        for (int i = 0; i < 40; i++) {
+            ArticleUnits end = addRandomOrder(approver, random, events);
+            onHand -= end.removed();
+            reserved += end.open();
+        }
+        List.copyOf(events).stream().filter(it -> random.nextInt(4) == 0).forEach(events::add);
+        Collections.shuffle(events, random);
+
+        runConcurrently(events);
+
+        assertEquals((onHand - reserved) + " of " + onHand + " available", service.units(tea));
+    }
+
+    /** Returns where the order's units are after its last event. */
+    private ArticleUnits addRandomOrder(Approver approver, Random random, List<Listener> events) {
+        UUID id = UUID.randomUUID();
+        int open = 6;
+        int atCustomer = 0;
+        int removed = 0;
+        int revision = 0;
+        events.add(() -> approver.request(new ApprovalRequested(id, List.of(new Item(tea, 6)))));
+        for (int steps = random.nextInt(1, 7); steps > 0 && open + atCustomer > 0; steps--) {
+            boolean isOfOpenUnits = atCustomer == 0 || (open > 0 && random.nextBoolean());
+            boolean ships = isOfOpenUnits && (revision == 0 || random.nextBoolean());
+            int quantity = 1 + random.nextInt(isOfOpenUnits ? open : atCustomer);
+            open -= isOfOpenUnits ? quantity : 0;
+            atCustomer += ships ? quantity : isOfOpenUnits ? 0 : -quantity;
+            boolean restocks = !ships && random.nextBoolean();
+            removed += (isOfOpenUnits ? quantity : 0) - (restocks ? quantity : 0);
+            boolean fulfills = isOfOpenUnits && open == 0;
+            revision += fulfills ? 2 : 1;
+            var units = new Units(revision, List.of(new ArticleUnits(tea, open, removed)));
+            events.add(() -> approver.count(ships ? new OrderShipped(id, units) : new ItemsReturned(id, units)));
+            if (fulfills) {
+                events.add(() -> approver.ship(new OrderFulfilled(id, units)));
+            }
+        }
+        if (random.nextBoolean()) {
+            return new ArticleUnits(tea, open, removed);
+        }
+        var end = new ArticleUnits(tea, 0, removed);
+        var units = new Units(revision + 1, List.of(end));
+        events.add(() -> approver.cancel(new OrderCancelled(id, true, units), NO_HEADERS));
+        return end;
     }
 
     @Test
@@ -154,11 +221,14 @@ class ApproverTest {
 
         pot = "unknown";
         assertEquals("unknown", refusedSku(newRequest()).textValue());
-        assertTrue(refusedSku(asNewOrder(read("confirmed-and-cancelled")).reversed()).isMissingNode());
+        assertTrue(refusedSku(asNewOrder(read("confirmed-and-cancelled")).reversed())
+                .isMissingNode());
     }
 
     private static JsonNode refusedSku(List<FlowEvent> events) throws InterruptedException {
-        var answers = new Flow("order", events).replay("stock", broker, service.warren()::awaitIdle).published();
+        var answers = new Flow("order", events)
+                .replay("stock", broker, service.warren()::awaitIdle)
+                .published();
         return answers.getLast().data().path("sku");
     }
 
@@ -280,7 +350,11 @@ class ApproverTest {
     @ValueSource(strings = {"book", "sample", "TEA", "sku-0", "sku-96"})
     void the_sample_articles_are_available(String sku) {
         assertEquals("10000 of 10000 available", service.units(sku));
-        assertTrue(service.http().get("/articles").json(200).findValuesAsText("sku").contains(sku));
+        assertTrue(service.http()
+                .get("/articles")
+                .json(200)
+                .findValuesAsText("sku")
+                .contains(sku));
     }
 
     @ParameterizedTest
@@ -291,7 +365,9 @@ class ApproverTest {
 
     @Test
     void a_sku_can_contain_punctuation() {
-        assertEquals("A/1.5 l+", service.set("A%2F1.5%20l%2B", 1).json(200).get("sku").asText());
+        assertEquals(
+                "A/1.5 l+",
+                service.set("A%2F1.5%20l%2B", 1).json(200).get("sku").asText());
     }
 
     /** Each thread stands for an instance. It calls the listeners directly, because a retry would hide a deadlock. */
@@ -344,10 +420,13 @@ class ApproverTest {
 
     /** Returns the answers: "granted", or the code of a refusal. */
     private static List<String> replay(List<FlowEvent> events) throws InterruptedException {
-        return new Flow("order", events).replay("stock", broker, service.warren()::awaitIdle).published().stream()
-                .filter(event -> event.data().path("approver").asText().equals("stock"))
-                .map(event -> event.isA("order-approval.granted") ? "granted" : event.data().get("code").asText())
-                .toList();
+        return new Flow("order", events)
+                .replay("stock", broker, service.warren()::awaitIdle).published().stream()
+                        .filter(event -> event.data().path("approver").asText().equals("stock"))
+                        .map(event -> event.isA("order-approval.granted")
+                                ? "granted"
+                                : event.data().get("code").asText())
+                        .toList();
     }
 
     private static List<FlowEvent> read(String fixture) {
@@ -361,7 +440,10 @@ class ApproverTest {
     private List<FlowEvent> asNewOrder(List<FlowEvent> events) {
         String order = UUID.randomUUID().toString();
         return events.stream()
-                .map(event -> event.toString().replace(event.order(), order).replace("TEA", tea).replace("POT", pot))
+                .map(event -> event.toString()
+                        .replace(event.order(), order)
+                        .replace("TEA", tea)
+                        .replace("POT", pot))
                 .map(FlowEvent::parse)
                 .toList();
     }
@@ -370,7 +452,10 @@ class ApproverTest {
         if (events.size() == 1) {
             return Stream.of(events);
         }
-        return events.stream().flatMap(first -> permutations(events.stream().filter(it -> it != first).toList())
-                .map(rest -> Stream.concat(Stream.of(first), rest.stream()).toList()));
+        return events.stream()
+                .flatMap(first -> permutations(
+                                events.stream().filter(it -> it != first).toList())
+                        .map(rest ->
+                                Stream.concat(Stream.of(first), rest.stream()).toList()));
     }
 }
