@@ -59,6 +59,11 @@ public record Bill(
         return refund.key().matches(refundKey() + "(-[0-9]+)?");
     }
 
+    /** Whether the refund replaces failed ones at an operator's request. */
+    boolean isRetry(Refund refund) {
+        return refund.key().startsWith(refundKey() + "-" + Refunds.RETRY);
+    }
+
     /** What is said of the order later on and was otherwise when the payment was requested, in words. */
     Optional<String> contradictedBy(OrderNews news) {
         if (!news.userId().equals(userId)) {

@@ -164,7 +164,7 @@ record Refunds(ProviderTerms terms) {
     }
 
     Decision<Payment, ProviderCall> learn(Captured it, Returns news, Instant now) {
-        Captured known = it.with(news, now);
+        Captured known = it.with(keepingRetriesOwed(it, news), now);
         // Whoever makes a failed refund again at the provider has made up for it.
         for (Refund made : news.refunds()) {
             if (made.counts() && it.returns().refund(made.key()).isEmpty()) {
@@ -175,6 +175,24 @@ record Refunds(ProviderTerms terms) {
             }
         }
         return follow(it, known, now);
+    }
+
+    /**
+     * A withdrawn retry counts as failed, because the refunds that it replaced are still owed. That is unnecessary if
+     * nothing remains, or if a cancellation refunds whatever does.
+     */
+    private static Returns keepingRetriesOwed(Captured it, Returns news) {
+        if (it.isCancelled()
+                || !it.returns().with(news).left(it.bill().amount()).isPositive()) {
+            return news;
+        }
+        List<Refund> refunds = news.refunds().stream()
+                .map(refund ->
+                        refund.status() == RefundStatus.WITHDRAWN && it.bill().isRetry(refund)
+                                ? refund.with(RefundStatus.FAILED)
+                                : refund)
+                .toList();
+        return new Returns(refunds, news.disputes());
     }
 
     private Decided<Payment, ProviderCall> follow(Captured before, Captured known, Instant now) {

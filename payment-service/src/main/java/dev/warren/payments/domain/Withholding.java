@@ -34,7 +34,7 @@ final class Withholding {
     /** The replacement of a failed refund, by a retry or at the provider, pays only what that refund owed. */
     private static boolean isReplacement(Bill bill, Refund refund, List<Refund> earlier) {
         return refund.key().startsWith(bill.refundKey())
-                ? refund.key().startsWith(bill.refundKey() + "-" + Refunds.RETRY)
+                ? bill.isRetry(refund)
                 : earlier.stream()
                         .anyMatch(it -> it.status() == RefundStatus.REPLACED
                                 && it.amount().equals(refund.amount()));

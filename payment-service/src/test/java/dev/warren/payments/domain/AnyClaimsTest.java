@@ -79,9 +79,9 @@ class AnyClaimsTest {
             input(new RetryAsked(ORDER));
         }
 
-        // Only an operator repeats a withdrawn refund by amount, or a withdrawn retry.
+        // Only an operator repeats a withdrawn refund by amount.
         Money dropped = ZERO.plus(atProvider.refunds(RefundStatus.WITHDRAWN).stream()
-                .filter(it -> ReturnKey.parse(it.key()).isEmpty())
+                .filter(it -> ReturnKey.parse(it.key()).isEmpty() && !it.key().contains(Refunds.RETRY))
                 .map(Refund::amount)
                 .toList());
         Money expected = payment.isCancelled() ? TOTAL : atMostTheTotal(owed.minus(dropped));

@@ -130,6 +130,19 @@ class ClaimsTest {
     }
 
     @Test
+    void a_retry_that_is_withdrawn_is_still_owed() {
+        var withdrawn = shown("-retry-2", TEN, RefundStatus.WITHDRAWN);
+        var retried =
+                after(aCapturedPayment(), FIRST, shown("-return-1-1", TEN, RefundStatus.FAILED), new RetryAsked(ORDER));
+
+        var won = after(retried, dispute(null), withdrawn, dispute(PaymentStep.Outcome.WON), withdrawn);
+
+        assertThat(PaymentStatus.of(won)).isEqualTo(PaymentStatus.REFUND_FAILED);
+        assertThat(asked(after(won, new RetryAsked(ORDER)))).containsExactly("-retry-3 EUR 10.00");
+        assertThat(asked(after(retried, CANCELLED, withdrawn))).containsExactly(" EUR 32.50", "-4 EUR 10.00");
+    }
+
+    @Test
     void a_refund_that_was_cancelled_at_the_provider_is_not_sent_again() {
         assertThat(asked(after(aCapturedPayment(), FIRST, shown("-return-1-1", TEN, RefundStatus.CANCELLED))))
                 .isEmpty();
