@@ -42,7 +42,7 @@ record FakeMethod(String id) {
 
     /** A saved method has its mandate from a SetupIntent, and any other needs the one in a ConfirmationToken. */
     boolean needsMandate() {
-        return type().matches("sepa_debit|link") && !isSaved();
+        return (type().equals("sepa_debit") || type().equals("link")) && !isSaved();
     }
 
     /** Null unless the method is declined. */

@@ -24,6 +24,9 @@ final class StripeObjects {
     static final Comparator<String> BY_AGE =
             Comparator.comparingInt(String::length).thenComparing(id -> id);
 
+    private static final Set<String> WAITING =
+            Set.of("requires_action", "processing", "pending", "needs_response", "under_review");
+
     private final InstantSource clock;
     private final Consumer<JsonNode> listener;
     private final Map<String, ObjectNode> objects = new LinkedHashMap<>();
@@ -95,8 +98,7 @@ final class StripeObjects {
         }
         versions.computeIfAbsent(text(changed, "id"), id -> new ArrayList<>()).add(event.at("/data/object"));
         undecided.remove(text(changed, "id"));
-        if (changed.path("doomed").asBoolean()
-                || text(changed, "status").matches("requires_action|processing|pending|needs_response|under_review")) {
+        if (changed.path("doomed").asBoolean() || WAITING.contains(text(changed, "status"))) {
             undecided.add(text(changed, "id"));
         }
     }
@@ -122,7 +124,7 @@ final class StripeObjects {
         var metadata = it.withObjectProperty("metadata");
         form.forEach((name, value) -> {
             if (name.startsWith("metadata[")) {
-                metadata.put(name.replaceAll("metadata\\[|]", ""), value);
+                metadata.put(name.substring("metadata[".length()).replace("]", ""), value);
             }
         });
         return it;

@@ -27,7 +27,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stand-in on 127.0.0.1: the API under {@code /v1}, a page on which people play customer and bank, and the {@code /books}. Thread-safe.
+ * The stand-in on 127.0.0.1: the API under {@code /v1}, a page on which people play customer and bank, the {@code /books}, and
+ * whether the {@code /webhooks} are delivered. Thread-safe.
  *
  * <pre>{@code
  * try (var stripe = new StripeStandIn()) {
@@ -78,6 +79,8 @@ public final class StripeStandIn implements AutoCloseable {
         http.setExecutor(Thread::startVirtualThread);
         http.createContext("/v1/", this::api);
         http.createContext("/books", it -> send(it, 200, JSON.writeValueAsString(books.lines())));
+        http.createContext(
+                "/webhooks", it -> send(it, 200, JSON.writeValueAsString(Map.of("idle", webhooks.isIdle()))));
         http.createContext("/stripe.js", StripeStandIn::script);
         http.createContext("/", this::page);
         http.start();
@@ -128,7 +131,7 @@ public final class StripeStandIn implements AutoCloseable {
                 "payments.stripe.return-url",
                 uri + "/",
                 "payments.stripe.requests-per-second",
-                "1000");
+                "10000");
     }
 
     /** The same as variables, for one that answers there. */

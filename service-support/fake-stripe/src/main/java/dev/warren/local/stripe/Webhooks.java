@@ -11,6 +11,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -24,9 +25,14 @@ public final class Webhooks {
     public static final String SECRET = "whsec_standin";
 
     private static final Duration LONGEST_PAUSE = Duration.ofHours(1);
+    private static final Set<String> UNSUBSCRIBED = Set.of("payment_intent.created", "payment_intent.updated");
 
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    /** No step of a delivery blocks, so handing it to a thread pool would only cost CPU time. */
+    private final HttpClient http = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .executor(Runnable::run)
+            .build();
+
     private final ScheduledExecutorService timer;
     private final AtomicInteger undelivered = new AtomicInteger();
     private volatile @Nullable URI endpoint;
@@ -46,9 +52,10 @@ public final class Webhooks {
     }
 
     void send(JsonNode event) {
-        if (endpoint != null && !event.path("type").asText().matches("payment_intent\\.(created|updated)")) {
-            send(event.toString(), Duration.ZERO);
-            send(event.toString(), Duration.ofSeconds(2));
+        if (endpoint != null && !UNSUBSCRIBED.contains(event.path("type").asText())) {
+            String body = event.toString();
+            send(body, Duration.ZERO);
+            send(body, Duration.ofSeconds(2));
         }
     }
 

@@ -190,6 +190,7 @@ public final class Running implements DeadLetterSource {
             pids.put("database", state.database().process().pid());
         }
         pids.put("mail sink", state.mail().process().pid());
+        new StripePart(home).running().ifPresent(process -> pids.put(StripePart.NAME, process.pid()));
         return pids;
     }
 

@@ -85,21 +85,32 @@ public record StripePart(Home home) {
 
     RunningProcess start(State state, boolean servicesRun) {
         int port = choosePort(servicesRun);
-        var arguments = new ArrayList<>(List.of(
-                "-Xmx512m",
+        var options = new ArrayList<>(List.of("-cp", home.tools().copied().toString()));
+        if (state.tls()) {
+            options.addFirst("@" + home.certificates().jvmOptions());
+        }
+        return start(options, port, state.url(Service.ORDER), folder(), home.log("stripe"));
+    }
+
+    /**
+     * Starts one that outlives this JVM, and returns once its port answers.
+     *
+     * @param jvmOptions they include the class path
+     * @param shop the URL of the service that receives the webhooks
+     * @param folder where it keeps its events
+     */
+    public static RunningProcess start(List<String> jvmOptions, int port, String shop, Path folder, Path log) {
+        var arguments = new ArrayList<>(jvmOptions);
+        // It keeps about 10 KB for each payment, and a benchmark makes 100,000.
+        arguments.addAll(List.of(
+                "-Xmx2g",
                 "-XX:+UseSerialGC",
-                "-cp",
-                home.tools().copied().toString(),
                 StripeStandIn.class.getName(),
                 Integer.toString(port),
-                state.url(Service.ORDER) + "/webhooks/stripe",
-                folder().resolve("events.jsonl").toString()));
-        if (state.tls()) {
-            arguments.addFirst("@" + home.certificates().jvmOptions());
-        }
-        Path log = home.log("stripe");
+                shop + "/webhooks/stripe",
+                folder.resolve("events.jsonl").toString()));
         RunningProcess process = Detached.start(Jvm.command(arguments), Path.of("."), Map.of(), log);
-        PrivateFile.writeJson(folder().resolve("process.json"), process);
+        PrivateFile.writeJson(folder.resolve("process.json"), process);
         return Detached.awaitPorts(process, List.of(port), "STRIPE_NOT_STARTED", NAME, log);
     }
 

@@ -27,56 +27,54 @@ import java.util.function.Predicate;
 public record Bench(Plan plan, Progress progress) {
     /** A system that runs already, with whatever is in it. */
     public Measurement of(Subject subject) throws IOException, InterruptedException {
+        return measure(subject, new Stints(subject, plan, progress)).with(List.of(), check(subject));
+    }
+
+    private List<String> check(Subject subject) {
+        progress.begins("checking consistency", 1);
+        return Books.check(subject);
+    }
+
+    private Measurement measure(Subject subject, Stints stints) throws IOException, InterruptedException {
         var at = Instant.now();
         var machine = Machine.facts(subject);
-        var stints = new Stints(subject, plan, progress);
         stints.warmUp();
         var runs = new ArrayList<Measurement.Run>();
         for (int run = 0; run < plan.runs(); run++) {
             runs.add(stints.run());
         }
-        progress.begins("checking consistency", 1);
         return new Measurement(
                 at,
                 machine,
                 plan,
                 new PerfTest(subject, plan.limitFor()).options(),
                 Ending.after(subject).clock(),
-                subject.channel(),
+                subject.setting(),
                 runs,
                 List.of(),
-                List.of(),
-                Books.check(subject));
+                List.of());
     }
 
     /**
-     * Measures an isolated system and stops it: directly, then through the database proxies, then with email.
+     * Measures an isolated system and stops it: directly, and then through the database proxies.
      *
      * @param delay what the proxies add to each database round trip
      */
-    Measurement ofItsOwn(Home home, Duration delay) throws IOException, InterruptedException {
+    Measurement ofItsOwn(Home home, Setting setting, Duration delay) throws IOException, InterruptedException {
         progress.begins("starting an isolated system", 1);
         Path folder = home.local().resolve("bench");
-        try (var system = new OwnSystem(new LocalDeployment(home.project(), folder, home.programs()), folder)) {
+        var deployment = new LocalDeployment(home.project(), folder, home.programs());
+        try (var system = OwnSystem.of(setting, Build.of(home), deployment, folder)) {
             system.start(true);
-            var measurement = of(system.subject());
-            var throughProxies = new ProxiedStints(system, new Stints(system.subject(), plan, progress), delay);
+            var stints = new Stints(system.subject(), plan, progress);
+            var measurement = measure(system.subject(), stints);
+            var throughProxies = new ProxiedStints(system, stints, delay);
             throughProxies.begin();
             var proxied = new ArrayList<Proxied>();
             for (int run = 0; run < plan.runs(); run++) {
                 proxied.add(throughProxies.measure(plan.lasting()));
             }
-            throughProxies.end();
-            progress.begins("switching to email", 1);
-            system.sendMails();
-            var stints = new Stints(system.subject(), plan, progress);
-            stints.warmUp();
-            var withMails = new ArrayList<Measured>();
-            for (int run = 0; run < plan.runs(); run++) {
-                withMails.add(stints.measure(Stint.closed("with email", plan.orders())));
-            }
-            progress.begins("checking consistency again", 1);
-            return measurement.with(proxied, withMails, Books.check(system.subject()));
+            return measurement.with(proxied, check(system.subject()));
         }
     }
 
@@ -192,11 +190,14 @@ public record Bench(Plan plan, Progress progress) {
         private final Bench.Progress progress;
         private final Driver driver;
 
-        /** Registers the users that orders are placed for. */
+        /** Registers the users that orders are placed for, and in the live setting also the articles. */
         Stints(Subject subject, Bench.Plan plan, Bench.Progress progress) throws IOException {
             this.subject = subject;
             this.plan = plan;
             this.progress = progress;
+            if (subject.shop().isPresent()) {
+                subject.shop().get().offer(OrderRequest.SKUS, OrderRequest.PRICE);
+            }
             this.driver = new Driver(subject, plan.connections(), Customers.register(subject.users(), plan.users(), 0));
         }
 

@@ -5,18 +5,19 @@ import dev.warren.local.errors.LocalException;
 import dev.warren.system.bench.Comparison.Phase;
 import dev.warren.system.commands.WritingCommand;
 import dev.warren.system.launcher.Home;
-import dev.warren.system.launcher.Running;
 import dev.warren.system.text.Progress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import me.tongfei.progressbar.ProgressBar;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -39,6 +40,17 @@ public final class BenchCommand extends WritingCommand {
     private static final int SHORTEST_PERF_TEST = 3;
 
     private static final int LONGEST_DELAY_MILLIS = 20;
+
+    private static final String RESULTS = "bench/results";
+
+    @Option(
+            names = "--setting",
+            paramLabel = "SETTING",
+            description = "Measure only live or engine (default: both; with --running, live if the system supports it)."
+                    + " The live setting has customers' tokens, a price list, Prefer: wait, the template stock, the fake"
+                    + " Stripe server and SMTP, and sets the prices and units of sku-0 to sku-96. The engine's setting"
+                    + " has none of these.")
+    private @Nullable String setting;
 
     @Option(
             names = "--against",
@@ -120,7 +132,7 @@ public final class BenchCommand extends WritingCommand {
             description = "Place no orders, and measure the resource usage of the idle running system for --seconds.")
     private boolean atRest;
 
-    @Option(names = "--json", description = "Also print the results as one line of JSON at the end.")
+    @Option(names = "--json", description = "Also print one line of JSON for each setting at the end.")
     private boolean json;
 
     @Override
@@ -128,46 +140,91 @@ public final class BenchCommand extends WritingCommand {
         PrintWriter out = out();
         Home home = Home.here();
         requireCompatibleOptions();
-        if (against != null) {
-            return compare(home, against);
-        }
+        List<Setting> settings = settings();
         if (atRest) {
-            Rest rest = Rest.of(subject(Running.in(home)), plan().lasting());
+            Rest rest = Rest.of(RunningSubject.of(home, Optional.of(Setting.ENGINE)), plan().lasting());
             rest.lines().forEach(out::println);
             if (json) {
                 out.println(new ObjectMapper().writeValueAsString(rest));
             }
             return 0;
         }
+        List<Result> results = running ? List.of(measureRunning(home, settings)) : measureIsolated(home, settings);
+        if (json) {
+            results.forEach(result -> out.println(result.json()));
+        }
+        return results.stream().allMatch(result -> result.findings().isEmpty()) ? 0 : 1;
+    }
+
+    private record Result(String json, List<String> findings) {}
+
+    private Result measureRunning(Home home, List<Setting> settings) throws IOException, InterruptedException {
         Measurement measurement;
         try (var shown = new Shown()) {
             var bench = new Bench(plan(), shown);
-            measurement = running ? bench.of(subject(Running.in(home))) : bench.ofItsOwn(home, delay());
+            measurement = bench.of(
+                    RunningSubject.of(home, setting == null ? Optional.empty() : Optional.of(settings.getFirst())));
         }
-        measurement.lines().forEach(out::println);
-        Path report = new Report(measurement).write(home.project().resolve("bench/results"));
-        out.println("report: " + home.project().relativize(report));
-        if (json) {
-            out.println(measurement.json());
-        }
-        return measurement.findings().isEmpty() ? 0 : 1;
+        return report(home, measurement);
     }
 
-    private int compare(Home home, String other) throws IOException, InterruptedException {
-        PrintWriter out = out();
-        ComparisonReport report;
-        try (var shown = new Shown()) {
-            var comparison = new Comparison(plan(), phases(), delay(), shown);
-            report = comparison.of(
-                    home, Build.of(other, home.project(), home.local().resolve("builds"), out::println));
+    /** Prints the results of each setting as soon as it is measured. */
+    private List<Result> measureIsolated(Home home, List<Setting> settings) throws IOException, InterruptedException {
+        Bench.Plan plan = plan();
+        Set<Phase> chosenPhases = phases();
+        Duration delay = delay();
+        Build other = against == null
+                ? null
+                : Build.of(against, home.project(), home.local().resolve("builds"), out()::println);
+        if (settings.contains(Setting.LIVE)) {
+            Build.of(home).buildStock(out()::println);
+            if (other != null) {
+                other.buildStock(out()::println);
+            }
         }
-        report.lines().forEach(out::println);
-        out.println("report: "
-                + home.project().relativize(report.write(home.project().resolve("bench/results"))));
-        if (json) {
-            out.println(report.json());
+        var results = new ArrayList<Result>();
+        for (Setting each : settings) {
+            try (var shown = new Shown()) {
+                Bench.Progress progress = shown.prefixed(each.label());
+                if (other == null) {
+                    Measurement measurement = new Bench(plan, progress).ofItsOwn(home, each, delay);
+                    shown.close();
+                    results.add(report(home, measurement));
+                } else {
+                    ComparisonReport comparison =
+                            new Comparison(each, plan, chosenPhases, delay, progress).of(home, other);
+                    shown.close();
+                    results.add(report(home, comparison));
+                }
+            }
         }
-        return report.findings().isEmpty() ? 0 : 1;
+        return results;
+    }
+
+    private Result report(Home home, Measurement measurement) throws IOException {
+        measurement.lines().forEach(out()::println);
+        announce(home, new Report(measurement).write(home.project().resolve(RESULTS)));
+        return new Result(measurement.json(), measurement.findings());
+    }
+
+    private Result report(Home home, ComparisonReport comparison) throws IOException {
+        comparison.lines().forEach(out()::println);
+        announce(home, comparison.write(home.project().resolve(RESULTS)));
+        return new Result(comparison.json(), comparison.findings());
+    }
+
+    private void announce(Home home, Path page) {
+        out().println("report: " + home.project().relativize(page));
+    }
+
+    private List<Setting> settings() {
+        List<Setting> chosen = Stream.of(Setting.values())
+                .filter(it -> setting == null || it.label().equals(setting))
+                .toList();
+        if (chosen.isEmpty()) {
+            throw new LocalException("BAD_OPTION", "--setting must be live or engine but was '%s'".formatted(setting));
+        }
+        return chosen;
     }
 
     private void requireCompatibleOptions() {
@@ -212,17 +269,6 @@ public final class BenchCommand extends WritingCommand {
         return Duration.ofNanos(Math.round(Double.parseDouble(millis) * 1e6));
     }
 
-    private static Subject subject(Running system) {
-        return new Subject(
-                system.orders(),
-                system.token(),
-                system.users(),
-                "as configured",
-                system.live(),
-                system.pids(),
-                Subject.USUAL_FIGURES_AGE);
-    }
-
     private Bench.Plan plan() {
         boolean compares = against != null;
         List<Integer> fixedRates = Objects.requireNonNullElse(rates, compares ? List.of(10, 50) : List.of(50, 500));
@@ -258,6 +304,7 @@ public final class BenchCommand extends WritingCommand {
                 it.stepTo(it.getMax());
                 it.close();
             });
+            bar = Optional.empty();
         }
     }
 }

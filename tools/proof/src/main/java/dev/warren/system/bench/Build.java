@@ -3,13 +3,19 @@ package dev.warren.system.bench;
 import dev.warren.local.errors.LocalException;
 import dev.warren.local.internal.system.Command;
 import dev.warren.local.internal.system.Folders;
+import dev.warren.local.internal.system.Jvm;
+import dev.warren.system.launcher.Definitions;
+import dev.warren.system.launcher.Home;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * A built checkout of Warren to compare with.
@@ -18,6 +24,19 @@ import java.util.function.Consumer;
  */
 record Build(String name, Path project) {
     private static final String JAR = "tools/proof/target/proof.jar";
+    private static final String STOCK = "examples/stock";
+
+    /** Builds in the reactor, because the library in the local repository may be of another revision. */
+    private static final String BUILD_STOCK = """
+            cd "$0" || exit
+            command -v mvn >/dev/null || mvn() { ./mvnw "$@"; }
+            mvn -B -q -P 'examples,without-tests,!format' -Dmaven.test.skip=true -am -pl "$1" package
+            """;
+
+    /** Returns the build that runs this command. */
+    static Build of(Home home) {
+        return new Build(ComparisonReport.THIS_BUILD, home.project());
+    }
 
     /**
      * Finds a checkout in a folder, or builds a git revision. Each commit is built once, which takes a minute or two.
@@ -83,6 +102,60 @@ record Build(String name, Path project) {
             throw new LocalException(
                     "BUILD_FAILED", "Commit %s could not be built:%n%s".formatted(commit, outcome.tail()));
         }
+    }
+
+    Path stock() {
+        return project.resolve(STOCK);
+    }
+
+    /**
+     * Builds the template {@code stock}, unless its jar is newer than its sources and those of the library.
+     *
+     * @throws LocalException {@code BUILD_FAILED}
+     */
+    void buildStock(Consumer<String> output) throws IOException {
+        Path jar = stock().resolve("target/stock-1.0-SNAPSHOT.jar");
+        if (Files.exists(jar)
+                && !hasSourceNewerThan(jar, stock())
+                && !hasSourceNewerThan(jar, project.resolve("library"))) {
+            return;
+        }
+        output.accept("building %s …".formatted(stock()));
+        // The shade plugin would keep the library's classes from the earlier jar.
+        Files.deleteIfExists(jar);
+        var outcome = new Command(
+                        List.of("sh", "-c", BUILD_STOCK, project.toString(), STOCK),
+                        Map.of("JAVA_HOME", System.getProperty("java.home")))
+                .run();
+        if (!outcome.succeeded()) {
+            throw new LocalException("BUILD_FAILED", "%s could not be built:%n%s".formatted(stock(), outcome.tail()));
+        }
+    }
+
+    private static boolean hasSourceNewerThan(Path jar, Path folder) throws IOException {
+        FileTime built = Files.getLastModifiedTime(jar);
+        PathMatcher sources = folder.getFileSystem().getPathMatcher("glob:{**/src/main/**,**/pom.xml}");
+        try (Stream<Path> newer = Files.find(
+                folder,
+                Integer.MAX_VALUE,
+                (file, it) -> sources.matches(file) && it.lastModifiedTime().compareTo(built) > 0)) {
+            return newer.findAny().isPresent();
+        }
+    }
+
+    /** Returns the broker definitions for the shop and {@code stock}, which this build's own command writes to the file. */
+    String definitionsWithStock(Path file) {
+        var arguments = new ArrayList<>(Jvm.SHORT_LIVED);
+        arguments.addAll(
+                List.of("-Dwarren.home=" + project, "-jar", project.resolve(JAR).toString()));
+        arguments.addAll(List.of("topology", "--with", stock().toString(), "--write", file.toString()));
+        var outcome = new Command(Jvm.command(arguments), Map.of()).run();
+        if (!outcome.succeeded()) {
+            throw new LocalException(
+                    "OTHER_BUILD_FAILED",
+                    "%s could not write its broker definitions:%n%s".formatted(name, outcome.tail()));
+        }
+        return Definitions.read(file);
     }
 
     /** Returns a deployment that runs this build's launcher code, in an emptied folder. */

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  *
  * @param delay what the proxies add to each database round trip
  */
-record Comparison(Bench.Plan plan, Set<Phase> phases, Duration delay, Bench.Progress progress) {
+record Comparison(Setting setting, Bench.Plan plan, Set<Phase> phases, Duration delay, Bench.Progress progress) {
 
     /** A saturated system runs only the code for large batches, so the code for single orders needs its own warm-up. */
     private static final int PACED_WARM_UP_RATE = 100;
@@ -46,9 +46,10 @@ record Comparison(Bench.Plan plan, Set<Phase> phases, Duration delay, Bench.Prog
         Path ours = home.local().resolve("bench");
         Path theirs = home.local().resolve("bench-against");
         progress.begins("starting two isolated systems", 1);
-        try (var against =
-                        new OwnSystem(other.deployment(theirs, home.programs().resolve("against")), theirs);
-                var current = new OwnSystem(new LocalDeployment(home.project(), ours, home.programs()), ours)) {
+        Path theirPrograms = home.programs().resolve("against");
+        try (var against = OwnSystem.of(setting, other, other.deployment(theirs, theirPrograms), theirs);
+                var current = OwnSystem.of(
+                        setting, Build.of(home), new LocalDeployment(home.project(), ours, home.programs()), ours)) {
             Together.run(Stream.of(against, current).map(system -> () -> system.start(false)));
             var machine = Bench.Machine.facts(current.subject());
             List<Side> sides = List.of(side(other.name(), against), side(ComparisonReport.THIS_BUILD, current));
@@ -64,6 +65,7 @@ record Comparison(Bench.Plan plan, Set<Phase> phases, Duration delay, Bench.Prog
             return new ComparisonReport(
                     at,
                     machine,
+                    setting,
                     plan,
                     other.name(),
                     sides.getFirst().series(),

@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 record ComparisonReport(
         Instant at,
         Map<String, String> machine,
+        Setting setting,
         Bench.Plan plan,
         String name,
         Series against,
@@ -30,10 +31,10 @@ record ComparisonReport(
     static final String THIS_BUILD = "this build";
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String ROW = "%-46s %10s %10s %6s   %s";
+    private static final String ROW = "%-48s %10s %10s %6s   %s";
 
     List<String> lines() {
-        var lines = new ArrayList<String>();
+        var lines = new ArrayList<>(List.of(setting.heading()));
         for (String load : current.loads()) {
             lines.add(ROW.formatted(load, name, THIS_BUILD, "ratio", "each run"));
             for (String figure : current.figures(load)) {
@@ -64,7 +65,8 @@ record ComparisonReport(
 
     /** Returns one line in which nothing is rounded. */
     String json() {
-        ObjectNode root = JSON.createObjectNode().put("against", name);
+        ObjectNode root =
+                JSON.createObjectNode().put("setting", setting.label()).put("against", name);
         ObjectNode loads = root.putObject("comparison");
         for (String load : current.loads()) {
             ObjectNode figures = loads.putObject(load);
@@ -105,6 +107,7 @@ record ComparisonReport(
                 - The builds were measured in turn. Runs for each build and load: %s. The results are the medians.
                 - A saturated run is %,d orders over %s connections. A run at a fixed rate lasts %s s.
                 - Latency is the time from the scheduled placing of an order to the commit that confirms it.
+                - Warren's CPU time is that of the services, the approver, the broker and the database.
                 - The database delay is added once to each round trip. Only that load uses a proxy.
 
                 ## Machine

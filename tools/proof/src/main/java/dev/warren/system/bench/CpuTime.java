@@ -1,5 +1,6 @@
 package dev.warren.system.bench;
 
+import dev.warren.system.launcher.StripePart;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,14 @@ record CpuTime(Map<String, Duration> used) {
 
     static final String BROKER = "broker";
     static final String DATABASE = "database";
+
+    static final String MAIL_SERVER = "mail sink";
+
+    /** The sum of the services, the approver, the broker and the database. */
+    static final String WARREN = "warren";
+
+    /** The sum of the processes that replace outside systems. */
+    static final String FAKES = "fakes";
 
     /** This process, without what it has started: that is somebody else's. */
     static final String DRIVER = "driver";
@@ -44,6 +53,22 @@ record CpuTime(Map<String, Duration> used) {
         used.forEach(
                 (name, now) -> each.put(name, now.minus(earlier.used.get(name)).toNanos() / 1e6 / orders));
         return each;
+    }
+
+    /** Returns {@link #WARREN}, {@link #FAKES}, or the name itself for the load generator and the rest of the machine. */
+    static String groupOf(String process) {
+        return switch (process) {
+            case MAIL_SERVER, StripePart.NAME -> FAKES;
+            case DRIVER, OTHERS -> process;
+            default -> WARREN;
+        };
+    }
+
+    static double sumOf(String group, Map<String, Double> byProcess) {
+        return byProcess.entrySet().stream()
+                .filter(it -> groupOf(it.getKey()).equals(group))
+                .mapToDouble(Map.Entry::getValue)
+                .sum();
     }
 
     private static Duration ofAll(long pid) {

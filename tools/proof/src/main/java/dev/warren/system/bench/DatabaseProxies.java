@@ -20,7 +20,7 @@ final class DatabaseProxies implements AutoCloseable {
     DatabaseProxies(List<String> services, int databasePort) {
         this.databasePort = databasePort;
         services.forEach(service -> proxies.put(service, TcpProxy.to(databasePort)));
-        bypass();
+        proxies.values().forEach(TcpProxy::cut);
     }
 
     /** Returns a JDBC URL with {@code %s} in place of the name of the database. */
@@ -36,11 +36,6 @@ final class DatabaseProxies implements AutoCloseable {
             proxy.delayRoundTrips(delay);
             proxy.heal();
         });
-    }
-
-    /** Breaks the proxied connections and refuses new ones. */
-    void bypass() {
-        proxies.values().forEach(TcpProxy::cut);
     }
 
     int connections(String service) {

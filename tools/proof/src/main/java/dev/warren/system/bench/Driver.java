@@ -1,9 +1,6 @@
 package dev.warren.system.bench;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.local.errors.LocalException;
-import dev.warren.system.load.Orders;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -42,7 +39,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntConsumer;
-import java.util.stream.IntStream;
 import javax.net.ssl.SSLException;
 
 /**
@@ -50,33 +46,17 @@ import javax.net.ssl.SSLException;
  * that is due while every connection waits for an answer leaves late, and its time runs from when it was due.
  */
 final class Driver {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
-    /** Enough that neighbours differ in user, article and amount. */
-    private static final int DIFFERENT_ORDERS = 1_000;
-
     private static final long LONGEST_ANSWER_MINUTES = 10;
 
     private final Subject subject;
     private final int connections;
-    private final List<byte[]> bodies;
+    private final List<OrderRequest> requests;
 
     /** @param users whose credit is large enough */
     Driver(Subject subject, int connections, List<String> users) {
         this.subject = subject;
         this.connections = connections;
-        this.bodies = IntStream.range(0, DIFFERENT_ORDERS)
-                .mapToObj(n -> body(n, users))
-                .toList();
-    }
-
-    private static byte[] body(int n, List<String> users) {
-        try {
-            return JSON.writeValueAsBytes(
-                    Orders.order(users.get(n % users.size()), "sku-" + n % 97, 1 + n % 3, "9.99", "pm_card_visa"));
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("An order could not be serialized as JSON", e);
-        }
+        this.requests = OrderRequest.all(subject, users);
     }
 
     /**
@@ -214,7 +194,7 @@ final class Driver {
                 int n = next++;
                 idle.pop()
                         .place(
-                                Unpooled.wrappedBuffer(bodies.get(n % bodies.size())),
+                                requests.get(n % requests.size()),
                                 keys + "-" + n,
                                 stint.pace().due(n, now()));
             }
@@ -243,16 +223,16 @@ final class Driver {
             }
 
             /** Sends it; the one before must have been accepted. */
-            void place(ByteBuf order, String key, long dueThen) {
+            void place(OrderRequest order, String key, long dueThen) {
                 due = dueThen;
-                var request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.POST, "/orders", order);
+                ByteBuf body = Unpooled.wrappedBuffer(order.bytes());
+                var request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.POST, "/orders", body);
                 request.headers()
                         .set(HttpHeaderNames.HOST, subject.front().getAuthority())
                         .set(HttpHeaderNames.CONTENT_TYPE, HttpHeaderValues.APPLICATION_JSON)
-                        .set(HttpHeaderNames.CONTENT_LENGTH, order.readableBytes())
+                        .set(HttpHeaderNames.CONTENT_LENGTH, body.readableBytes())
                         .set("Idempotency-Key", key);
-                subject.token()
-                        .ifPresent(token -> request.headers().set(HttpHeaderNames.AUTHORIZATION, "Bearer " + token));
+                order.headers().forEach(request.headers()::set);
                 channel.writeAndFlush(request, channel.voidPromise());
             }
 

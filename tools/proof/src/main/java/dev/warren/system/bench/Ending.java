@@ -45,15 +45,18 @@ final class Ending {
     }
 
     /**
-     * Blocks until every order has ended, somebody was told of each, and the broker has confirmed all that was said.
+     * Blocks until every order has ended, its user is notified, the broker has confirmed all events, and the fake Stripe
+     * server has delivered its webhooks.
      *
      * @throws LocalException {@code NOT_ENDED} after ten minutes
      */
     void await(int orders) {
+        // The webhooks are asked for first, because that question costs the measured system nothing.
         boolean ended = Await.until(
                 LONGEST,
                 LOOK,
-                () -> subject.sum(NOTIFIES, "warren_messages_handled_total") >= handledBefore + orders
+                () -> subject.shop().filter(LiveShop::hasUndeliveredWebhooks).isEmpty()
+                        && subject.sum(NOTIFIES, "warren_messages_handled_total") >= handledBefore + orders
                         && !is("order-service", IS_OPEN)
                         && !is(NOTIFIES, IS_SENDING)
                         && subject.sum("warren_outbox_pending") == 0);

@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 
@@ -15,6 +17,9 @@ import java.util.stream.DoubleStream;
 final class Figures {
 
     private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** The entries of the CPU times that are sums and not processes. */
+    static final Set<String> SUMS = Set.of(CpuTime.WARREN, CpuTime.FAKES, "total");
 
     private Figures() {}
 
@@ -41,11 +46,14 @@ final class Figures {
         return figures;
     }
 
-    /** Of a closed loop alone. The total is of all that runs for the orders, the driver included. */
+    /** Of one stint alone. The total is of all that runs for the orders, the fakes and the driver included. */
     static ObjectNode of(Measured closed) {
         var cpu = new LinkedHashMap<>(closed.cpuMsPerOrder());
         Double others = cpu.remove(CpuTime.OTHERS);
-        cpu.put("total", cpu.values().stream().mapToDouble(it -> it).sum());
+        double total = cpu.values().stream().mapToDouble(it -> it).sum();
+        cpu.put(CpuTime.WARREN, CpuTime.sumOf(CpuTime.WARREN, closed.cpuMsPerOrder()));
+        cpu.put(CpuTime.FAKES, CpuTime.sumOf(CpuTime.FAKES, closed.cpuMsPerOrder()));
+        cpu.put("total", total);
         ObjectNode figures = JSON.createObjectNode().put("ordersPerSecond", closed.ordersPerSecond());
         figures.set("cpuMsPerOrder", JSON.valueToTree(cpu));
         return others == null ? figures : figures.put("otherCpuMsPerOrder", others);
@@ -80,9 +88,9 @@ final class Figures {
     }
 
     /** For people. */
-    static List<String> lines(JsonNode figures, String channel) {
+    static List<String> lines(JsonNode figures) {
         var lines = new ArrayList<String>();
-        lines.add("orders/s, closed loop (notifications: %s)".formatted(channel));
+        lines.add("orders/s, closed loop");
         lines.add(row("accepted", figures.get("acceptedPerSecond"), 1, 0));
         lines.add(row("confirmed", figures.get("ordersPerSecond"), 1, 0));
         lines.add(row("broker's limit", figures.get("brokerLimitOrdersPerSecond"), 1, 0)
@@ -96,12 +104,11 @@ final class Figures {
             lines.add(millis(stint.getKey() + ", 202", figures.get("acceptedMs").get(stint.getKey())));
             lines.add(millis(stint.getKey() + ", confirmed", stint.getValue()));
         });
-        lines.add("CPU-ms per order, closed loop");
-        cpu(figures, lines);
-        lines.add("total CPU-ms per order, at fixed rates");
-        figures.get("cpuMsPerOrderAt")
-                .properties()
-                .forEach(it -> lines.add(row(it.getKey(), it.getValue().get("total"), 1, 1)));
+        cpu(Stint.CLOSED, figures.get("cpuMsPerOrder"), lines);
+        if (figures.has("otherCpuMsPerOrder")) {
+            lines.add(row(CpuTime.OTHERS, figures.get("otherCpuMsPerOrder"), 1, 3) + "  (not in the total)");
+        }
+        figures.get("cpuMsPerOrderAt").properties().forEach(it -> cpu(it.getKey(), it.getValue(), lines));
         lines.add("per order, closed loop");
         figures.get("perOrder").properties().forEach(it -> lines.add(row(it.getKey(), it.getValue(), 1, 2)));
         figures.get("allocatedBytesPerOrder")
@@ -109,11 +116,6 @@ final class Figures {
                 .forEach(it -> lines.add(row("KiB allocated by " + it.getKey(), it.getValue(), 1 / 1024.0, 1)));
         if (figures.has("throughProxy")) {
             proxied(figures.get("throughProxy"), lines);
-        }
-        if (figures.has("withMails")) {
-            lines.add("closed loop with email sent over SMTP: orders/s and CPU-ms per order");
-            lines.add(row("orders/s, confirmed", figures.at("/withMails/ordersPerSecond"), 1, 0));
-            cpu(figures.get("withMails"), lines);
         }
         return lines;
     }
@@ -126,11 +128,25 @@ final class Figures {
         figures.get("roundTripsPerOrder").properties().forEach(it -> lines.add(row(it.getKey(), it.getValue(), 1, 1)));
     }
 
-    private static void cpu(JsonNode figures, List<String> lines) {
-        figures.get("cpuMsPerOrder").properties().forEach(it -> lines.add(row(it.getKey(), it.getValue(), 1, 3)));
-        if (figures.has("otherCpuMsPerOrder")) {
-            lines.add(row(CpuTime.OTHERS, figures.get("otherCpuMsPerOrder"), 1, 3) + "  (not in the total)");
+    private static void cpu(String load, JsonNode cpu, List<String> lines) {
+        lines.add("CPU-ms per order and share of the total, " + load);
+        for (String group : List.of(CpuTime.WARREN, CpuTime.FAKES)) {
+            List<String> processes = cpu.propertyStream()
+                    .map(Map.Entry::getKey)
+                    .filter(it -> !SUMS.contains(it) && CpuTime.groupOf(it).equals(group))
+                    .toList();
+            if (!processes.isEmpty()) {
+                lines.add(share(group.equals(CpuTime.WARREN) ? "Warren" : group, group, cpu));
+                processes.forEach(process -> lines.add(share("  " + process, process, cpu)));
+            }
         }
+        lines.add(share("load generator", CpuTime.DRIVER, cpu));
+        lines.add(row("total", cpu.get("total"), 1, 3));
+    }
+
+    private static String share(String label, String part, JsonNode cpu) {
+        double percent = 100 * cpu.get(part).asDouble() / cpu.get("total").asDouble();
+        return row(label, cpu.get(part), 1, 3) + String.format(Locale.ROOT, " %5.0f %%", percent);
     }
 
     private static String millis(String what, JsonNode shares) {

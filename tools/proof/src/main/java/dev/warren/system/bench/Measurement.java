@@ -7,7 +7,6 @@ import dev.warren.system.bench.Measured.Latency;
 import dev.warren.system.bench.Work.Batches;
 import dev.warren.system.topology.SystemTopology;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +19,6 @@ import java.util.stream.Stream;
  *
  * @param clock what tells that an order is confirmed
  * @param proxied the runs through the database proxies; none for a system that was already running
- * @param withMails the closed loop with mails sent instead; none where that was not asked
  */
 public record Measurement(
         Instant at,
@@ -28,30 +26,22 @@ public record Measurement(
         Bench.Plan plan,
         List<String> perfTest,
         String clock,
-        String channel,
+        Setting setting,
         List<Run> runs,
         List<Proxied> proxied,
-        List<Measured> withMails,
         List<String> findings) {
 
-    /** Adds the results that only an isolated system has. */
-    Measurement with(List<Proxied> throughProxies, List<Measured> mails, List<String> more) {
-        var all = new ArrayList<>(findings);
-        all.addAll(more);
-        return new Measurement(at, machine, plan, perfTest, clock, channel, runs, throughProxies, mails, all);
+    /** Adds the runs through the proxies, and the findings of the consistency check. */
+    Measurement with(List<Proxied> throughProxies, List<String> found) {
+        return new Measurement(at, machine, plan, perfTest, clock, setting, runs, throughProxies, found);
     }
 
-    JsonNode figures() {
+    ObjectNode figures() {
         var figures = (ObjectNode) Figures.median(runs.stream().map(Figures::of).toList());
         if (!proxied.isEmpty()) {
             figures.set(
                     "throughProxy",
                     Figures.median(proxied.stream().map(Figures::of).toList()));
-        }
-        if (!withMails.isEmpty()) {
-            figures.set(
-                    "withMails",
-                    Figures.median(withMails.stream().map(Figures::of).toList()));
         }
         return figures;
     }
@@ -77,12 +67,13 @@ public record Measurement(
 
     /** For people. */
     public Stream<String> lines() {
-        return Stream.concat(Figures.lines(figures(), channel).stream(), findings.stream());
+        return Stream.of(List.of(setting.heading()), Figures.lines(figures()), findings)
+                .flatMap(List::stream);
     }
 
     /** For programs, one line; nothing is rounded. */
     public String json() {
-        return figures().toString();
+        return figures().put("setting", setting.label()).toString();
     }
 
     /** Everything measured once. */

@@ -8,14 +8,11 @@ import dev.warren.local.errors.LocalException;
 import dev.warren.local.internal.system.Ports;
 import dev.warren.local.internal.system.PrivateFile;
 import dev.warren.system.check.collect.LiveSystem;
-import dev.warren.system.launcher.MailPart;
 import dev.warren.system.load.Edge;
 import dev.warren.system.topology.SystemTopology;
-import java.io.File;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,37 +20,53 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * An isolated system for the time of a measurement. It runs as {@code ./warren up} runs it, except that its database
- * records commit times and that notifications are not sent. It ends with this JVM at the latest.
+ * records commit times and that the engine's setting sends no notifications. It ends with this JVM at the latest.
  */
 final class OwnSystem implements AutoCloseable {
     private static final String ORDERS = "order-service";
-    private static final String NOTIFIES = "notification-service";
-    private static final List<String> SERVICES =
-            SystemTopology.PARTICIPANTS.stream().map(Participant::name).toList();
     private static final String SESSIONS = """
             from pg_stat_activity
             where datname = current_database() and backend_type = 'client backend' and usename <> current_user""";
 
     private final Deployment deployment;
     private final Path folder;
+    private final List<Participant> participants;
+    private final List<String> services;
+    private final Optional<LiveSetup> liveSetup;
+    private final StartedProcesses processes;
     private final Map<String, ServiceInstance> instances = new ConcurrentHashMap<>();
     private final Thread atExit = new Thread(this::end, "bench-at-exit");
     private volatile Optional<DatabaseProxies> proxies = Optional.empty();
-    private volatile Optional<RunningProcess> mailServer = Optional.empty();
 
-    /** @param folder the folder of the deployment */
-    OwnSystem(Deployment deployment, Path folder) {
+    private OwnSystem(Deployment deployment, Path folder, List<Participant> added, Optional<LiveSetup> liveSetup) {
         this.deployment = deployment;
         this.folder = folder;
-        // A benchmark that was killed could not stop its services.
-        String copies = folder.resolve("running") + File.separator;
-        ProcessHandle.allProcesses()
-                .filter(process -> process.info().commandLine().orElse("").contains("-jar " + copies))
-                .forEach(ProcessHandle::destroyForcibly);
+        this.participants = Stream.concat(SystemTopology.PARTICIPANTS.stream(), added.stream())
+                .toList();
+        this.services = participants.stream().map(Participant::name).toList();
+        this.liveSetup = liveSetup;
+        // Beside the folder, because a deployment empties that.
+        this.processes = new StartedProcesses(Path.of(folder + "-processes.json"));
         Runtime.getRuntime().addShutdownHook(atExit);
+    }
+
+    /** @param folder the folder of the build's deployment */
+    static OwnSystem of(Setting setting, Build build, Deployment deployment, Path folder) {
+        return switch (setting) {
+            case LIVE -> {
+                var withStock = new WithStock(deployment, build, folder);
+                yield new OwnSystem(
+                        withStock,
+                        folder,
+                        List.of(withStock.stock().participant()),
+                        Optional.of(new LiveSetup(folder)));
+            }
+            case ENGINE -> new OwnSystem(deployment, folder, List.of(), Optional.empty());
+        };
     }
 
     /**
@@ -66,19 +79,32 @@ final class OwnSystem implements AutoCloseable {
         execute(ORDERS, "alter system set track_commit_timestamp = on");
         if (countsStatements) {
             execute(ORDERS, "alter system set shared_preload_libraries = 'pg_stat_statements'");
-            SERVICES.forEach(service -> execute(service, "create extension pg_stat_statements"));
+            services.forEach(service -> execute(service, "create extension pg_stat_statements"));
         }
         deployment.restartDatabase();
-        proxies = Optional.of(new DatabaseProxies(SERVICES, deployment.servers().databasePort()));
+        proxies = Optional.of(new DatabaseProxies(services, deployment.servers().databasePort()));
         PrivateFile.createFolders(folder.resolve("logs"));
-        SERVICES.forEach(service -> launch(service, Map.of("NOTIFICATIONS_CHANNEL", "record")));
+        int ordersPort = Ports.anyFree();
+        liveSetup.ifPresent(it -> it.startFakes(ServiceInstance.uri(ordersPort), processes::add));
+        services.forEach(service -> launch(service, service.equals(ORDERS) ? ordersPort : Ports.anyFree()));
         awaitReady();
     }
 
-    private void launch(String service, Map<String, String> settings) {
+    private void launch(String service, int port) {
         ProcessBuilder command = deployment.service(service, proxies().url(service));
-        command.environment().putAll(settings);
-        instances.put(service, ServiceInstance.start(service, command, log(service)));
+        command.environment()
+                .putAll(liveSetup.map(LiveSetup::environment).orElse(Map.of("NOTIFICATIONS_CHANNEL", "record")));
+        var instance =
+                ServiceInstance.start(service, port, command, log(service), liveSetup.map(LiveSetup::operatorToken));
+        instances.put(service, instance);
+        RunningProcess.of(instance.process().pid()).ifPresent(process -> processes.add(service, process));
+    }
+
+    /** Returns the instances that have a gateway and metrics, which excludes the approver. */
+    private List<ServiceInstance> ofTheShop() {
+        return SystemTopology.PARTICIPANTS.stream()
+                .map(it -> instance(it.name()))
+                .toList();
     }
 
     private Path log(String name) {
@@ -89,7 +115,7 @@ final class OwnSystem implements AutoCloseable {
     void awaitReady() {
         instances.values().forEach(ServiceInstance::awaitReady);
         Set<String> all = instances.values().stream().map(ServiceInstance::id).collect(Collectors.toSet());
-        for (ServiceInstance instance : instances.values()) {
+        for (ServiceInstance instance : ofTheShop()) {
             Edge edge = instance.edge();
             if (!Await.until(Await.LIMIT, () -> edge.known().keySet().equals(all))) {
                 throw new LocalException(
@@ -111,7 +137,7 @@ final class OwnSystem implements AutoCloseable {
 
     /** Does the maintenance that a heavy load has made due, which would otherwise fall into a later measurement. */
     void vacuum() {
-        SERVICES.forEach(service -> execute(service, "vacuum analyze"));
+        services.forEach(service -> execute(service, "vacuum analyze"));
         execute(ORDERS, "checkpoint");
     }
 
@@ -122,13 +148,13 @@ final class OwnSystem implements AutoCloseable {
     /** Ends the database sessions of the services, which then reconnect through the proxies. */
     void connectThroughProxies(Duration delay) {
         proxies().open(delay);
-        SERVICES.forEach(service -> execute(service, "select pg_terminate_backend(pid) " + SESSIONS));
+        services.forEach(service -> execute(service, "select pg_terminate_backend(pid) " + SESSIONS));
     }
 
     /** @throws LocalException {@code PROXY_BYPASSED} if round trips would be neither counted nor delayed */
     void requireProxied() {
         LiveSystem live = subject().live();
-        for (String service : SERVICES) {
+        for (String service : services) {
             if (!Await.until(
                     Duration.ofSeconds(10),
                     () -> live.count(service, "select count(*) " + SESSIONS)
@@ -140,26 +166,6 @@ final class OwnSystem implements AutoCloseable {
         }
     }
 
-    /** Restarts notification-service so that it sends email to a mail server, and blocks until it is ready. */
-    void sendMails() {
-        int smtpPort = Ports.anyFree();
-        // A separate process, so that its CPU time can be reported separately.
-        mailServer = Optional.of(MailPart.start(
-                System.getProperty("java.class.path"),
-                smtpPort,
-                Ports.anyFree(),
-                Optional.empty(),
-                log("mail-server")));
-        instance(NOTIFIES).stop();
-        launch(
-                NOTIFIES,
-                Map.of(
-                        "NOTIFICATIONS_CHANNEL", "email",
-                        "NOTIFICATIONS_SMTP_HOST", "127.0.0.1",
-                        "NOTIFICATIONS_SMTP_PORT", Integer.toString(smtpPort)));
-        awaitReady();
-    }
-
     private ServiceInstance instance(String service) {
         return Objects.requireNonNull(instances.get(service), service);
     }
@@ -167,28 +173,26 @@ final class OwnSystem implements AutoCloseable {
     /** Returns the system with the processes that run now. */
     Subject subject() {
         Deployment.Servers servers = deployment.servers();
-        var pids = new LinkedHashMap<String, Long>();
-        SERVICES.forEach(
-                service -> pids.put(service, instance(service).process().pid()));
+        Map<String, Long> pids = processes.pids();
         pids.put(CpuTime.BROKER, servers.brokerPid());
         pids.put(CpuTime.DATABASE, servers.databasePid());
-        mailServer.ifPresent(server -> pids.put("mail server", server.pid()));
         var admin = new RabbitAdmin(servers.management(), servers.user(), servers.password());
         var live = new LiveSystem(
-                SystemTopology.PARTICIPANTS,
+                participants,
                 deployment::connect,
                 admin,
                 SystemTopology.VHOST,
                 admin.connections("127.0.0.1", servers.brokerPort(), SystemTopology.VHOST),
                 List::of,
                 List::of,
-                instances.values().stream().collect(Collectors.toMap(ServiceInstance::id, ServiceInstance::edge)),
+                ofTheShop().stream().collect(Collectors.toMap(ServiceInstance::id, ServiceInstance::edge)),
                 Map.of());
         return new Subject(
                 instance(ORDERS).uri(),
-                Optional.empty(),
+                instance(ORDERS).token(),
                 instance("user-service").edge(),
-                mailServer.isPresent() ? "email" : "record",
+                liveSetup.map(it -> it.shop(
+                        instance(ORDERS).edge(), instance(WithStock.NAME).edge())),
                 live,
                 pids,
                 Subject.USUAL_FIGURES_AGE);
@@ -201,8 +205,7 @@ final class OwnSystem implements AutoCloseable {
     }
 
     private synchronized void end() {
-        instances.values().forEach(ServiceInstance::kill);
-        mailServer.ifPresent(server -> server.stop(Duration.ZERO));
+        processes.kill();
         proxies.ifPresent(DatabaseProxies::close);
         deployment.stop();
     }

@@ -26,12 +26,6 @@ record ProxiedStints(OwnSystem system, Bench.Stints stints, Duration delay) {
         return Proxied.of(delay, measured, before, system.proxies().roundTrips());
     }
 
-    /** Blocks until the services work without the proxies again. */
-    void end() throws InterruptedException {
-        system.proxies().bypass();
-        reconnect();
-    }
-
     /** A pool may notice a broken connection only when an order uses it. The service then refuses that order. */
     private void reconnect() throws InterruptedException {
         for (int attempt = 1; ; attempt++) {

@@ -50,9 +50,7 @@ public record Report(Measurement measurement) {
         var ways = new LinkedHashMap<String, JsonNode>();
         JsonNode figures = measurement.figures();
         ways.put(Stint.CLOSED, figures.get("cpuMsPerOrder"));
-        if (figures.has("withMails")) {
-            ways.put("with email", figures.at("/withMails/cpuMsPerOrder"));
-        }
+        figures.get("cpuMsPerOrderAt").properties().forEach(it -> ways.put(it.getKey(), it.getValue()));
         return ways;
     }
 
@@ -87,8 +85,8 @@ public record Report(Measurement measurement) {
                 - An order counts as accepted when its 202 response arrives. Its confirmation time is %s.
                 - Latency is measured from the time an order was scheduled to be placed, even if it was sent later.
                 - The CPU time of a process includes its running and exited child processes. It is counted from the
-                  first order until the last order is confirmed, its user is notified and the broker has confirmed
-                  its messages.
+                  first order until the last order is confirmed, its user is notified, the broker has confirmed
+                  its messages and its webhooks are delivered.
                 - The broker's limit is the median rate of confirmed messages in RabbitMQ's PerfTest, divided by the
                   number of messages per order. PerfTest runs before and after the closed loop, and the two rates are
                   averaged: `PerfTest %s`
@@ -259,7 +257,7 @@ public record Report(Measurement measurement) {
             CategoryChart chart = bars("CPU time per order", "", "milliseconds");
             var processes = new LinkedHashSet<String>();
             cpuMsPerOrder.values().forEach(byProcess -> byProcess.fieldNames().forEachRemaining(processes::add));
-            processes.remove("total");
+            processes.removeAll(Figures.SUMS);
             cpuMsPerOrder.forEach((way, byProcess) -> chart.addSeries(
                     way,
                     List.copyOf(processes),

@@ -1,6 +1,6 @@
 package dev.warren.system.bench;
 
-import dev.warren.system.topology.SystemTopology;
+import dev.warren.system.launcher.StripePart;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,6 +8,13 @@ import java.util.Map;
 
 /** The results of one build in a comparison: for each figure, its value in every run. */
 final class Series {
+    /** The processes that are not Warren's, with their names in the report. */
+    private static final List<Map.Entry<String, String>> APART = List.of(
+            Map.entry(StripePart.NAME, StripePart.NAME),
+            Map.entry(CpuTime.MAIL_SERVER, CpuTime.MAIL_SERVER),
+            Map.entry(CpuTime.DRIVER, "load generator"),
+            Map.entry(CpuTime.OTHERS, "rest of the machine"));
+
     private final Map<String, Map<String, List<Double>>> byLoad = new LinkedHashMap<>();
 
     void addSaturated(Measured measured) {
@@ -17,6 +24,10 @@ final class Series {
 
     void addAtRate(Measured measured) {
         addLatency(measured.stint().name(), measured);
+        add(
+                measured.stint().name(),
+                "p50 ms of the response",
+                measured.accepted().millis().getOrDefault("p50", Double.NaN));
         addCpu(measured.stint().name(), measured.cpuMsPerOrder());
     }
 
@@ -33,20 +44,15 @@ final class Series {
     }
 
     private void addCpu(String load, Map<String, Double> cpu) {
-        double services = SystemTopology.PARTICIPANTS.stream()
-                .mapToDouble(it -> cpu.getOrDefault(it.name(), 0.0))
-                .sum();
-        double database = cpu.getOrDefault(CpuTime.DATABASE, 0.0);
-        double broker = cpu.getOrDefault(CpuTime.BROKER, 0.0);
-        double total = services + database + broker;
-        add(load, "CPU-ms per order, services", services);
-        add(load, "CPU-ms per order, database", database);
-        add(load, "CPU-ms per order, broker", broker);
-        add(load, "CPU-ms per order, total", total);
-        add(load, "CPU-ms per order, with load generator", total + cpu.getOrDefault(CpuTime.DRIVER, 0.0));
-        if (cpu.containsKey(CpuTime.OTHERS)) {
-            add(load, "CPU-ms per order, rest of the machine", cpu.getOrDefault(CpuTime.OTHERS, 0.0));
-        }
+        add(load, "CPU-ms per order, Warren", CpuTime.sumOf(CpuTime.WARREN, cpu));
+        cpu.forEach((process, millis) -> {
+            if (CpuTime.groupOf(process).equals(CpuTime.WARREN)) {
+                add(load, "CPU-ms per order, Warren: " + process, millis);
+            }
+        });
+        APART.stream()
+                .filter(it -> cpu.containsKey(it.getKey()))
+                .forEach(it -> add(load, "CPU-ms per order, " + it.getValue(), cpu.getOrDefault(it.getKey(), 0.0)));
     }
 
     private void add(String load, String figure, double value) {

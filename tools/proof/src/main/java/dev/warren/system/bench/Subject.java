@@ -10,7 +10,8 @@ import java.util.Optional;
 /**
  * The system that is measured.
  *
- * @param token what the clients show, if the system asks for tokens
+ * @param token an operator's, if the system asks for tokens
+ * @param shop present in the live setting
  * @param pids its processes, by the names under which their CPU time is told
  * @param figuresAge how old the figures of its broker may be
  */
@@ -18,13 +19,17 @@ public record Subject(
         URI front,
         Optional<String> token,
         Edge users,
-        String channel,
+        Optional<LiveShop> shop,
         LiveSystem live,
         Map<String, Long> pids,
         Duration figuresAge) {
 
     /** By default, the broker updates its metrics every five seconds. */
     static final Duration USUAL_FIGURES_AGE = Duration.ofSeconds(6);
+
+    Setting setting() {
+        return shop.isPresent() ? Setting.LIVE : Setting.ENGINE;
+    }
 
     /** A metric, summed up over all instances and labels. */
     double sum(String metric) {

@@ -1,11 +1,12 @@
 package dev.warren.system.bench;
 
+import dev.warren.internal.support.Participant;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.errors.LocalException;
 import dev.warren.system.load.Edge;
-import dev.warren.system.topology.SystemTopology;
 import java.io.IOException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -39,11 +40,15 @@ record Work(Map<String, Double> counts, Map<String, Double> allocated, Map<Strin
     /** Blocks for a dozen round trips. */
     static Work of(Subject subject) {
         var counts = new LinkedHashMap<String, Double>();
-        SystemTopology.PARTICIPANTS.forEach(participant -> {
-            counts.merge(MESSAGES, stat(subject, "exchanges", participant.exchange(), "publish_in"), Double::sum);
-            counts.merge(DELIVERIES, stat(subject, "queues", participant.queue(), "deliver"), Double::sum);
-        });
-        SystemTopology.PARTICIPANTS.forEach(participant -> countInDatabase(subject, participant.name(), counts));
+        List<Participant> participants = subject.live().participants();
+        participants.stream()
+                .flatMap(participant -> participant.exchanges().stream())
+                .distinct()
+                .forEach(it -> counts.merge(MESSAGES, stat(subject, "exchanges", it, "publish_in"), Double::sum));
+        participants.stream()
+                .flatMap(participant -> participant.queues().keySet().stream())
+                .forEach(it -> counts.merge(DELIVERIES, stat(subject, "queues", it, "deliver"), Double::sum));
+        participants.forEach(participant -> countInDatabase(subject, participant.name(), counts));
         var allocated = new LinkedHashMap<String, Double>();
         var batches = new LinkedHashMap<String, Batches>();
         new TreeMap<>(subject.live().edges()).forEach((instance, edge) -> {

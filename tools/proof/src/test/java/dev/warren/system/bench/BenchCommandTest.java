@@ -14,6 +14,7 @@ class BenchCommandTest {
             --database-delay 2 --at-rest        | cannot be combined with --at-rest
             --phases proxy                      | --phases requires --against
             --against HEAD --phases rates,quick | saturated, rates or proxy but was 'quick'
+            --setting fast                      | --setting must be live or engine but was 'fast'
             --against HEAD --runs 0             | --runs must be 1 or more
             --database-delay 1s                 | 0 to 20 milliseconds
             --database-delay 500                | but was '500'

@@ -105,7 +105,7 @@ class BenchIT {
                 URI.create("http://127.0.0.1:" + rig.service("order-service").port()),
                 Optional.empty(),
                 rig.edge("user-service"),
-                "email",
+                Optional.empty(),
                 live,
                 pids,
                 Broker.FIGURES_AGE);

@@ -33,10 +33,10 @@ class ComparisonReportTest {
     }
 
     @Test
-    void cpu_time_is_split_and_is_totalled_with_and_without_the_load_generator() {
+    void warrens_cpu_time_excludes_the_fakes_and_the_load_generator() {
         current.addAtRate(measured(10, 7));
 
-        Map.of("services", 8.0, "database", 4.0, "broker", 2.0, "total", 14.0, "with load generator", 14.5)
+        Map.of("Warren", 14.0, "Warren: database", 4.0, "mail sink", 3.0, "load generator", 0.5)
                 .forEach((part, millis) -> assertThat(current.median("10 orders/s", "CPU-ms per order, " + part))
                         .as(part)
                         .isEqualTo(millis));
@@ -66,7 +66,14 @@ class ComparisonReportTest {
     private ComparisonReport report(String... findings) {
         Measurement sample = Samples.measurement(List.of());
         return new ComparisonReport(
-                sample.at(), sample.machine(), sample.plan(), "v1", against, current, List.of(findings));
+                sample.at(),
+                sample.machine(),
+                sample.setting(),
+                sample.plan(),
+                "v1",
+                against,
+                current,
+                List.of(findings));
     }
 
     private static Measured measured(double ordersPerSecond, double orderServiceCpu) {
@@ -76,6 +83,7 @@ class ComparisonReportTest {
                 Map.entry("user-service", 1.0),
                 Map.entry(CpuTime.DATABASE, 4.0),
                 Map.entry(CpuTime.BROKER, 2.0),
+                Map.entry(CpuTime.MAIL_SERVER, 3.0),
                 Map.entry(CpuTime.DRIVER, 0.5),
                 Map.entry(CpuTime.OTHERS, 30.0));
         return new Measured(TEN, ordersPerSecond, ordersPerSecond, latency, latency, cpu);

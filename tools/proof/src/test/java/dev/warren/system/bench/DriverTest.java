@@ -3,17 +3,22 @@ package dev.warren.system.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import dev.warren.local.Await;
 import dev.warren.local.errors.LocalException;
 import dev.warren.system.bench.Driver.Placed;
+import dev.warren.system.launcher.Home;
+import dev.warren.system.launcher.LocalTokens;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +32,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 class DriverTest {
@@ -112,13 +118,49 @@ class DriverTest {
                 .hasMessageContainingAll("NO_ANSWER", "has closed a connection");
     }
 
+    @Test
+    void in_the_live_setting_each_user_sends_its_own_token_names_no_price_and_waits(@TempDir Path project)
+            throws Exception {
+        var shop = new LiveShop(LocalTokens.signer(new LocalTokens(new Home(project)).secretFile()), null, null, null);
+        List<String> users =
+                List.of(UUID.randomUUID().toString(), UUID.randomUUID().toString());
+        var json = new ObjectMapper();
+        Set<String> seen = ConcurrentHashMap.newKeySet();
+        var driver = driver(2, Optional.of(shop), users, exchange -> {
+            var order = json.readTree(exchange.getRequestBody().readAllBytes());
+            String claims =
+                    exchange.getRequestHeaders().getFirst("Authorization").split("\\.")[1];
+            seen.add(String.join(
+                    " ",
+                    order.get("userId").asText(),
+                    json.readTree(Base64.getUrlDecoder().decode(claims))
+                            .get("sub")
+                            .asText(),
+                    exchange.getRequestHeaders().getFirst("Prefer"),
+                    order.findValues("unitPrice").toString()));
+            accept(exchange);
+        });
+
+        driver.place(Stint.closed("closed loop", 6), progress -> {});
+
+        assertThat(seen)
+                .containsExactlyInAnyOrderElementsOf(users.stream()
+                        .map(user -> user + " " + user + " wait=30 []")
+                        .toList());
+    }
+
     private Driver driver(int connections, HttpHandler orders) throws IOException {
+        return driver(connections, Optional.empty(), List.of(UUID.randomUUID().toString()), orders);
+    }
+
+    private Driver driver(int connections, Optional<LiveShop> shop, List<String> users, HttpHandler orders)
+            throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/orders", orders);
         server.start();
         var front = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
-        var subject = new Subject(front, Optional.empty(), null, "record", null, Map.of(), Duration.ZERO);
-        return new Driver(subject, connections, List.of(UUID.randomUUID().toString()));
+        var subject = new Subject(front, Optional.empty(), null, shop, null, Map.of(), Duration.ZERO);
+        return new Driver(subject, connections, users);
     }
 
     private static void accept(HttpExchange exchange) throws IOException {

@@ -22,14 +22,16 @@ class ReportTest {
         var json = new ObjectMapper().readTree(line);
         assertThat(json.get("ordersPerSecond").asDouble()).isEqualTo(600);
         assertThat(json.at("/cpuMsPerOrder/order-service").asDouble()).isEqualTo(1.25);
-        assertThat(json.at("/cpuMsPerOrder/total").asDouble()).isEqualTo(1.75);
+        assertThat(json.at("/cpuMsPerOrder/total").asDouble()).isEqualTo(4);
+        assertThat(json.at("/cpuMsPerOrder/warren").asDouble()).isEqualTo(2);
+        assertThat(json.at("/cpuMsPerOrderAt/50 orders~1s/fakes").asDouble()).isEqualTo(1.5);
         assertThat(json.get("cpuMsPerOrder").has(CpuTime.OTHERS)).isFalse();
         assertThat(json.at("/latencyMs/50 orders~1s/p99").asDouble()).isEqualTo(5, within(0.01));
         assertThat(json.get("brokerLimitOrdersPerSecond").asDouble()).isEqualTo(4_000);
         assertThat(json.get("ratioToBrokerLimit").asDouble()).isEqualTo(0.15);
         assertThat(json.at("/throughProxy/roundTripsPerOrder/total").asDouble()).isEqualTo(18);
         assertThat(json.at("/throughProxy/databaseDelayMs").asDouble()).isEqualTo(1);
-        assertThat(json.at("/withMails/ordersPerSecond").asDouble()).isEqualTo(300);
+        assertThat(json.get("setting").asText()).isEqualTo("live");
     }
 
     @Test
@@ -37,7 +39,9 @@ class ReportTest {
         assertThat(Samples.measurement(List.of(LOST)).lines())
                 .anyMatch(line -> line.matches(" *confirmed +600"))
                 .anyMatch(line -> line.matches(" *confirmed, % of broker's limit +15\\.0"))
-                .anyMatch(line -> line.matches(" *total +1\\.750"))
+                .anyMatch(line -> line.matches(" *total +4\\.000"))
+                .anyMatch(line -> line.matches(" *Warren +2\\.000 +50 %"))
+                .anyMatch(line -> line.matches(" *fake Stripe server +1\\.000 +25 %"))
                 .contains(LOST);
     }
 
@@ -51,7 +55,7 @@ class ReportTest {
                 .contains(
                         "| order-service | 10.0 | 25 % | 75 % |",
                         "2 × abacus", "PerfTest --quorum-queue", "The consistency check passed")
-                .contains("| 600 | 1.750 | 24000 | 15.0 % | 1,500 | 0 | 20 | 90 |");
+                .contains("| 600 | 4.000 | 24000 | 15.0 % | 1,500 | 0 | 20 | 90 |");
         for (String plot : List.of("latency.svg", "batches.svg", "cpu.svg")) {
             assertThat(page).content().contains("(" + plot + ")");
             assertThat(Files.readString(page.resolveSibling(plot))).contains("<svg");

@@ -6,6 +6,7 @@ import dev.warren.system.bench.Measurement.Level;
 import dev.warren.system.bench.Measurement.Run;
 import dev.warren.system.bench.PerfTest.Limit;
 import dev.warren.system.bench.Work.Batches;
+import dev.warren.system.launcher.StripePart;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -28,14 +29,13 @@ final class Samples {
                 new Plan(500, ORDERS, 50, 64, List.of(50), Duration.ofSeconds(20), Duration.ofSeconds(9), 1),
                 List.of("--quorum-queue"),
                 "its commit",
-                "record",
+                Setting.LIVE,
                 List.of(run(600, 24_000)),
                 List.of(Proxied.of(
                         Duration.ofMillis(1),
                         measured(Stint.open(10, Duration.ofSeconds(20)), 10),
                         Map.of("order-service", 100L),
                         Map.of("order-service", 3_700L))),
-                List.of(measured(Stint.closed("with mails", ORDERS), 300)),
                 findings);
     }
 
@@ -59,6 +59,9 @@ final class Samples {
     private static Measured measured(Stint stint, double ordersPerSecond) {
         var cpu = new LinkedHashMap<String, Double>();
         cpu.put("order-service", 1.25);
+        cpu.put("stock", 0.75);
+        cpu.put(StripePart.NAME, 1.0);
+        cpu.put(CpuTime.MAIL_SERVER, 0.5);
         cpu.put(CpuTime.DRIVER, 0.5);
         cpu.put(CpuTime.OTHERS, 9.0);
         return new Measured(stint, 700, ordersPerSecond, FIVE_MILLIS, FIVE_MILLIS, cpu);
