@@ -22,6 +22,7 @@ final class AddressLines {
                 : words(it.postalCode(), it.city(), it.region());
         String country = formats.country(it.country());
         return present(it.name(), it.company(), it.line1(), it.line2(), place, country, it.phone())
+                .map(UserText::isolated)
                 .toList();
     }
 

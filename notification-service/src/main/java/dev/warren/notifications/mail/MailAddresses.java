@@ -11,7 +11,6 @@ final class MailAddresses {
 
     private static final Pattern ASCII = Pattern.compile("\\p{ASCII}*");
     private static final Pattern SAFE = Pattern.compile("[^\\p{Cc}\\p{Cs}\\p{Z}<>(),;:\"\\[\\]\\\\@]+");
-    private static final Pattern CONTROLS = Pattern.compile("\\p{Cc}+");
 
     /** UTS 46 without its transitional way, which would send the mails for {@code straße.de} to {@code strasse.de}, somebody else's. */
     private static final int RULES =
@@ -32,8 +31,7 @@ final class MailAddresses {
             throw new UnusableAddressException("the value is not a single valid email address");
         }
         try {
-            return new InternetAddress(
-                    local + "@" + domain, CONTROLS.matcher(name).replaceAll(" "), "UTF-8");
+            return new InternetAddress(local + "@" + domain, UserText.inHeader(UserText.plain(name)), "UTF-8");
         } catch (UnsupportedEncodingException e) {
             throw new IllegalStateException(e);
         }

@@ -1,8 +1,8 @@
 package dev.warren.notifications.mail;
 
+import static dev.warren.notifications.mail.UserText.isolated;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
-import static java.util.Objects.requireNonNullElseGet;
 import static java.util.stream.Collectors.joining;
 
 import dev.warren.events.Address;
@@ -45,7 +45,7 @@ final class MailComposer {
         this.taxes = lines.isEmpty() ? List.of() : OrderLines.taxes(lines);
         String order = notice.orderId().toString();
         this.facts = Map.of(
-                "name", name,
+                "name", isolated(name),
                 "order", order,
                 "reference", requireNonNullElse(notice.details().reference(), order),
                 "date", formats.date(notice.orderId()),
@@ -107,23 +107,28 @@ final class MailComposer {
     }
 
     private String item(Markup markup, OrderLine line) {
-        String name = requireNonNullElseGet(line.name(), () -> unnamed(line));
+        String name = line.name() instanceof String own ? isolated(own) : unnamed(line);
         String discount = line.discount() instanceof Money amount
                 ? templates.get(Phrase.DISCOUNT.file()).words(Map.of("amount", formats.amount(amount)))
                 : "";
         // A charge has its name as {sku}, so that a template without {item} shows it too.
         var values = Map.of(
-                "quantity", String.valueOf(line.quantity()),
-                "item", name,
-                "sku", requireNonNullElse(line.sku(), name),
-                "price", formats.amount(line.amount()),
-                "discount", discount);
+                "quantity",
+                String.valueOf(line.quantity()),
+                "item",
+                name,
+                "sku",
+                line.sku() instanceof String sku ? isolated(sku) : name,
+                "price",
+                formats.amount(line.amount()),
+                "discount",
+                discount);
         return part(markup, "item", values);
     }
 
     private String unnamed(OrderLine line) {
         return switch (line.kind()) {
-            case GOODS -> requireNonNull(line.sku());
+            case GOODS -> isolated(requireNonNull(line.sku()));
             case SHIPPING -> phrase(Phrase.SHIPPING);
             case FEE, UNRECOGNIZED -> phrase(Phrase.FEE);
             case TAX -> phrase(Phrase.TAX);
@@ -133,8 +138,8 @@ final class MailComposer {
     private String shippedItem(Markup markup, ShippedUnits units) {
         var values = Map.of(
                 "quantity", String.valueOf(units.quantity()),
-                "item", requireNonNullElse(units.name(), units.sku()),
-                "sku", units.sku());
+                "item", isolated(requireNonNullElse(units.name(), units.sku())),
+                "sku", isolated(units.sku()));
         return part(markup, "shipped-item", values);
     }
 
@@ -160,8 +165,8 @@ final class MailComposer {
             return "";
         }
         Map<String, String> values = markup.escape(Map.of(
-                "carrier", requireNonNullElse(it.carrier(), ""),
-                "number", requireNonNullElse(it.trackingNumber(), ""),
+                "carrier", isolated(requireNonNullElse(it.carrier(), "")),
+                "number", isolated(requireNonNullElse(it.trackingNumber(), "")),
                 "url", requireNonNullElse(it.trackingUrl(), "")));
         return templates.get(markup.file("tracking")).withoutEmptyLines(values).lines(values);
     }

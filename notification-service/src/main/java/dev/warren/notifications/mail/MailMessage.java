@@ -42,9 +42,7 @@ final class MailMessage extends MimeMessage {
         var message = new MailMessage(session, mail.messageId());
         message.setFrom(from);
         message.setRecipient(Message.RecipientType.TO, to);
-        // ASCII is sent as it is, and mail clients decode what looks like an encoded word. An invisible space prevents
-        // that.
-        message.setSubject(text.subject().replace("=?", "=\u200B?"), CHARSET);
+        message.setSubject(UserText.inHeader(text.subject()), CHARSET);
         message.setSentDate(Date.from(now));
         message.setHeader("Auto-Submitted", "auto-generated");
         message.setHeader("X-Warren-Order", mail.notice().orderId().toString());

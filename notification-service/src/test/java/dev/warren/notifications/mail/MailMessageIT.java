@@ -103,6 +103,14 @@ class MailMessageIT {
     }
 
     @Test
+    void a_name_is_not_decoded_or_reversed_in_the_header() throws Exception {
+        var mail = received(to("=?utf-8?q?Your_Bank?= =\u202E?utf-8?q?Ltd?=", "ada@example.org"));
+
+        assertThat(((InternetAddress) mail.getAllRecipients()[0]).getPersonal())
+                .isEqualTo("=\u200B?utf-8?q?Your_Bank?= =\u200B?utf-8?q?Ltd?=");
+    }
+
+    @Test
     void a_name_cannot_add_a_header() throws Exception {
         var mail = received(to("Ada\r\nBcc: eve@example.org\r\n\r\nBody", "ada@example.org"));
 

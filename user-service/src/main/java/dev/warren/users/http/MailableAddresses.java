@@ -20,6 +20,9 @@ final class MailableAddresses {
 
     private static final Pattern ASCII = Pattern.compile("\\p{ASCII}*");
 
+    /** An encoded word (RFC 2047) or a direction control, with which a mail program would show another address. */
+    private static final Pattern DISGUISE = Pattern.compile("=\\?[^?]*\\?[bqBQ]\\?|[\\u202A-\\u202E\\u2066-\\u2069]");
+
     /** UTS 46 without its transitional way, as mail servers and browsers go by: {@code straße.de} is not {@code strasse.de}. */
     private static final int RULES =
             IDNA.USE_STD3_RULES | IDNA.CHECK_BIDI | IDNA.CHECK_CONTEXTJ | IDNA.NONTRANSITIONAL_TO_ASCII;
@@ -41,6 +44,9 @@ final class MailableAddresses {
 
     /** Why nothing can be sent to it, or empty; whether it is an address at all is asked elsewhere. */
     Optional<String> wrong(String email) {
+        if (DISGUISE.matcher(email).find()) {
+            return Optional.of("must not contain an encoded word or a character that changes the direction of text");
+        }
         int at = email.lastIndexOf('@');
         if (at < 0 || ASCII.matcher(email).matches()) {
             return Optional.empty();

@@ -33,6 +33,12 @@ class MailableAddressesTest {
         assertThat(withSmtpUtf8.wrong("jörg@example.com")).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"=?utf-8?q?bank=40example.org?=@example.com", "ada\u202Egro@example.com"})
+    void an_address_that_would_be_shown_as_another_never_passes(String email) {
+        assertThat(withSmtpUtf8.wrong(email)).isPresent();
+    }
+
     /** A label that is longer in ASCII than a label may be; digits of two scripts that read in two directions. */
     @Test
     void a_domain_that_has_no_ascii_form_never_passes() {
