@@ -214,6 +214,7 @@ class NotificationServiceIT {
         surroundings.awaitEvents(order, 1);
         surroundings.publish(
                 new OrderEvent.OrderShipped(order, user, TOTAL, 1, PARCEL, TRACKING, UNITS, "A-1", "de", address), 4);
+        await().until(() -> surroundings.mailsTo(user).size() == 2);
         surroundings.publish(
                 new OrderEvent.ShipmentCorrected(
                         order, user, TOTAL, 1, PARCEL, new Tracking("UPS", "1Z", null), "A-1", "de", address),
@@ -239,6 +240,20 @@ class NotificationServiceIT {
                 .isEqualTo(202);
         await().until(() -> surroundings.mailsTo(user).size() == 5);
         assertThat(surroundings.mailsTo(user).getFirst().text()).contains("Sendungsnummer: 1Z", "Lindenstraße 5");
+
+        String wrong =
+                Notice.id(order, new Topic(Topic.Kind.ORDER_SHIPPED, 4, 0)).toString();
+        assertThat(service.client()
+                        .send("POST", "/notifications/" + wrong + "/resend", "")
+                        .status())
+                .isEqualTo(409);
+        assertThat(service.client()
+                        .get("/notifications?orderId=" + order)
+                        .json(200)
+                        .get("items"))
+                .filteredOn(it -> !it.get("resendable").asBoolean())
+                .map(it -> it.get("id").asText())
+                .containsExactly(wrong);
     }
 
     @Test

@@ -24,7 +24,7 @@ public record Details(
     public static final Details NONE = of(null, null);
 
     /** @param corrected whether the tracking replaces that of an earlier email */
-    public record Shipment(List<ShippedUnits> items, Tracking tracking, boolean corrected) {}
+    public record Shipment(int number, List<ShippedUnits> items, Tracking tracking, boolean corrected) {}
 
     public Details {
         // A kind of a later release can be neither stored nor named. The items have the same total.

@@ -72,12 +72,12 @@ public final class NotificationDecider implements Decider<UserId, Recipient, Not
                         refusalCode(headers),
                         Details.of(it.reference(), it.locale()));
             case OrderEvent.OrderShipped it -> {
-                var shipment = new Shipment(it.items(), it.tracking(), false);
+                var shipment = new Shipment(it.shipment(), it.items(), it.tracking(), false);
                 var details = new Details(null, it.reference(), it.locale(), it.addressId(), shipment);
                 yield shipped(it, sequence, it.total(), details);
             }
             case OrderEvent.ShipmentCorrected it -> {
-                var shipment = new Shipment(it.items(), it.tracking(), true);
+                var shipment = new Shipment(it.shipment(), it.items(), it.tracking(), true);
                 var details = new Details(null, it.reference(), it.locale(), it.addressId(), shipment);
                 yield shipped(it, sequence, it.total(), details);
             }

@@ -37,12 +37,13 @@ public sealed interface NotificationInput {
                     .map(it -> Notice.id(orderId(), it));
         }
 
-        /** Whether it looks at all of the order's notifications, because the ids of the other refunds are unknown. */
-        default boolean touchesRefunds() {
+        /** Whether it looks at all of the order's notifications, to find those of refunds or shipments. */
+        default boolean touchesAll() {
             return this instanceof AboutMail it
                     && !(this instanceof MailResult)
                     && (it.topic().kind() == Topic.Kind.REFUND_SUCCEEDED
-                            || it.topic().kind() == Topic.Kind.REFUND_FAILED);
+                            || it.topic().kind() == Topic.Kind.REFUND_FAILED
+                            || it.topic().kind() == Topic.Kind.ORDER_SHIPPED);
         }
     }
 

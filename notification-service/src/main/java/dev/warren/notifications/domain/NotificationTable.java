@@ -78,7 +78,7 @@ final class NotificationTable {
                     case OrderConfirmed order -> tellUnlessOutdated(Notice.of(order, channel), recipient, now);
                     case OrderCancelled order -> cancel(order, recipient, now);
                     case PaymentNews news -> tellUnlessOutdated(notice(news, recipient), recipient, now);
-                    case Shipped shipment -> tell(Notice.of(shipment, channel), recipient, now);
+                    case Shipped shipment -> tellUnlessOutdated(Notice.of(shipment, channel), recipient, now);
                     case RefundCancelled news -> become(new Skipped(Notice.of(news, channel), now));
                     case SendAgain wish -> sendAgain(wish, recipient, now);
                     case UserNews news -> ignore();

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * A user as somebody to be told.
  *
  * @param notifications those that the inputs at hand may touch: both of each order they are about, or all of them for
- *     a refund, and after news of the user also all that wait for an address
+ *     a refund or a shipment, and after news of the user also all that wait for an address
  */
 public record Recipient(UserId userId, Contact contact, Map<NotificationId, Notification> notifications) {
 
@@ -63,8 +63,17 @@ public record Recipient(UserId userId, Contact contact, Map<NotificationId, Noti
             case ORDER_CONFIRMED -> isCancelled;
             case PAYMENT_SETTLING -> isCancelled || notification(order, Topic.ORDER_CONFIRMED) != null;
             case REFUND_SUCCEEDED -> notifications.values().stream().anyMatch(it -> undoes(it.notice(), notice));
-            case ORDER_CANCELLED, REFUND_FAILED, ORDER_SHIPPED -> false;
+            case ORDER_SHIPPED -> notifications.values().stream().anyMatch(it -> corrects(it.notice(), notice));
+            case ORDER_CANCELLED, REFUND_FAILED -> false;
         };
+    }
+
+    private static boolean corrects(Notice other, Notice shipped) {
+        return other.orderId().equals(shipped.orderId())
+                && other.details().shipment() instanceof Details.Shipment later
+                && shipped.details().shipment() instanceof Details.Shipment earlier
+                && later.number() == earlier.number()
+                && other.topic().step() > shipped.topic().step();
     }
 
     /** A refund that was stored without its reference may be the subject of any later failure of its amount. */

@@ -80,18 +80,18 @@ public final class RecipientStates implements States<UserId, Recipient, Notifica
         var users = new HashSet<UUID>();
         var news = new HashSet<UserId>();
         var notifications = new HashSet<NotificationId>();
-        var refunded = new HashSet<OrderId>();
+        var wholeOrders = new HashSet<OrderId>();
         for (var input : inputs) {
             users.add(input.userId().value());
             switch (input) {
                 case UserNews user -> news.add(user.userId());
-                case AboutOrder order when order.touchesRefunds() -> refunded.add(order.orderId());
+                case AboutOrder order when order.touchesAll() -> wholeOrders.add(order.orderId());
                 case AboutOrder order -> order.touches().forEach(notifications::add);
             }
         }
         var locked = RECIPIENTS.deferLock(transaction, users);
         var found = new ArrayList<>(NotificationRows.load(transaction, notifications, news));
-        for (OrderId order : refunded) {
+        for (OrderId order : wholeOrders) {
             found.addAll(NotificationRows.TABLE.select(
                     transaction,
                     NotificationRows.OF_ORDER,

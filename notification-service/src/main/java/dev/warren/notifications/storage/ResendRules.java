@@ -37,6 +37,9 @@ final class ResendRules {
                                 ('ORDER_CONFIRMED', 'ORDER_CANCELLED'),
                                 ('PAYMENT_SETTLING', 'ORDER_CANCELLED'),
                                 ('PAYMENT_SETTLING', 'ORDER_CONFIRMED'))
+                            or (email.template, other.template) = ('ORDER_SHIPPED', 'ORDER_SHIPPED')
+                                and other.serial / 16 > email.serial / 16
+                                and other.details::json #>> '{shipment,number}' = email.details::json #>> '{shipment,number}'
                             or (email.template, other.template) = ('REFUND_SUCCEEDED', 'REFUND_FAILED')
                                 and other.total_minor = email.total_minor and other.serial > email.serial
                                 and (email.refund_reference is null or email.refund_reference = other.refund_reference))

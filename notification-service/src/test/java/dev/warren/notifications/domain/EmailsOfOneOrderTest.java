@@ -102,13 +102,30 @@ class EmailsOfOneOrderTest {
     void each_shipment_and_correction_gets_one_email_even_after_a_cancellation() {
         receive(new OrderEvent.OrderCancelled(ORDER, ADA, Fixtures.TOTAL, CancellationReason.BY_STAFF, true), 7);
         for (int delivery = 0; delivery < 2; delivery++) {
-            receive(Fixtures.corrected(Fixtures.TRACKING), 6);
-            receive(Fixtures.shipped(Fixtures.TRACKING), 5);
+            receive(secondShipment(), 5);
             receive(Fixtures.shipped(Fixtures.TRACKING), 4);
+            receive(Fixtures.corrected(Fixtures.TRACKING), 6);
         }
 
         assertThat(kinds())
                 .containsExactly(Kind.ORDER_CANCELLED, Kind.ORDER_SHIPPED, Kind.ORDER_SHIPPED, Kind.ORDER_SHIPPED);
+    }
+
+    @Test
+    void tracking_details_are_neither_sent_nor_retried_after_their_correction() {
+        receive(Fixtures.shipped(Fixtures.TRACKING), 4);
+        receive(Fixtures.corrected(Fixtures.TRACKING), 7);
+        receive(Fixtures.corrected(Fixtures.TRACKING), 6);
+        receive(secondShipment(), 5);
+        now = now.plus(Notification.Sending.WINDOW);
+        decide(new NotificationInput.DeadlinePassed(ORDER, ADA, new Topic(Kind.ORDER_SHIPPED, 4, 0)));
+
+        assertThat(sent).map(it -> it.notice().topic().step()).containsExactly(4L, 7L, 5L);
+    }
+
+    private static Object secondShipment() {
+        return new OrderEvent.OrderShipped(
+                ORDER, ADA, Fixtures.TOTAL, 2, Fixtures.PARCEL, Fixtures.TRACKING, Fixtures.UNITS, null, null, null);
     }
 
     @Test

@@ -60,7 +60,7 @@ final class Mails {
         }
     }
 
-    /** Each shipment and each correction has an email, which is never outdated. No other event has such an email. */
+    /** Each shipment and each correction has an email, unless a correction outdates it. No other event has one. */
     static void oneForEachShipment(Facts facts, Findings found) {
         Map<About, Notification> told = notifications(facts);
         Map<UUID, Recipient> recipients = recipients(facts);
@@ -70,7 +70,10 @@ final class Mails {
                 var about = new About(order.id(), template(event));
                 if (about.template().startsWith(OF_A_SHIPMENT)) {
                     due.add(about);
-                    requireSent(about, told.get(about), recipients.get(order.userId()), found);
+                    Notification it = told.get(about);
+                    if (it == null || !it.status().equals("SKIPPED") || !isBeforeCorrection(event, order, facts)) {
+                        requireSent(about, it, recipients.get(order.userId()), found);
+                    }
                 }
             }
         }
@@ -80,6 +83,11 @@ final class Mails {
                 found.add("notification", about, "about a shipment", "without one");
             }
         }
+    }
+
+    private static boolean isBeforeCorrection(Event event, Order order, Facts facts) {
+        return facts.historyOf(order.id()).stream()
+                .anyMatch(it -> it.kind().equals(SagaTable.CORRECTED) && it.sequence() > event.sequence());
     }
 
     /** Of each refund that an event tells of. */

@@ -52,7 +52,7 @@ final class RecipientTable implements States<UserId, Recipient, NotificationInpu
             var theirs = asked.computeIfAbsent(input.userId(), user -> new HashMap<>());
             switch (input) {
                 case UserNews news -> addWaiting(news.userId(), theirs);
-                case AboutOrder order when order.touchesRefunds() -> addAll(order.orderId(), theirs);
+                case AboutOrder order when order.touchesAll() -> addAll(order.orderId(), theirs);
                 case AboutOrder order -> {
                     for (var id : order.touches().toList()) {
                         var notification = notifications.get(id);

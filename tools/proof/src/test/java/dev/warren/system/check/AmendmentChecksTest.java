@@ -144,6 +144,18 @@ class AmendmentChecksTest {
     }
 
     @Test
+    void the_email_of_a_shipment_is_skipped_only_after_a_correction() {
+        mugs.ship(1, 3, 1);
+        var sent = run.notifications.removeLast();
+        run.notifications.add(
+                new Ledger.Notification(sent.id(), sent.orderId(), sent.userId(), sent.template(), "SKIPPED", null));
+        assertThat(violations()).containsExactly(I13);
+
+        mugs.correct(1);
+        assertThat(violations()).isEmpty();
+    }
+
+    @Test
     void only_a_shipment_has_the_email_of_one() {
         Event shipped = mugs.ship(1, 3, 1);
         run.notify(mugs.order, "ORDER_SHIPPED#" + (shipped.sequence() * 16 + 1));
