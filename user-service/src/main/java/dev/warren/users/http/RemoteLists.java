@@ -95,17 +95,22 @@ final class RemoteLists {
                 items.add(item.toString());
                 length += items.getLast().length();
             }
-            if (length > MOST_MEGABYTES * 1_000_000L) {
-                throw new ProblemException(
-                        HttpStatus.CONFLICT,
-                        Codes.CONFLICT,
-                        "The customer's data exceeds the limit of %s MB for one list. Read the pages of GET %s instead"
-                                .formatted(MOST_MEGABYTES, list));
-            }
+            requireWithinLimit(length, "the pages of GET " + list);
             if (page.required("nextCursor").isNull()) {
                 return items;
             }
             cursor = "&cursor=" + page.get("nextCursor").asText();
+        }
+    }
+
+    /** @throws ProblemException 409 if a list of this many characters is too long for an export */
+    static void requireWithinLimit(long length, String alternative) {
+        if (length > MOST_MEGABYTES * 1_000_000L) {
+            throw new ProblemException(
+                    HttpStatus.CONFLICT,
+                    Codes.CONFLICT,
+                    "The customer's data exceeds the limit of %s MB for one list. Read %s instead"
+                            .formatted(MOST_MEGABYTES, alternative));
         }
     }
 

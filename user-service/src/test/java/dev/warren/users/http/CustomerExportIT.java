@@ -8,8 +8,11 @@ import dev.warren.local.TestTokens;
 import dev.warren.local.internal.service.RunningService;
 import dev.warren.users.Infrastructure;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -117,6 +120,34 @@ class CustomerExportIT {
 
         assertThat(export(operator).problem(409, "CONFLICT").get("detail").asText())
                 .contains("8 MB", "GET /orders?userId=" + ada);
+    }
+
+    @Test
+    void too_many_addresses_are_refused_with_the_remedy() throws IOException {
+        others.start("order-service", false, TWO_PAGES);
+        surroundings.run("""
+                insert into addresses select gen_random_uuid(), '%s', n::text, to_json(repeat('x', 2000))::text
+                from generate_series(1, 4001) n""".formatted(ada));
+
+        assertThat(export(operator).problem(409, "CONFLICT").get("detail").asText())
+                .contains("8 MB", "/address");
+    }
+
+    @Test
+    void simultaneous_exports_are_built_one_after_the_other() throws Exception {
+        others.start("order-service", false, TWO_PAGES);
+        Callable<Answer> export = () -> export(operator);
+
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (var answer : threads.invokeAll(Collections.nCopies(4, export))) {
+                answer.get().json(200);
+            }
+        }
+
+        assertThat(String.join(
+                        "",
+                        others.requests.stream().map(it -> it.substring(0, 2)).toList()))
+                .isEqualTo("/o/o/p/n".repeat(4));
     }
 
     @Test
