@@ -29,6 +29,7 @@ import dev.warren.system.commands.WatchCommand;
 import dev.warren.system.commands.WritingCommand;
 import dev.warren.system.documents.DocumentsCommand;
 import dev.warren.system.launcher.ToolsContainer;
+import dev.warren.system.text.TerminalWriter;
 import dev.warren.system.text.Typed;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -120,15 +121,15 @@ public final class Warren {
                     arguments);
         });
         return warren.setExecutionExceptionHandler((failure, command, parsed) -> {
+            var err = new TerminalWriter(command.getErr());
             if (failure instanceof LocalException expected) {
-                command.getErr().println(withContainerHint(expected.getMessage() + launcherRemedy(expected)));
+                err.println(withContainerHint(expected.getMessage() + launcherRemedy(expected)));
             } else if (failure instanceof ConnectException || failure.getCause() instanceof ConnectException) {
-                command.getErr()
-                        .println(withContainerHint(
-                                "NOT_REACHED: a Warren component is unreachable. Run ./warren status to see"
-                                        + " which one, and ./warren up to start it."));
+                err.println(
+                        withContainerHint("NOT_REACHED: a Warren component is unreachable. Run ./warren status to see"
+                                + " which one, and ./warren up to start it."));
             } else {
-                command.getErr().println("FAILED: " + Failures.describe(failure) + kept(failure));
+                err.println("FAILED: " + Failures.describe(failure) + kept(failure));
             }
             return 1;
         });

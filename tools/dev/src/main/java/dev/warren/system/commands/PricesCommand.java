@@ -5,6 +5,7 @@ import dev.warren.system.prices.NamedColumns;
 import dev.warren.system.prices.PriceFile;
 import dev.warren.system.prices.PriceImport.Missing;
 import dev.warren.system.prices.ShopPrices;
+import dev.warren.system.text.TerminalWriter;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
@@ -112,7 +113,7 @@ public final class PricesCommand extends CommandGroup {
                         zone, ignored == null ? List.of() : ignored, named, sheet, currency, encoding, err()::println)
                 .read(file);
         if (dry) {
-            PriceFile.write(contents.prices(), zone, out());
+            PriceFile.write(contents.prices(), zone, forCsv(spec.commandLine().getOut()));
             return 0;
         }
         Missing missing = keepMissing ? Missing.KEEP : removeMissing ? Missing.REMOVE : Missing.REFUSE;
@@ -124,8 +125,13 @@ public final class PricesCommand extends CommandGroup {
     int export(@Mixin Which which) throws IOException {
         var all = prices(which).all();
         // Without the mark spreadsheets guess another encoding.
-        PriceFile.write(all, zone, new PrintWriter(System.out, false, StandardCharsets.UTF_8).append('\uFEFF'));
+        PriceFile.write(all, zone, forCsv(new PrintWriter(System.out, false, StandardCharsets.UTF_8).append('\uFEFF')));
         return 0;
+    }
+
+    /** CSV has no escapes, so a file must get every character as it is. */
+    private static PrintWriter forCsv(PrintWriter out) {
+        return Boolean.getBoolean("warren.terminal") ? new TerminalWriter(out) : out;
     }
 
     private ShopPrices prices(Which which) {

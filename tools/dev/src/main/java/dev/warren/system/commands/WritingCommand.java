@@ -1,6 +1,7 @@
 package dev.warren.system.commands;
 
 import dev.warren.local.errors.LocalException;
+import dev.warren.system.text.TerminalWriter;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
@@ -15,11 +16,11 @@ public abstract class WritingCommand implements Callable<Integer> {
     protected CommandSpec spec;
 
     protected final PrintWriter out() {
-        return spec.commandLine().getOut();
+        return new TerminalWriter(spec.commandLine().getOut());
     }
 
     protected final PrintWriter err() {
-        return spec.commandLine().getErr();
+        return new TerminalWriter(spec.commandLine().getErr());
     }
 
     /** @throws LocalException {@code BAD_OPTION} if it is less */
