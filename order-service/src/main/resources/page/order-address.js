@@ -18,11 +18,14 @@ const mayChange = ({status, fulfilledAt, shipments}) => status !== "CANCELLED" &
 const lines = ({name, company, line1, line2, postalCode, city, region, country, phone}) =>
   [name, company, line1, line2, [postalCode, city].filter(Boolean).join(" "), region, country, phone].filter(Boolean).join("\n");
 
-/** @param read the result of `tryGet`; undefined if the order has no address */
-export function addressCard(read, order) {
+/**
+ * @param read the result of `tryGet`; undefined if the order has no address
+ * @param hasCustomer false if the customer is erased. An address that only a restore has lost can be entered again.
+ */
+export function addressCard(read, order, hasCustomer) {
   const edit = (label) => mayChange(order) && button(label, () => askForAddress(order, read?.data ?? {}));
   if (!read) return mayChange(order) && partCard(TITLE, {}, () => blank("This order has no address."), edit("Add address"));
-  if (read.problem?.status === 410) return partCard(TITLE, {}, () => blank("The address was erased."));
+  if (read.problem?.status === 410) return partCard(TITLE, {}, () => blank("The address was erased."), hasCustomer && edit("Add address"));
   return partCard(TITLE, read, (address) => h("p", {id: "order-address", class: "padded prose"}, lines(address)), edit("Change address"));
 }
 

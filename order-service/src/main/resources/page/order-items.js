@@ -1,11 +1,11 @@
 // The receipt of an order: its goods, its charges and its tax.
-import {h} from "./console/dom.js";
+import {h, isolated} from "./console/dom.js";
 import {words} from "./console/format.js";
 import {detail, table} from "./console/parts.js";
 import {money, percent} from "./words.js";
 
 /** Names a line of goods or a charge. */
-export const lineName = ({name, sku, kind}) => name ?? sku ?? words(kind);
+export const lineName = ({name, sku, kind}) => isolated(name ?? sku ?? words(kind));
 
 /** Lists the units of a shipment or a return. */
 export const unitsInWords = (units, {items, charges = []}) => units.map(({line, quantity}) => {
@@ -14,7 +14,7 @@ export const unitsInWords = (units, {items, charges = []}) => units.map(({line, 
 }).join(", ");
 
 const about = (it) => [
-  it.name && it.sku, it.discount && `${money(it.discount)} off`, it.refunded && "Refunded",
+  it.name && it.sku && isolated(it.sku), it.discount && `${money(it.discount)} off`, it.refunded && "Refunded",
   ...["shipped", "cancelled", "returned"].map((count) => it[count] > 0 && `${it[count]} ${count}`),
 ].filter(Boolean).join(" · ");
 

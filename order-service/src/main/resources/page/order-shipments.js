@@ -1,7 +1,7 @@
 // The card of an order's shipments, and the dialogs that ship units and correct a shipment.
 import {api} from "./api.js";
 import {ask, field} from "./console/dialog.js";
-import {h} from "./console/dom.js";
+import {h, isolated} from "./console/dom.js";
 import {button, card, detail} from "./console/parts.js";
 import {unitsInWords} from "./order-items.js";
 import {chosenUnits, openUnits, sender, unitsField} from "./units.js";
@@ -36,7 +36,7 @@ const askForCorrection = (order, shipment) => ask({
 
 /** order-service accepts only HTTP and HTTPS in a tracking URL. */
 function tracking({carrier, trackingNumber, trackingUrl}) {
-  const text = [carrier, trackingNumber].filter(Boolean).join(" ");
+  const text = [carrier, trackingNumber].filter(Boolean).map(isolated).join(" ");
   return trackingUrl ? h("a", {href: trackingUrl, target: "_blank", rel: "noreferrer"}, text || "Track the parcel") : text;
 }
 

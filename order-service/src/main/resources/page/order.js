@@ -92,7 +92,7 @@ export function orderView({session, feed, log, status}, id) {
         ])]),
         shipmentsCard(order, session), returnsCard(order)),
       h("div", {class: "stack"},
-        customerCard(user), addressCard(address, order), paymentCard(payments, order, steps, session), emailsCard(emails, session), notes && notesCard(notes, order))),
+        customerCard(user), addressCard(address, order, Boolean(user.data)), paymentCard(payments, order, steps, session), emailsCard(emails, session), notes && notesCard(notes, order))),
     trace && partCard("Trace", trace, foldedTrace, trace.data && h("a", {href: link(`traces/${trace.data.traceId}`)}, "Open the trace")),
   ];
 

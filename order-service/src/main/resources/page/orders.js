@@ -2,7 +2,7 @@
 import {api, tryGet} from "./api.js";
 import {approverNames} from "./approvers.js";
 import {isChoosingFrom} from "./choosing.js";
-import {h} from "./console/dom.js";
+import {h, isolated} from "./console/dom.js";
 import {query} from "./console/format.js";
 import {refresh} from "./console/live.js";
 import {button, card, detail, empty, heading, mono, pager, table, time} from "./console/parts.js";
@@ -150,7 +150,7 @@ function nothing({refusal}, {isSearch, hasDays, stage}) {
 export const orderTable = (orders, customers) => h("div", {class: "orders"}, table([
   {title: "Order", cell: (it) => [
     h("a", {href: link(`orders/${it.id}`)}, mono(shortId(it.id))),
-    detail(it.items.map(({sku, quantity}) => `${quantity} × ${sku}`).join(", ")),
+    detail(it.items.map(({sku, quantity}) => `${quantity} × ${isolated(sku)}`).join(", ")),
     it.reference && h("small", {class: "reference"}, `Reference: ${it.reference}`),
   ]},
   customers && {title: "Customer", cell: (it) => customer(customers.get(it.userId), it.userId)},

@@ -1,6 +1,7 @@
 // What the dialogs for shipments and returns share: choosing units, and sending them exactly once.
 import {api} from "./api.js";
 import {field} from "./console/dialog.js";
+import {isolated} from "./console/dom.js";
 import {randomKey} from "./keys.js";
 
 /** Returns the order's goods that have units to offer, each with their number as `most`. */
@@ -11,7 +12,7 @@ export const openUnits = (order) => offer(order, (it) => it.quantity - it.shippe
 export const returnableUnits = (order) => offer(order, (it) => it.shipped - it.returned);
 
 export const unitsField = ({line, sku, name, most}, value) =>
-  field(`${line}. ${name ? `${name} (${sku})` : sku}, up to ${most}`, `line-${line}`, {type: "number", min: 0, max: most, value});
+  field(`${line}. ${name ? `${isolated(name)} (${isolated(sku)})` : isolated(sku)}, up to ${most}`, `line-${line}`, {type: "number", min: 0, max: most, value});
 
 /** Returns the `items` of a request from the fields that are named after lines. A checkbox stands for one unit. */
 export function chosenUnits(form) {

@@ -11,8 +11,26 @@ export function h(tag, attributes, ...children) {
     if (name.startsWith("on")) element[name] = value;
     else if (value !== false && value != null) setAttribute(element, name, value === true ? "" : value);
   }
-  element.append(...nodes(children));
+  element.append(...nodes(children).map((it) => (typeof it === "string" ? asShown(it, tag) : it)));
   return element;
+}
+
+/** The embeddings, overrides and isolates of UAX #9. One that is left open would reverse the text after it. */
+const DIRECTION_CONTROLS = /[\u202A-\u202E\u2066-\u2069]/g;
+const ISOLATED_OR_CONTROL = /(\u2068[^\u202A-\u202E\u2066-\u2069]*\u2069)|[\u202A-\u202E\u2066-\u2069]/g;
+const RIGHT_TO_LEFT = /[\u0590-\u08FF\u200F\uFB1D-\uFDFF\uFE70-\uFEFC\u{10800}-\u{10FFF}\u{1E800}-\u{1EFFF}]/u;
+
+/** Text that is edited stays as it is, and data shows the controls as JSON escapes. Other text loses them. */
+function asShown(text, tag) {
+  if (tag === "textarea") return text;
+  if (tag === "pre") return text.replace(DIRECTION_CONTROLS, (it) => `\\u${it.charCodeAt(0).toString(16)}`);
+  return text.replace(ISOLATED_OR_CONTROL, "$1");
+}
+
+/** Returns a user's text for use within a line. A word in Hebrew or Arabic would otherwise pull a following number to its other side. */
+export function isolated(text) {
+  const plain = text.replace(DIRECTION_CONTROLS, "");
+  return RIGHT_TO_LEFT.test(plain) ? `\u2068${plain}\u2069` : plain;
 }
 
 // The content security policy forbids the style attribute, but not the style object.

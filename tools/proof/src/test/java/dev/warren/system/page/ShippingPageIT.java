@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Route;
 import dev.warren.system.load.Edge;
 import dev.warren.system.load.Orders;
 import dev.warren.system.rig.Rig;
@@ -146,6 +147,38 @@ class ShippingPageIT {
         assertThat(visit.dialog()).containsText("This order has changed");
         visit.press("Escape");
         assertThat(shop.read("/orders/" + order).get("returns")).hasSize(1);
+    }
+
+    @Test
+    void a_name_neither_reverses_nor_moves_the_text_after_it() throws IOException {
+        var tea = Map.of("sku", "t\u202Eea", "name", "תה\u2067", "quantity", 12, "unitPrice", euros("1.00"));
+        var request = Map.of("userId", user, "paymentMethod", "pm_card_visa", "items", List.of(tea));
+        visit.open("#/orders/"
+                + shop.post("/orders", request).expect(202).get("id").asText());
+        visit.sees("order-timeline", "Email sent");
+
+        visit.button("Ship items").click();
+        assertThat(visit.dialog()).containsText("1. \u2068תה\u2069 (tea), up to 12");
+        visit.press("Escape");
+
+        visit.section("order-timeline").locator("button").first().click();
+        assertThat(visit.dialog().locator("pre").first()).containsText("t\\u202eea");
+        assertThat(visit.page().locator("body").textContent()).doesNotContain("\u202E", "\u2067");
+        visit.press("Escape");
+    }
+
+    @Test
+    void an_address_that_a_restore_has_lost_can_be_entered_again() throws IOException {
+        String address = "**/orders/" + openPaidOrder() + "/address";
+        visit.page().route(address, route -> route.fulfill(new Route.FulfillOptions().setStatus(410)));
+        visit.page().reload();
+
+        visit.button("Add address").click();
+
+        assertThat(field("Street and number")).isEmpty();
+        visit.press("Escape");
+        visit.page().unroute(address);
+        visit.open("#/orders");
     }
 
     private Locator field(String label) {
