@@ -126,7 +126,6 @@
         <dependency>
             <groupId>net.logstash.logback</groupId>
             <artifactId>logstash-logback-encoder</artifactId>
-            <scope>runtime</scope>
         </dependency>
         <!-- application.yml of the services. -->
         <dependency>

@@ -22,6 +22,9 @@ import org.junit.jupiter.api.Test;
 
 class LogLineTest {
 
+    private static final String UNSAFE =
+            "\n\r\u000b\f\u001b\u007f\u0085\u009b\u2028\u2029\u202a\u202b\u202c\u202d\u202e\u2066\u2067\u2068\u2069";
+
     @Test
     void a_line_says_whose_it_is() throws Exception {
         assertThat(text("placed", Map.of("trace_id", "t1", "correlation_id", "o1", "request_id", "r1")))
@@ -40,6 +43,36 @@ class LogLineTest {
     void what_strangers_send_begins_no_line_of_its_own() throws Exception {
         assertThat(text("type a\r\nb\u001b[2J\u0000\u0085 is not heard", Map.of("correlation_id", "o\n1")))
                 .endsWith(" type a??b?[2J?? is not heard order=o?1" + System.lineSeparator());
+    }
+
+    @Test
+    void no_separator_or_override_reaches_a_text_line_or_its_stack_trace() throws Exception {
+        String shown = "ä" + "?".repeat(UNSAFE.length()) + "z";
+
+        String line = line("text", "ä" + UNSAFE + "z", Map.of(), failure("ä" + UNSAFE + "z"));
+
+        assertThat(line.lines().filter(it -> !it.strip().matches("(at|\\.\\.\\.) .*")))
+                .satisfiesExactly(
+                        first -> assertThat(first).endsWith(" " + shown),
+                        thrown -> assertThat(thrown).isEqualTo("java.io.IOException: " + shown),
+                        suppressed -> assertThat(suppressed).isEqualTo("\tSuppressed: java.lang.Error: " + shown),
+                        cause -> assertThat(cause).isEqualTo("Caused by: java.lang.Exception: " + shown));
+    }
+
+    @Test
+    void a_json_line_escapes_separators_and_overrides_in_every_field() throws Exception {
+        String text = "ä" + UNSAFE;
+
+        String line = line("json", text, Map.of("event_type", text), failure(text));
+
+        assertThat(line.strip()).contains("ä").doesNotContain(UNSAFE.split(""));
+        assertThat(new ObjectMapper().readTree(line).get("event_type").asText()).isEqualTo(text);
+    }
+
+    private static Throwable failure(String message) {
+        var failure = new IOException(message, new Exception(message));
+        failure.addSuppressed(new Error(message));
+        return failure;
     }
 
     @Test

@@ -1,16 +1,17 @@
 package dev.warren.edge.logging;
 
-import ch.qos.logback.classic.pattern.ClassicConverter;
+import ch.qos.logback.classic.pattern.ThrowableProxyConverter;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.IThrowableProxy;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Formats the message of a text log line, followed by the ids of its trace, order and request. Control characters become
- * question marks, so that text from a client can neither start a line nor move a terminal's cursor. Logback's {@code
- * %replace} would need four regular expressions for each line.
+ * Formats the message of a text log line, the ids of its trace, order and request, the line break and the stack trace.
+ * All of it passes through {@link LogText}. Logback's {@code %replace} would need several regular expressions for each
+ * line, and cannot tell the line breaks of a stack trace from those in an exception's message.
  */
-public final class MessageConverter extends ClassicConverter {
+public final class MessageConverter extends ThrowableProxyConverter {
 
     @Override
     public String convert(ILoggingEvent event) {
@@ -19,12 +20,12 @@ public final class MessageConverter extends ClassicConverter {
         append(line, " trace=", ids.get("trace_id"));
         append(line, " order=", ids.get("correlation_id"));
         append(line, " request=", ids.get("request_id"));
-        for (int i = 0; i < line.length(); i++) {
-            if (Character.isISOControl(line.charAt(i))) {
-                line.setCharAt(i, '?');
-            }
-        }
-        return line.toString();
+        return LogText.safe(line) + System.lineSeparator() + super.convert(event);
+    }
+
+    @Override
+    protected String throwableProxyToString(IThrowableProxy thrown) {
+        return super.throwableProxyToString(LogText.safe(thrown));
     }
 
     private static void append(StringBuilder line, String label, @Nullable String id) {

@@ -13,7 +13,7 @@
             <checkIncrement>${local.log.check-interval:-1 second}</checkIncrement>
         </triggeringPolicy>
         <encoder>
-            <pattern>%d{"yyyy-MM-dd'T'HH:mm:ss.SSS"} %-5level %-18logger{0} %messageWithIds%n</pattern>
+            <pattern>%d{"yyyy-MM-dd'T'HH:mm:ss.SSS"} %-5level %-18logger{0} %messageWithIds</pattern>
         </encoder>
     </appender>
 </included>

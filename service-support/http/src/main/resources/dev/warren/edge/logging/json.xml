@@ -2,6 +2,7 @@
     <!-- For whatever collects logs: an object a line. -->
     <appender name="console" class="ch.qos.logback.core.ConsoleAppender">
         <encoder class="net.logstash.logback.encoder.LogstashEncoder">
+            <jsonFactoryDecorator class="dev.warren.edge.logging.JsonEscapes" />
             <timeZone>UTC</timeZone>
             <fieldNames>
                 <timestamp>timestamp</timestamp>

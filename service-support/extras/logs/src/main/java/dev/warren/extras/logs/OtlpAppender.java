@@ -3,6 +3,7 @@ package dev.warren.extras.logs;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
+import dev.warren.edge.logging.LogText;
 import io.opentelemetry.api.logs.LoggerProvider;
 import io.opentelemetry.api.logs.Severity;
 import io.opentelemetry.context.Context;
@@ -34,14 +35,15 @@ final class OtlpAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
             record.setAttribute("instance", instance);
         }
         line.getMDCPropertyMap()
-                .forEach(
-                        (name, value) -> record.setAttribute(name.equals("correlation_id") ? "order_id" : name, value));
+                .forEach((name, value) -> record.setAttribute(
+                        name.equals("correlation_id") ? "order_id" : name, value == null ? "" : LogText.safe(value)));
         record.emit();
     }
 
     /** With the stack trace, which would be cut short in an attribute. */
     private static String text(ILoggingEvent line) {
         var thrown = line.getThrowableProxy();
-        return line.getFormattedMessage() + (thrown == null ? "" : "\n" + ThrowableProxyUtil.asString(thrown));
+        return LogText.safe(String.valueOf(line.getFormattedMessage()))
+                + (thrown == null ? "" : "\n" + ThrowableProxyUtil.asString(LogText.safe(thrown)));
     }
 }
