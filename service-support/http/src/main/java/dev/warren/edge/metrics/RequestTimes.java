@@ -4,12 +4,15 @@ import dev.warren.edge.tracing.RequestContext;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.micronaut.core.order.Ordered;
+import io.micronaut.http.HttpMethod;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.annotation.RequestFilter;
 import io.micronaut.http.annotation.ResponseFilter;
 import io.micronaut.http.annotation.ServerFilter;
 import io.micronaut.http.filter.ServerFilterPhase;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -24,7 +27,10 @@ final class RequestTimes implements Ordered {
 
     private static final String BEGUN = "warren.metrics.begun";
 
+    private record Labels(HttpMethod method, String uri, int status) {}
+
     private final MeterRegistry meters;
+    private final Map<Labels, Timer> timers = new ConcurrentHashMap<>();
 
     RequestTimes(MeterRegistry meters) {
         this.meters = meters;
@@ -37,17 +43,19 @@ final class RequestTimes implements Ordered {
 
     @ResponseFilter
     void end(HttpRequest<?> request, HttpResponse<?> response) {
+        var labels = new Labels(
+                request.getMethod(), RequestContext.operationOf(request).orElse(NO_OPERATION), response.code());
         request.getAttribute(BEGUN, Long.class)
-                .ifPresent(begun -> Timer.builder("http.server.requests")
-                        .description("Time from receiving an HTTP request until its response starts")
-                        .tags(
-                                "method",
-                                request.getMethod().name(),
-                                "uri",
-                                RequestContext.operationOf(request).orElse(NO_OPERATION))
-                        .tags("status", String.valueOf(response.code()), "outcome", outcome(response.code()))
-                        .register(meters)
+                .ifPresent(begun -> timers.computeIfAbsent(labels, this::register)
                         .record(System.nanoTime() - begun, TimeUnit.NANOSECONDS));
+    }
+
+    private Timer register(Labels labels) {
+        return Timer.builder("http.server.requests")
+                .description("Time from receiving an HTTP request until its response starts")
+                .tags("method", labels.method().name(), "uri", labels.uri())
+                .tags("status", String.valueOf(labels.status()), "outcome", outcome(labels.status()))
+                .register(meters);
     }
 
     private static String outcome(int status) {
