@@ -71,8 +71,11 @@ class Routes {
         operators.require(request);
         String key = request.getHeaders().findFirst("Idempotency-Key").orElse("");
         if (!key.matches("[ -~]{1,128}") || delivery.quantity() < 1) {
-            throw new HttpStatusException(HttpStatus.BAD_REQUEST, ("A delivery needs an Idempotency-Key of 1 to 128 ASCII"
-                    + " characters and a quantity of 1 or more, but had \"%s\" and %s").formatted(key, delivery.quantity()));
+            throw new HttpStatusException(
+                    HttpStatus.BAD_REQUEST,
+                    ("A delivery needs an Idempotency-Key of 1 to 128 ASCII"
+                                    + " characters and a quantity of 1 or more, but had \"%.200s\" and %s")
+                            .formatted(key, delivery.quantity()));
         }
         List<Article> article = articles.lock(List.of(checked(sku)));
         if (article.isEmpty()) {
@@ -85,7 +88,8 @@ class Routes {
         long recorded = articles.deliver(sku, key, delivery.quantity());
         if (recorded != delivery.quantity()) {
             throw new HttpStatusException(
-                    HttpStatus.UNPROCESSABLE_ENTITY, "This key has already added " + recorded + " units. Use a new key");
+                    HttpStatus.UNPROCESSABLE_ENTITY,
+                    "This key has already added " + recorded + " units. Use a new key");
         }
         return articles.find(sku).orElseThrow();
     }

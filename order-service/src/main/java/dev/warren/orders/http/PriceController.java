@@ -29,6 +29,7 @@ import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
 import java.sql.SQLException;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -72,7 +73,7 @@ class PriceController {
 
     @Introspected
     record NewPrices(
-            @NotNull(message = OrderRequest.PRESENT)
+            @NotNull(message = OrderRequest.PRESENT) @Size(max = 2000)
             List<@NotNull(message = OrderRequest.PRESENT) @Valid NewPrice> prices) {}
 
     /**

@@ -22,10 +22,10 @@ import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
 import io.micronaut.security.annotation.Secured;
 import io.swagger.v3.oas.annotations.headers.Header;
-import io.swagger.v3.oas.annotations.media.ArraySchema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -55,7 +55,7 @@ class ReturnsController {
      */
     @Introspected
     record NewReturn(
-            @NotNull(message = PRESENT) @ArraySchema(minItems = 1, maxItems = OrderLines.MOST_LINES)
+            @NotNull(message = PRESENT) @Size(min = 1, max = OrderLines.MOST_LINES)
             List<@NotNull(message = PRESENT) @Valid UnitsRequest> items,
 
             @NotNull(message = PRESENT) Boolean restock,

@@ -32,11 +32,11 @@ import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
 import io.micronaut.security.annotation.Secured;
 import io.swagger.v3.oas.annotations.headers.Header;
-import io.swagger.v3.oas.annotations.media.ArraySchema;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -73,7 +73,7 @@ class ShipmentsController {
             @Nullable @Schema(minLength = 1, maxLength = 2000)
             String trackingUrl,
 
-            @Nullable @ArraySchema(minItems = 1, maxItems = OrderLines.MOST_LINES)
+            @Nullable @Size(min = 1, max = OrderLines.MOST_LINES)
             List<@NotNull(message = PRESENT) @Valid UnitsRequest> items,
 
             @Nullable Long expectedVersion) {

@@ -30,14 +30,8 @@ record UnitsRequest(
 
         @NotNull(message = PRESENT) @Min(1) @Max(10_000) Integer quantity) {
 
-    /** @throws ProblemException 400 if there are no entries or too many, or one does not name its line in one way */
+    /** @throws ProblemException 400 if an entry does not name its line in one way */
     static List<Units> toUnits(List<UnitsRequest> items) {
-        if (items.isEmpty() || items.size() > OrderLines.MOST_LINES) {
-            throw ProblemException.invalid(
-                    "items",
-                    items.size(),
-                    "must have 1 to %s entries but had %s".formatted(OrderLines.MOST_LINES, items.size()));
-        }
         var units = new ArrayList<Units>();
         for (UnitsRequest it : items) {
             if ((it.line == null) == (it.sku == null)) {

@@ -19,13 +19,13 @@ import dev.warren.orders.placing.Countries.Country;
 import dev.warren.orders.saga.Purchase;
 import io.micronaut.core.annotation.Introspected;
 import io.micronaut.http.HttpStatus;
-import io.swagger.v3.oas.annotations.media.ArraySchema;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
 import java.util.List;
 import java.util.Objects;
 import org.joda.money.Money;
@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
 public record OrderRequest(
         @NotNull(message = PRESENT) UserId userId,
 
-        @NotNull(message = PRESENT) @ArraySchema(minItems = 1, maxItems = OrderLines.MOST_LINES)
+        @NotNull(message = PRESENT) @Size(min = 1, max = OrderLines.MOST_LINES)
         List<@NotNull(message = PRESENT) @Valid Item> items,
 
         @Nullable @Pattern(regexp = "[A-Za-z0-9_]{1,64}", message = "must be 1 to 64 of A-Z, a-z, 0-9 and _")
@@ -60,7 +60,8 @@ public record OrderRequest(
         @Nullable @Country @Schema(pattern = "^(" + Countries.CODES + ")$")
         String deliveryCountry,
 
-        @Nullable String returnUrl,
+        @Nullable @Size(max = 2000, message = "must be at most 2000 characters")
+        String returnUrl,
 
         @Nullable @Pattern(regexp = ApprovalEvent.REFERENCE, message = REFERENCE_RULE)
         String reference,
@@ -70,15 +71,14 @@ public record OrderRequest(
 
         @Nullable @Valid AddressRequest deliveryAddress,
 
-        @Nullable @ArraySchema(maxItems = OrderRequest.MOST_CHARGES)
-        List<@NotNull(message = PRESENT) @Valid Charge> charges,
+        @Nullable @Size(max = OrderRequest.MOST_CHARGES) List<@NotNull(message = PRESENT) @Valid Charge> charges,
 
-        @Nullable @ArraySchema(maxItems = OrderRequest.MOST_DISCOUNTS)
+        @Nullable @Size(max = OrderRequest.MOST_DISCOUNTS)
         List<@NotNull(message = PRESENT) @Valid Discount> discounts) {
 
-    public static final String SKU = "(?s)(?=.{1,64}\\z)[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*";
+    public static final String SKU = "(?s)(?=.{1,64}\\z)\\p{Z}*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*";
     public static final String SKU_RULE = "must be 1 to 64 characters, not blank, without control characters";
-    public static final String TEXT = "(?s)(?=.{1,200}\\z)[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*";
+    public static final String TEXT = "(?s)(?=.{1,200}\\z)\\p{Z}*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*";
     public static final String TEXT_RULE = "must be 1 to 200 characters, not blank, without control characters";
     public static final String REFERENCE_RULE = "must be 1 to 64 printable ASCII characters";
     public static final String PRESENT = "must be present";
@@ -156,7 +156,9 @@ public record OrderRequest(
             String name,
 
             @Nullable ExactRate taxRate,
-            @Nullable List<@NotNull(message = PRESENT) @Min(1) @Max(OrderLines.MOST_LINES) Integer> covers) {}
+
+            @Nullable @Size(max = OrderLines.MOST_LINES)
+            List<@NotNull(message = PRESENT) @Min(1) @Max(OrderLines.MOST_LINES) Integer> covers) {}
 
     /**
      * A discount for one line or for the whole order.
@@ -177,11 +179,8 @@ public record OrderRequest(
         return Objects.requireNonNullElse(discounts, List.of());
     }
 
-    /** @throws ProblemException 400 if there is no item, or a list is too long */
+    /** @throws ProblemException 400 if the items and charges together are too many */
     void requireWithinLimits() {
-        requireBetween("items", items.size(), 1, OrderLines.MOST_LINES);
-        requireBetween("charges", allCharges().size(), 0, MOST_CHARGES);
-        requireBetween("discounts", allDiscounts().size(), 0, MOST_DISCOUNTS);
         int lines = items.size() + allCharges().size();
         int most = allDiscounts().isEmpty() ? OrderLines.MOST_LINES : MOST_DISCOUNTED_LINES;
         if (lines > most) {
@@ -190,13 +189,6 @@ public record OrderRequest(
                     lines,
                     "and charges together must be at most %s%s but were %s. Split the order"
                             .formatted(most, allDiscounts().isEmpty() ? "" : " in an order with a discount", lines));
-        }
-    }
-
-    private static void requireBetween(String field, int size, int min, int max) {
-        if (size < min || size > max) {
-            throw ProblemException.invalid(
-                    field, size, "must be between %s and %s but were %s".formatted(min, max, size));
         }
     }
 

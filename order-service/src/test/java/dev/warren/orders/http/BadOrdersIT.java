@@ -112,11 +112,11 @@ class BadOrdersIT {
 
     @Test
     void of_several_errors_the_one_that_is_checked_first_is_reported() {
-        String empty = Bodies.order("");
-        String withUrl = empty.replace("{", "{\"returnUrl\":\"nowhere\",");
+        String tooLong = orderWith(100, 1, 0);
+        String withUrl = Bodies.with(tooLong, "\"returnUrl\":\"nowhere\"");
         String withCard = withUrl.replace("pm_card_visa", "4242424242424242");
 
-        assertThat(Stream.of(withCard, withUrl, empty))
+        assertThat(Stream.of(withCard, withUrl, tooLong))
                 .map(body -> service.post("/orders", body, "Idempotency-Key", "a b"))
                 .map(response -> response.json(400).get("field").asText())
                 .containsExactly("paymentMethod", "returnUrl", "Idempotency-Key");
@@ -135,6 +135,24 @@ class BadOrdersIT {
         refuses(orderWith(1, 0, 52), "INVALID_VALUE", "discounts", "52", "between 0 and 51");
         refuses(orderWith(100, 1, 0), "INVALID_VALUE", "items", "101", "at most 100");
         refuses(orderWith(50, 1, 1), "INVALID_VALUE", "items", "51", "at most 50 in an order with a discount");
+    }
+
+    @Test
+    void thousands_of_empty_items_are_refused_for_their_number_and_not_one_by_one() {
+        var answer = service.post("/orders", Bodies.order(String.join(",", Collections.nCopies(21_000, "{}"))));
+
+        assertThat(answer.problem(400, "INVALID_VALUE").get("detail").asText())
+                .isEqualTo("items must be between 1 and 100 but were 21000");
+        assertThat(answer.text()).hasSizeLessThan(500);
+    }
+
+    @Test
+    void validation_ends_after_twenty_errors() {
+        var problem = service.post("/orders", Bodies.order(String.join(",", Collections.nCopies(100, "{}"))))
+                .problem(400, "MISSING_FIELD");
+
+        assertThat(problem.get("errors")).hasSize(20);
+        assertThat(problem.get("detail").asText()).endsWith("(and at least 19 more, see errors)");
     }
 
     private static String orderWith(int items, int charges, int discounts) {

@@ -17,6 +17,7 @@ import dev.warren.payments.domain.Asking;
 import dev.warren.payments.domain.Payment.Capturing;
 import dev.warren.payments.domain.Payment.Unresolved;
 import dev.warren.payments.storage.PaymentStates;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -24,6 +25,7 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -203,6 +205,17 @@ class PaymentsHttpIT {
                 GET    /payments?limit=0      |                          |                   | 400 INVALID_LIMIT          |
                 GET    /payments?cursor=x     |                          |                   | 400 INVALID_CURSOR         |
                 """).violations()).isEmpty();
+    }
+
+    @Test
+    void a_body_without_a_declared_length_has_the_usual_limit() {
+        IntFunction<Answer> sendInChunks = bytes -> client.send(
+                "PUT",
+                "/simulated-provider",
+                BodyPublishers.fromPublisher(BodyPublishers.ofString("{\"x\":1}" + " ".repeat(bytes - 7))));
+
+        sendInChunks.apply(65_536).problem(400, "UNKNOWN_FIELD");
+        sendInChunks.apply(65_537).problem(413, "BODY_TOO_LARGE");
     }
 
     @Test

@@ -48,7 +48,10 @@ final class MailableAddresses {
             return Optional.of("must not contain an encoded word or a character that changes the direction of text");
         }
         int at = email.lastIndexOf('@');
-        if (at < 0 || ASCII.matcher(email).matches()) {
+        // ICU throws an exception for a very long label.
+        if (at < 0
+                || email.codePointCount(0, email.length()) > NewUser.LONGEST_EMAIL
+                || ASCII.matcher(email).matches()) {
             return Optional.empty();
         }
         if (!smtputf8 && !ASCII.matcher(email.substring(0, at)).matches()) {

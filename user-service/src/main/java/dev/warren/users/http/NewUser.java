@@ -28,7 +28,7 @@ record NewUser(
         Money creditLimit) {
 
     /** Something besides separators, no control characters, and nothing that UTF-8 cannot carry (lone surrogates). */
-    static final String NAME = "(?=[\\s\\S]{1,200}\\z)[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*";
+    static final String NAME = "(?=[\\s\\S]{1,200}\\z)\\p{Z}*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*";
 
     static final String NAME_RULE = "must be 1 to 200 characters, not blank, without control characters";
 
@@ -36,8 +36,11 @@ record NewUser(
 
     private static final String LABEL = "[\\p{L}\\p{M}\\p{N}]([\\p{L}\\p{M}\\p{N}-]*[\\p{L}\\p{M}\\p{N}])?";
 
+    static final int LONGEST_EMAIL = 254;
+
     /** Safe inside a mail header. The length comes first: a long text would exhaust the stack further on. */
-    static final String EMAIL = "(?=[\\s\\S]{1,254}\\z)" + ATOM + "(\\." + ATOM + ")*@" + LABEL + "(\\." + LABEL + ")*";
+    static final String EMAIL =
+            "(?=[\\s\\S]{1," + LONGEST_EMAIL + "}\\z)" + ATOM + "(\\." + ATOM + ")*@" + LABEL + "(\\." + LABEL + ")*";
 
     static final String EMAIL_RULE = "must be one address such as ada@example.org, at most 254 characters";
 

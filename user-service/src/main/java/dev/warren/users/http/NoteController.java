@@ -54,7 +54,7 @@ class NoteController {
 
             @NotNull(message = "must be present")
             @Pattern(
-                    regexp = "(?s)(?=.{1,1000}\\z)[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*",
+                    regexp = "(?s)(?=.{1,1000}\\z)\\p{Z}*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*",
                     message = "must be one line of 1 to 1000 characters")
             String text) {}
 

@@ -5,6 +5,7 @@ import dev.warren.messaging.deadletters.Edit;
 import io.micronaut.core.annotation.Introspected;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashMap;
@@ -35,7 +36,7 @@ record DeadLetterEdit(
         @Nullable @Pattern(regexp = DeadLetterEdit.SHORT, message = DeadLetterEdit.SHORT_RULE)
         String contentType,
 
-        @Nullable Map<String, String> headers) {
+        @Nullable @Size(max = 1000) Map<String, String> headers) {
 
     /** AMQP's short strings hold 255 bytes. */
     static final String SHORT = "[!-~]{1,255}";

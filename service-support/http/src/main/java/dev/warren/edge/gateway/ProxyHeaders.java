@@ -4,10 +4,10 @@ import dev.warren.edge.proxies.OriginalRequest;
 import io.micronaut.http.HttpHeaders;
 import io.micronaut.http.MutableHttpHeaders;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +21,8 @@ final class ProxyHeaders {
     static final String VIA = "1.1 warren";
 
     private static final Pattern VIA_GATEWAY = Pattern.compile("(^|,)\\s*[^\\s,]+\\s+warren(\\s|,|$)");
+
+    private static final Pattern MILLIS = Pattern.compile("[0-9]{1,9}");
 
     private static final Set<String> HOP_BY_HOP = Set.of(
             "connection",
@@ -37,10 +39,10 @@ final class ProxyHeaders {
 
     /** Copies all headers except those that apply to one connection only. */
     static void copy(HttpHeaders from, MutableHttpHeaders to) {
-        List<String> listed = from.getAll(HttpHeaders.CONNECTION).stream()
+        Set<String> listed = from.getAll(HttpHeaders.CONNECTION).stream()
                 .flatMap(value -> Stream.of(value.toLowerCase(Locale.ROOT).split(",")))
                 .map(String::trim)
-                .toList();
+                .collect(Collectors.toSet());
         from.forEachValue((name, value) -> {
             String key = name.toLowerCase(Locale.ROOT);
             if (!HOP_BY_HOP.contains(key) && !listed.contains(key)) {
@@ -57,7 +59,7 @@ final class ProxyHeaders {
 
     /** Returns the shorter of the limit and the value of {@link #TIMEOUT}, which is ignored unless it is a number. */
     static Duration timeout(@Nullable String millis, Duration limit) {
-        return millis == null || !millis.matches("[0-9]{1,9}")
+        return millis == null || !MILLIS.matcher(millis).matches()
                 ? limit
                 : Duration.ofMillis(Math.min(Long.parseLong(millis), limit.toMillis()));
     }

@@ -12,6 +12,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.HttpClientCodec;
+import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.GenericFutureListener;
@@ -24,6 +25,9 @@ import javax.net.ssl.SSLContext;
 
 /** Opens and closes the connections of tunnels, which are outside the client's pool. */
 final class TunnelConnections {
+
+    /** In bytes, as for the gateway's HTTP client. */
+    private static final int MAX_RESPONSE_HEADERS = 16_384;
 
     private static final int CONNECT_MILLIS = 1_000;
     private static final int LINGER_SECONDS = 30;
@@ -45,7 +49,7 @@ final class TunnelConnections {
                         if (uri.getScheme().equals("https")) {
                             channel.pipeline().addLast(tlsHandler(to));
                         }
-                        channel.pipeline().addLast(new HttpClientCodec(), reader);
+                        channel.pipeline().addLast(codec(), reader);
                     }
                 })
                 .connect(to.address(), to.port());
@@ -54,6 +58,10 @@ final class TunnelConnections {
             Future<?> last = connected.isSuccess() && tls != null ? tls.handshakeFuture() : connected;
             last.addListener(done);
         });
+    }
+
+    private static HttpClientCodec codec() {
+        return new HttpClientCodec(new HttpDecoderConfig().setMaxHeaderSize(MAX_RESPONSE_HEADERS), false, false);
     }
 
     private static SslHandler tlsHandler(Instance to) throws NoSuchAlgorithmException {

@@ -1,6 +1,7 @@
 package dev.warren.edge.idempotency;
 
 import dev.warren.edge.problem.ProblemException;
+import dev.warren.edge.problem.SafeValues;
 import dev.warren.edge.security.Caller;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpStatus;
@@ -29,7 +30,7 @@ public final class IdempotencyKeys {
         String key = keys.isEmpty() ? null : keys.getFirst();
         if (key != null && !KEY.matcher(key).matches()) {
             throw ProblemException.invalid(
-                    HEADER, key, "must be 1 to 128 visible ASCII characters but was \"" + key + '"');
+                    HEADER, key, "must be 1 to 128 visible ASCII characters" + SafeValues.butWas(HEADER, key));
         }
         return key;
     }

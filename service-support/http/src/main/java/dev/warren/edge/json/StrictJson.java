@@ -4,30 +4,20 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.AnnotationIntrospector;
-import com.fasterxml.jackson.databind.BeanDescription;
-import com.fasterxml.jackson.databind.DeserializationConfig;
-import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.CoercionAction;
 import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
-import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
-import com.fasterxml.jackson.databind.deser.ValueInstantiator;
-import com.fasterxml.jackson.databind.deser.impl.PropertyValueBuffer;
-import com.fasterxml.jackson.databind.deser.std.StdValueInstantiator;
-import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotationIntrospectorPair;
 import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.module.SimpleValueInstantiators;
 import com.fasterxml.jackson.databind.type.LogicalType;
-import java.io.IOException;
 
 /**
- * Configures Jackson for request bodies: every field is known, unique and not null, every value has its own JSON type,
- * and nothing follows the end. Clients would come to rely on whatever is tolerated.
+ * Configures Jackson for request bodies: every field is known, unique, not null and within its size, every value has its
+ * own JSON type, and nothing follows the end. Clients would come to rely on whatever is tolerated.
  */
 final class StrictJson {
 
@@ -39,9 +29,9 @@ final class StrictJson {
     static ObjectMapper from(ObjectMapper mapper) {
         ObjectMapper strict = mapper.copy();
         limit(strict);
-        var noNulls = new SimpleModule();
-        noNulls.setValueInstantiators(new NoNulls());
-        strict.registerModule(noNulls);
+        var checks = new SimpleModule();
+        checks.setValueInstantiators(new FieldChecks());
+        strict.registerModule(checks);
         strict.setAnnotationIntrospector(
                 new IgnoresNothing(strict.getDeserializationConfig().getAnnotationIntrospector()));
         strict.enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
@@ -92,45 +82,6 @@ final class StrictJson {
         @Override
         public JsonIgnoreProperties.Value findPropertyIgnoralByName(MapperConfig<?> config, Annotated annotated) {
             return JsonIgnoreProperties.Value.empty();
-        }
-    }
-
-    /**
-     * Refuses a record's field that is there and null: what is optional is left out. Values of maps may be null. Jackson's own
-     * {@code Nulls.FAIL} would refuse what is left out as well.
-     */
-    private static final class NoNulls extends SimpleValueInstantiators {
-
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        public ValueInstantiator findValueInstantiator(
-                DeserializationConfig config, BeanDescription type, ValueInstantiator usual) {
-            return usual instanceof StdValueInstantiator standard ? new OfPresent(standard) : usual;
-        }
-
-        private static final class OfPresent extends StdValueInstantiator {
-
-            private static final long serialVersionUID = 1L;
-
-            OfPresent(StdValueInstantiator usual) {
-                super(usual);
-            }
-
-            @Override
-            public Object createFromObjectWith(
-                    DeserializationContext context, SettableBeanProperty[] fields, PropertyValueBuffer values)
-                    throws IOException {
-                for (SettableBeanProperty field : fields) {
-                    if (values.hasParameter(field) && values.getParameter(field) == null) {
-                        var refused =
-                                MismatchedInputException.from(context.getParser(), field.getType(), "must not be null");
-                        refused.prependPath(getValueClass(), field.getName());
-                        throw refused;
-                    }
-                }
-                return super.createFromObjectWith(context, fields, values);
-            }
         }
     }
 }

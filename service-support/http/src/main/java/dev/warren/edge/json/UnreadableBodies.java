@@ -65,6 +65,7 @@ final class UnreadableBodies {
             case MismatchedInputException mismatch -> mismatch(place, mismatch);
             case InputCoercionException coercion -> wrong(place, coercion.getTargetType());
             case StreamConstraintsException limit -> beyondLimits(limit);
+            case FieldChecks.WrongSizeException size -> size.at(place.field());
             case JsonMappingException refused -> violated(place, refused.getOriginalMessage());
             case JsonProcessingException malformed -> malformed(place, malformed);
             case RuntimeException thrown -> refusedByConstructor(place, thrown);
@@ -166,8 +167,10 @@ final class UnreadableBodies {
     }
 
     private static ProblemException problem(Place place, String code, String rule) {
-        return place.field().isEmpty()
+        // The key of a map is the caller's text.
+        String field = SafeValues.cut(place.field());
+        return field.isEmpty()
                 ? problem(code, "The body " + rule)
-                : problem(code, place.field() + " " + rule).at(place.field(), place.value());
+                : problem(code, field + " " + rule).at(field, place.value());
     }
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param detail A description of the error and how to resolve it.
  * @param field The first invalid field, if any.
  * @param value The value of that field. Omitted for personal data.
- * @param errors All invalid fields, if several were found.
+ * @param errors The invalid fields, if several were found. At most 20 are listed.
  * @param instance The request path.
  */
 @Introspected
@@ -34,8 +34,16 @@ public record Problem(
 
     public static final String CONTENT_TYPE = "application/problem+json";
 
+    static final int MAX_ERRORS = 20;
+
+    private static final int LONGEST_DETAIL = 2000;
+    private static final int LONGEST_MESSAGE = 500;
+
+    /** Bounds the size of a problem, however much of the request its author has quoted. */
     public Problem {
-        errors = List.copyOf(errors);
+        detail = SafeValues.cut(detail, LONGEST_DETAIL);
+        field = field == null ? null : SafeValues.cut(field);
+        errors = errors.stream().limit(MAX_ERRORS).toList();
     }
 
     public static Problem of(HttpStatus status, String code, String detail) {
@@ -70,6 +78,8 @@ public record Problem(
 
         public FieldError {
             value = SafeValues.value(field, value);
+            field = SafeValues.cut(field);
+            message = SafeValues.cut(message, LONGEST_MESSAGE);
         }
     }
 }

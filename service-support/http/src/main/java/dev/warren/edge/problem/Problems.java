@@ -40,9 +40,11 @@ final class Problems {
 
     private final List<ProblemMapper> mistakes;
     private final long maxRequestSize;
+    private final long maxDecompressedSize;
 
     Problems(List<ProblemMapper> mistakes, HttpServerConfiguration server) {
         this.maxRequestSize = server.getMaxRequestSize();
+        this.maxDecompressedSize = Math.min(maxRequestSize, server.getMaxRequestBufferSize());
         this.mistakes = mistakes;
     }
 
@@ -75,6 +77,9 @@ final class Problems {
                         HttpStatus.BAD_REQUEST,
                         Codes.MALFORMED_REQUEST,
                         "The request body is incomplete. Send the whole body");
+            // Netty has no other sign that a body has outgrown the buffer while it was decompressed.
+            case DecompressionException large
+            when String.valueOf(large.getMessage()).contains("reached maximum size") -> tooLarge(maxDecompressedSize);
             case DecompressionException unpacked ->
                 Problem.of(
                         HttpStatus.BAD_REQUEST,

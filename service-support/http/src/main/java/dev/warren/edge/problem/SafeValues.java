@@ -18,10 +18,12 @@ public final class SafeValues {
     /** Also matches the unknown fields that a caller may try, such as {@code cardNumber}. */
     private static final Pattern PAYMENT = Pattern.compile("(?i)payment_?method|card");
 
+    private static final Pattern INDEX = Pattern.compile("\\[\\d*]");
+
     private SafeValues() {}
 
     private static boolean isHidden(String field, @Nullable Object value) {
-        String last = field.substring(field.lastIndexOf('.') + 1).replaceAll("\\[\\d*]", "");
+        String last = INDEX.matcher(field.substring(field.lastIndexOf('.') + 1)).replaceAll("");
         return PERSONAL.matcher(last).matches()
                 || ADDRESS.matcher(field).find()
                 || (PAYMENT.matcher(field).find() && CardNumbers.mayBeIn(String.valueOf(value)));
@@ -49,7 +51,11 @@ public final class SafeValues {
 
     /** At most 100 characters. */
     public static String cut(String text) {
+        return cut(text, LONGEST);
+    }
+
+    static String cut(String text, int longest) {
         int characters = text.codePointCount(0, text.length());
-        return characters <= LONGEST ? text : text.substring(0, text.offsetByCodePoints(0, LONGEST)) + "…";
+        return characters <= longest ? text : text.substring(0, text.offsetByCodePoints(0, longest)) + "…";
     }
 }

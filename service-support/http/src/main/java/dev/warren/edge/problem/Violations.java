@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Constraints that a request violates, all of them at once. */
+/** Constraints that a request violates, as far as {@link ViolationLimit} lets the validator find them. */
 final class Violations {
 
     private Violations() {}
@@ -24,7 +24,8 @@ final class Violations {
                 .sorted(Comparator.comparing(FieldError::field).thenComparing(FieldError::message))
                 .toList();
         FieldError first = errors.getFirst();
-        String more = errors.size() == 1 ? "" : " (and %s more, see errors)".formatted(errors.size() - 1);
+        String atLeast = errors.size() >= Problem.MAX_ERRORS ? "at least " : "";
+        String more = errors.size() == 1 ? "" : " (and %s%s more, see errors)".formatted(atLeast, errors.size() - 1);
         // A value that is not shown was there all the same.
         boolean shown = first.value() != null || first.code().equals(Codes.MISSING_FIELD);
         String value = shown ? SafeValues.butWas(first.field(), first.value()) : "";

@@ -35,8 +35,8 @@ public final class Proxies implements HttpClientAddressResolver {
     private static final Pattern SCHEME = Pattern.compile("https?");
     private static final Pattern HOST = Pattern.compile("([A-Za-z0-9._-]+|\\[[0-9A-Fa-f:.]+])(:\\d{1,5})?");
 
-    /** A prefix that starts with two slashes would name another host. */
-    private static final Pattern PREFIX = Pattern.compile("(/[A-Za-z0-9._~-]+)+/?");
+    /** A prefix that starts with two slashes would name another host. Backtracking would need a stack frame for each segment. */
+    private static final Pattern PREFIX = Pattern.compile("(?:/[A-Za-z0-9._~-]++)++/?");
 
     private final List<IpSubnetFilterRule> trusted;
     private final LiveInstances instances;
@@ -85,7 +85,8 @@ public final class Proxies implements HttpClientAddressResolver {
     }
 
     private static String prefix(HttpHeaders headers) {
-        return matching(PREFIX, headers.get("X-Forwarded-Prefix")).orElse("").replaceFirst("/$", "");
+        String prefix = matching(PREFIX, headers.get("X-Forwarded-Prefix")).orElse("");
+        return prefix.endsWith("/") ? prefix.substring(0, prefix.length() - 1) : prefix;
     }
 
     private static Optional<String> matching(Pattern pattern, @Nullable String value) {

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.edge.proxies.Proxies;
 import dev.warren.edge.testing.Announced;
+import dev.warren.edge.testing.Gzip;
 import dev.warren.edge.testing.Owner;
+import dev.warren.edge.testing.Wire;
 import dev.warren.local.TestClient;
 import dev.warren.local.TestClient.Answer;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -57,6 +59,38 @@ class GatewayTest {
         owners.add(owner);
         announced.all().add(owner.instance());
         return owner;
+    }
+
+    @Test
+    void the_largest_headers_that_a_service_accepts_also_pass_a_gateway() {
+        Owner carrier = owner("carrier", "/vans");
+        assertThat(withHeadersOf(8_192, "/parcels")).startsWith("HTTP/1.1 200");
+        assertThat(withHeadersOf(8_193, "/parcels")).startsWith("HTTP/1.1 431");
+        assertThat(withHeadersOf(8_193, "/vans")).startsWith("HTTP/1.1 431");
+
+        assertThat(withHeadersOf(8_192, "/vans")).startsWith("HTTP/1.1 200");
+
+        var forwarded = new StringBuilder("GET /parcels HTTP/1.1\r\nConnection: close\r\n");
+        carrier.asked()
+                .getFirst()
+                .headers()
+                .forEach((name, values) -> forwarded.append(name + ": " + String.join(", ", values) + "\r\n"));
+        assertThat(Wire.ask(server.getPort(), forwarded + "\r\n", false)).startsWith("HTTP/1.1 200");
+    }
+
+    /** The size of the headers does not include their line breaks. */
+    private String withHeadersOf(int bytes, String path) {
+        String start = "Host: localhost\r\nConnection: close\r\nCookie: a=";
+        String headers = start + "y".repeat(bytes - start.replace("\r\n", "").length());
+        return Wire.ask(server.getPort(), "GET " + path + " HTTP/1.1\r\n" + headers + "\r\n\r\n", false);
+    }
+
+    @Test
+    void a_body_that_is_too_large_once_it_is_decompressed_gets_413() throws IOException {
+        owner("carrier", "/vans");
+
+        caller.send("POST", "/vans", Gzip.padded("{}", 1_000_000), "Content-Encoding", "gzip")
+                .problem(413, "BODY_TOO_LARGE");
     }
 
     @Test

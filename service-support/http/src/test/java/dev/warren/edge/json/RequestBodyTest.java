@@ -12,6 +12,7 @@ import jakarta.inject.Inject;
 import java.io.ByteArrayInputStream;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -117,7 +118,7 @@ class RequestBodyTest {
                 "{$,'weight':{'grams':1,'scale':null}}        | MISSING_FIELD    | weight.scale      | -       | must be present but was missing or null",
                 "null                                         | MISSING_BODY     | -                 | -       | A JSON body is required",
                 "' '                                          | WRONG_TYPE       | -                 | -       | The body must be an object",
-                "{'items':[]}                                 | MISSING_FIELD    | fragile           | -       | must be present",
+                "{'name':'x'}                                 | MISSING_FIELD    | fragile           | -       | must be present",
             })
     void a_body_that_does_not_fit_is_blamed_on_its_field(
             String body, String code, String field, String value, String detail) {
@@ -149,6 +150,18 @@ class RequestBodyTest {
         assertThat(errors.path(1).path("message").asText()).isNotBlank();
         assertThat(errors.path(2).path("field").asText()).isEqualTo("name");
         assertThat(errors.path(2).has("value")).isFalse();
+    }
+
+    @Test
+    void a_list_is_counted_before_its_entries_are_validated() {
+        String items = String.join(",", Collections.nCopies(1_000, "{'quantity':0}"));
+
+        JsonNode problem =
+                send("{'name':'x','fragile':true,'items':[" + items + "]}").problem(400, "INVALID_VALUE");
+
+        assertThat(problem.path("detail").asText()).isEqualTo("items must be between 1 and 3 but were 1000");
+        assertThat(problem.path("value").asInt()).isEqualTo(1_000);
+        assertThat(problem.has("errors")).isFalse();
     }
 
     @Test

@@ -3,10 +3,14 @@ package dev.warren.edge.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.warren.edge.testing.Gzip;
 import dev.warren.local.TestClient;
 import dev.warren.local.TestClient.Answer;
+import io.micronaut.http.HttpStatus;
 import io.micronaut.test.extensions.junit5.annotation.MicronautTest;
 import jakarta.inject.Inject;
+import java.io.IOException;
+import java.util.Collections;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -181,5 +185,32 @@ class ProblemTest {
                         .asText())
                 .isEqualTo("Content-Encoding must be gzip or deflate, or left out, but was " + encoding);
         caller.post("/parcels", "{}", "Content-Encoding", "identity").problem(400, "MISSING_FIELD");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {65_537, 70_000, 10_000_000})
+    void a_body_that_is_too_large_once_it_is_decompressed_gets_413(int bytes) throws IOException {
+        assertThat(caller.send("POST", "/parcels", Gzip.padded("{}", bytes), "Content-Encoding", "gzip")
+                        .problem(413, "BODY_TOO_LARGE")
+                        .get("detail")
+                        .asText())
+                .contains("65536 bytes");
+    }
+
+    @Test
+    void a_compressed_body_may_be_as_large_as_any_other() throws IOException {
+        caller.send("POST", "/parcels", Gzip.padded("{}", 65_536), "Content-Encoding", "gzip")
+                .problem(400, "MISSING_FIELD");
+    }
+
+    @Test
+    void a_problem_stays_small_whatever_it_quotes() {
+        String text = "x".repeat(50_000);
+        var errors = Collections.nCopies(1_000, new Problem.FieldError(text, text, "INVALID_VALUE", text));
+
+        Problem problem =
+                Problem.of(HttpStatus.BAD_REQUEST, "INVALID_VALUE", text).with(errors);
+
+        assertThat(problem.toString()).hasSizeLessThan(20_000);
     }
 }

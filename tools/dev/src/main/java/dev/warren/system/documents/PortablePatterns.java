@@ -18,6 +18,7 @@ final class PortablePatterns {
         String portable = expression
                 .replace("[^\\p{Cc}\\p{Cs}\\p{Z}", NOT_CONTROL_OR_SPACE)
                 .replace("[^\\p{Cc}\\p{Cs}", NOT_CONTROL)
+                .replace("\\p{Z}*", NOT_CONTROL + "]*")
                 // Anything but the ASCII characters that are no letter or digit.
                 .replace("[\\p{L}\\p{M}\\p{N}]", "[^\\x00-\\x2f\\x3a-\\x40\\x5b-\\x60\\x7b-\\xa0]")
                 .replace("[\\p{L}\\p{M}\\p{N}-]", "[^\\x00-\\x2c\\x2e\\x2f\\x3a-\\x40\\x5b-\\x60\\x7b-\\xa0]");

@@ -12,6 +12,7 @@ import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -41,13 +42,13 @@ record Registration(
         @Nullable Boolean checksTokens,
         @Nullable @Min(1) @Max(20) Integer renewSeconds,
 
-        @Nullable @ArraySchema(maxItems = MOST_TYPES, schema = @Schema(pattern = TYPE))
+        @Nullable @Size(max = MOST_TYPES) @ArraySchema(schema = @Schema(pattern = TYPE))
         List<String> publishes,
 
-        @Nullable @ArraySchema(maxItems = MOST_TYPES, schema = @Schema(pattern = TYPE))
+        @Nullable @Size(max = MOST_TYPES) @ArraySchema(schema = @Schema(pattern = TYPE))
         List<String> consumes,
 
-        @Nullable @ArraySchema(maxItems = MOST_TYPES, schema = @Schema(pattern = TYPE))
+        @Nullable @Size(max = MOST_TYPES) @ArraySchema(schema = @Schema(pattern = TYPE))
         List<String> answers,
 
         @Nullable @Pattern(regexp = LINK, message = LINK_RULE)
@@ -90,10 +91,6 @@ record Registration(
     private static List<String> types(String field, @Nullable List<String> types) {
         if (types == null) {
             return List.of();
-        }
-        if (types.size() > MOST_TYPES) {
-            throw ProblemException.invalid(
-                    field, types.size(), "must have at most %s entries but had %s".formatted(MOST_TYPES, types.size()));
         }
         for (String type : types) {
             if (type == null || !type.matches(TYPE)) {
