@@ -16,7 +16,7 @@ micronaut:
     netty:
       # HTTP/2 is handled as HTTP/1 is, request by request: what dev.warren.edge.wire mends counts for both.
       legacy-multiplex-handlers: true
-      # More is answered 431. A request that a gateway has forwarded may have twice as many bytes of headers.
+      # More is answered 431.
       max-header-size: 8192
       max-initial-line-length: 4096
       parent:

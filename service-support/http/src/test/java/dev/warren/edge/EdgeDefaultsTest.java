@@ -26,7 +26,7 @@ class EdgeDefaultsTest {
             assertThat(server.getHost()).contains("127.0.0.1");
             assertThat(server.getMaxRequestSize()).isEqualTo(65_536);
             assertThat(server.getMaxRequestBufferSize()).isEqualTo(65_536);
-            assertThat(server.getMaxHeaderSize()).isEqualTo(8_192);
+            assertThat(server.getMaxHeaderSize()).isEqualTo(2 * 8192);
             assertThat(server.getMaxInitialLineLength()).isEqualTo(4_096);
             assertThat(server.getParent().getNumThreads()).isEqualTo(1);
 

@@ -39,6 +39,11 @@ class MailableAddressesTest {
         assertThat(withSmtpUtf8.wrong(email)).isPresent();
     }
 
+    @Test
+    void a_text_that_is_too_long_for_an_address_is_left_to_the_check_of_its_length() {
+        assertThat(usually.wrong("ada@" + "ü".repeat(5_000))).isEmpty();
+    }
+
     /** A label that is longer in ASCII than a label may be; digits of two scripts that read in two directions. */
     @Test
     void a_domain_that_has_no_ascii_form_never_passes() {
