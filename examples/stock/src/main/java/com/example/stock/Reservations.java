@@ -38,7 +38,12 @@ class Reservations {
      * @param refusal the answer to every further request
      * @param revision the revision of its {@link OrderUnits}; 0 if it has none
      */
-    record Reservation(UUID id, State state, boolean answered, @Nullable Refusal refusal, int revision) {}
+    record Reservation(
+            UUID id,
+            State state,
+            boolean answered,
+            @Nullable Refusal refusal,
+            int revision) {}
 
     private final Connection transaction;
     private final Articles articles;
@@ -58,8 +63,11 @@ class Reservations {
     }
 
     List<UUID> list(State state, UUID after) throws SQLException {
-        String sql = "select order_id from reservations where state = ? and order_id > ? order by order_id limit 1000";
-        return Sql.select(transaction, sql, row -> row.id("order_id"), state, after);
+        // With "state = ?", the planner would walk through all reservations in search of a frequent state.
+        String sql = """
+                select order_id from reservations where (state, order_id) > (?, ?) and state <= ?
+                order by state, order_id limit 1000""";
+        return Sql.select(transaction, sql, row -> row.id("order_id"), state, after, state);
     }
 
     /**

@@ -23,7 +23,13 @@ public final class Notifications {
 
     private static final String SELECT = """
             select notification_id, order_id, user_id, channel, template, status, failure, updated_at, (%s) as resendable
-            from notifications email where notification_id < ?""".formatted(ResendRules.BY_STAFF);
+            from notifications email where\s""".formatted(ResendRules.BY_STAFF);
+
+    private static final String NEWEST = "notification_id < ? order by notification_id desc limit ?";
+
+    /** With {@code user_id = ?}, the planner would walk through all notifications in search of a large customer's. */
+    private static final String NEWEST_OF_USER =
+            "user_id >= ? and (user_id, notification_id) < (?, ?) order by user_id desc, notification_id desc limit ?";
 
     private static final UUID ABOVE_ALL = new UUID(-1, -1);
 
@@ -44,19 +50,28 @@ public final class Notifications {
 
     /** @param below the last id of the page before, if any */
     public List<NotificationSummary> page(Which which, Optional<UUID> below, int limit) throws SQLException {
-        var sql = new StringBuilder(SELECT);
-        var parameters = new ArrayList<Object>(List.of(below.orElse(ABOVE_ALL)));
-        Stream.concat(which.owner().stream(), which.user().stream()).forEach(user -> {
-            sql.append(" and user_id = ?");
-            parameters.add(user);
-        });
-        which.order().ifPresent(order -> {
-            sql.append(" and " + NotificationRows.OF_ORDER);
-            parameters.addAll(NotificationRows.range(order));
-        });
-        parameters.add(limit);
-        return Sql.select(
-                database, sql + " order by notification_id desc limit ?", Notifications::summary, parameters.toArray());
+        List<UUID> users = Stream.concat(which.owner().stream(), which.user().stream())
+                .distinct()
+                .toList();
+        if (users.size() > 1) {
+            return List.of();
+        }
+        UUID end = below.orElse(ABOVE_ALL);
+        if (which.order().isEmpty()) {
+            return users.isEmpty()
+                    ? select(NEWEST, end, limit)
+                    : select(NEWEST_OF_USER, users.getFirst(), users.getFirst(), end, limit);
+        }
+        var parameters = new ArrayList<Object>(users);
+        parameters.addAll(NotificationRows.range(which.order().get()));
+        parameters.addAll(List.of(end, limit));
+        return select(
+                "user_id = ? and ".repeat(users.size()) + NotificationRows.OF_ORDER + " and " + NEWEST,
+                parameters.toArray());
+    }
+
+    private List<NotificationSummary> select(String condition, Object... parameters) throws SQLException {
+        return Sql.select(database, SELECT + condition, Notifications::summary, parameters);
     }
 
     public Optional<Notice> find(UUID id) throws SQLException {

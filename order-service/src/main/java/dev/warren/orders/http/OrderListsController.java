@@ -10,7 +10,6 @@ import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
 import dev.warren.events.ApprovalEvent;
 import dev.warren.events.OrderId;
-import dev.warren.events.UserId;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.orders.placing.OrderRequest;
@@ -19,6 +18,7 @@ import dev.warren.orders.saga.OrderInput;
 import dev.warren.orders.saga.OrderInput.ResendRequest;
 import dev.warren.orders.saga.OrderStatus;
 import dev.warren.orders.shipping.ShippingHolds;
+import dev.warren.orders.storage.OrderFilter;
 import dev.warren.orders.storage.Orders;
 import dev.warren.orders.support.Finding;
 import dev.warren.orders.support.Searches;
@@ -38,7 +38,7 @@ import io.micronaut.security.annotation.Secured;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.sql.SQLException;
 import java.time.ZoneId;
-import java.util.Optional;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -116,27 +116,28 @@ class OrderListsController {
                             + " status=CONFIRMED&fulfilled=false, without q, userId and waiting");
         }
         ZoneId timeZone = Days.zone(zone);
-        var user = Optional.ofNullable(userId).map(it -> new UserId(Ids.parse("userId", it)));
-        var which = new Orders.Which(caller.only(), user, Optional.ofNullable(status))
-                .condition()
-                .and(Orders.Condition.placedOn(Days.between(from, to, timeZone)));
+        var which = OrderFilter.ownedBy(caller.only());
+        if (userId != null) {
+            which = which.ofUsers(List.of(Ids.parse("userId", userId)));
+        }
+        Days days = Days.between(from, to, timeZone);
+        which = which.between(days.first(), days.end());
+        if (status != null) {
+            which = which.withStatus(status);
+        }
         if (fulfilled != null) {
-            which = which.and(Orders.Condition.of(fulfilled ? "fulfilled_at is not null" : "fulfilled_at is null"));
+            which = which.fulfilled(fulfilled);
         }
         if (waiting != null) {
-            which = which.and(waitingOrders.of(waiting));
+            which = which.among(waitingOrders.of(waiting));
         }
         if (reference != null && !reference.matches(ApprovalEvent.REFERENCE)) {
             throw ProblemException.invalid(
                     "reference", reference, OrderRequest.REFERENCE_RULE + SafeValues.butWas("reference", reference));
         }
+        OrderFilter filter = reference == null ? which : which.withReference(reference);
         if (q == null) {
-            // No single index has the unfulfilled orders of all statuses.
-            boolean isByStatus = Boolean.FALSE.equals(fulfilled)
-                    && status == null
-                    && user.isEmpty()
-                    && caller.only().isEmpty();
-            var source = source(which, reference, isByStatus);
+            ShippingHolds.Source source = (below, limit) -> orders.page(filter, below, limit);
             var rows = isToShip ? holds.withoutHeld(source, page) : source.page(page.after(), page.limit() + 1);
             return view(Page.of(rows, page, it -> it.id().value()), isToShip, caller);
         }
@@ -147,21 +148,9 @@ class OrderListsController {
                     "the q parameter requires the support or operator role; omit it to list "
                             + (caller.only().isEmpty() ? "all" : "your own") + " orders");
         }
-        if (reference != null) {
-            which = which.and(Orders.Condition.of("reference = ?", reference));
-        }
-        Page<Order> found = finding.find(q, timeZone, which, page, caller);
+        Page<Order> found = finding.find(q, timeZone, filter, page, caller);
         return view(
                 isToShip ? new Page<>(holds.withoutHeld(found.items()), found.nextCursor()) : found, isToShip, caller);
-    }
-
-    private ShippingHolds.Source source(Orders.Condition which, @Nullable String reference, boolean isByStatus) {
-        if (reference != null) {
-            return (below, limit) -> orders.pageOfReference(reference, which, below, limit);
-        }
-        return isByStatus
-                ? (below, limit) -> orders.pageOfEachStatus(which, below, limit)
-                : (below, limit) -> orders.page(which, below, limit);
     }
 
     private Page<OrderView> view(Page<Order> page, boolean isToShip, Caller caller) {

@@ -13,8 +13,8 @@ import dev.warren.orders.customers.Customers;
 import dev.warren.orders.customers.Customers.Customer.Known;
 import dev.warren.orders.customers.Customers.Customer.Unknown;
 import dev.warren.orders.customers.Customers.Customer.Untold;
+import dev.warren.orders.storage.OrderFilter;
 import dev.warren.orders.storage.Orders;
-import dev.warren.orders.storage.Orders.Which;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
@@ -25,7 +25,7 @@ import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
 import io.micronaut.security.annotation.Secured;
 import java.sql.SQLException;
-import java.util.Optional;
+import java.util.List;
 
 /** Reads a user's orders while it requests the user from user-service. */
 @Controller("/users")
@@ -57,8 +57,7 @@ class UserOrdersController {
         }
         Format format = Accept.format(http);
         var customer = customers.find(user, format);
-        var rows = orders.page(
-                new Which(caller.only(), Optional.of(user), Optional.empty()), page.after(), page.limit() + 1);
+        var rows = orders.page(OrderFilter.ALL.ofUsers(List.of(user.value())), page.after(), page.limit() + 1);
         var found = views.of(Page.of(rows, page, it -> it.id().value()), caller);
         var answer = switch (customer.join()) {
             case Known known -> UserOrders.of(known.user(), found);

@@ -11,8 +11,9 @@ import dev.warren.events.OrderLine;
 import dev.warren.events.UserId;
 import dev.warren.messaging.database.Sql;
 import dev.warren.orders.saga.Order;
+import dev.warren.orders.storage.Condition;
+import dev.warren.orders.storage.OrderFilter;
 import dev.warren.orders.storage.Orders;
-import dev.warren.orders.storage.Orders.Condition;
 import io.micronaut.core.annotation.Introspected;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
@@ -30,7 +31,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
@@ -53,10 +53,9 @@ class MapController {
                             .collect(Collectors.joining(", ")))
             + " where (deadline is not null or outstanding <> 'NOTHING') and ";
 
-    /** An order's id is a UUIDv7, so a range of the primary key selects the orders of a period. */
     private static final String TOTALS = Stage.PASSED.stream()
             .map(it -> "count(*) filter (where %s) as %s".formatted(it.condition, it))
-            .collect(Collectors.joining(", ", "select ", " from orders where id >= ? and "));
+            .collect(Collectors.joining(", ", "select ", " from orders where "));
 
     private static final int UUID_TIME_SHIFT = 16;
 
@@ -80,7 +79,7 @@ class MapController {
 
     @Get("/stages")
     Counts stages(Caller caller) throws SQLException {
-        Condition visible = visibleTo(caller);
+        Condition visible = OrderFilter.ownedBy(caller.only()).unsettled().condition();
         return Sql.select(
                         database,
                         COUNTS + visible.sql(),
@@ -105,9 +104,9 @@ class MapController {
         // Limits the rows that a caller can have counted. A day has at most 25 hours.
         long now = clock.millis();
         long from = Math.clamp(since, now - Duration.ofHours(25).toMillis(), now);
-        Condition visible = visibleTo(caller);
-        var values = new ArrayList<Object>(visible.values());
-        values.addFirst(new UUID(from << UUID_TIME_SHIFT, 0));
+        Condition visible = OrderFilter.ownedBy(caller.only())
+                .between(new UUID(from << UUID_TIME_SHIFT, 0), null)
+                .condition();
         return Sql.select(
                         database,
                         TOTALS + visible.sql(),
@@ -118,7 +117,7 @@ class MapController {
                             }
                             return totals;
                         },
-                        values.toArray())
+                        visible.values().toArray())
                 .getFirst();
     }
 
@@ -184,17 +183,12 @@ class MapController {
             PageRequest page,
             Caller caller)
             throws SQLException {
-        Condition which = visibleTo(caller)
-                .and(Condition.of(stage.condition))
-                .and(Condition.placedOn(Days.between(from, to, Days.zone(zone))));
+        Days days = Days.between(from, to, Days.zone(zone));
+        OrderFilter which = stage.narrow(OrderFilter.ownedBy(caller.only())).between(days.first(), days.end());
         return Page.of(
                         orders.page(which, page.after(), page.limit() + 1),
                         page,
                         it -> it.id().value())
                 .map(Line::of);
-    }
-
-    private static Condition visibleTo(Caller caller) {
-        return new Orders.Which(caller.only(), Optional.empty(), Optional.empty()).condition();
     }
 }

@@ -6,6 +6,9 @@ import dev.warren.orders.saga.Order.AwaitingCredit;
 import dev.warren.orders.saga.Order.AwaitingPayment;
 import dev.warren.orders.saga.Order.Cancelled;
 import dev.warren.orders.saga.Order.Confirmed;
+import dev.warren.orders.saga.OrderStatus;
+import dev.warren.orders.storage.OrderFilter;
+import dev.warren.orders.storage.Phase;
 import java.util.List;
 
 /** A node of the saga map, with the SQL condition that selects its orders. {@code journey.js} draws the nodes. */
@@ -35,6 +38,22 @@ enum Stage {
 
     Stage(String condition) {
         this.condition = condition;
+    }
+
+    /** Narrows a list to the orders that meet the condition. */
+    OrderFilter narrow(OrderFilter orders) {
+        return switch (this) {
+            case PLACED -> orders;
+            case CREDIT -> orders.in(Phase.PLACED);
+            case PAYMENT -> orders.in(Phase.CREDIT_RESERVED).where("delayed_by is null");
+            case DELAYED -> orders.in(Phase.CREDIT_RESERVED).where("delayed_by is not null");
+            case CONFIRMED -> orders.in(Phase.CONFIRMED).fulfilled(false);
+            case FULFILLED -> orders.in(Phase.CONFIRMED).fulfilled(true);
+            case CANCELLED -> orders.withStatus(OrderStatus.CANCELLED);
+            case RELEASE -> orders.in(Phase.RELEASE, Phase.RELEASE_AND_REFUND);
+            case REFUND -> orders.in(Phase.REFUND, Phase.RELEASE_AND_REFUND);
+            case SETTLED -> orders.in(Phase.SETTLED);
+        };
     }
 
     /** Returns where the order is now. A cancelled order can wait for its credit release and its refund at once. */

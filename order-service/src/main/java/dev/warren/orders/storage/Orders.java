@@ -1,21 +1,17 @@
 package dev.warren.orders.storage;
 
-import dev.warren.edge.paging.Days;
 import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
 import dev.warren.messaging.database.Sql;
 import dev.warren.orders.saga.Order;
-import dev.warren.orders.saga.OrderStatus;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.StringJoiner;
 import java.util.UUID;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.joda.money.Money;
 
 /** The orders as people read them, newest first. Every method blocks on the database; thread-safe. */
 @Singleton
@@ -23,6 +19,16 @@ public final class Orders {
 
     private static final String OPEN =
             "select count(*) from (select from orders where deadline is not null limit ?) as open";
+
+    /** The offset keeps the other conditions from choosing the index. */
+    private static final String AMONG =
+            "id = any(array(select id from (select * from orders where %s offset 0) as candidates where %s))";
+
+    private static final String EXISTING_TOTALS = """
+            select minor, code from unnest(?::bigint[], ?::bpchar[]) as wanted (minor, code)
+            where (minor, code) = (
+                select total_minor, currency from orders where (total_minor, currency) >= (minor, code)
+                order by total_minor, currency limit 1)""";
 
     /** Where the first page begins. */
     public static final UUID ABOVE_ALL = new UUID(-1, -1);
@@ -35,51 +41,15 @@ public final class Orders {
 
     /** @param owner whose it must be; empty for anybody's */
     public Optional<Order> find(OrderId id, Optional<UUID> owner) throws SQLException {
-        return query(owner, "id = ?", List.of(id.value())).stream().findFirst();
-    }
-
-    /**
-     * Which orders are asked for.
-     *
-     * @param owner whose all of them must be, whoever is asked for; empty for anybody's
-     * @param user whose orders; empty for everybody's
-     */
-    public record Which(Optional<UUID> owner, Optional<UserId> user, Optional<OrderStatus> status) {
-        public Condition condition() {
-            return Stream.of(
-                            owner.map(it -> Condition.of("user_id = ?", it)),
-                            user.map(it -> Condition.of("user_id = ?", it.value())),
-                            // No parameter: one plan for all statuses would read every order in search of a rare one.
-                            status.map(it -> Condition.of("status = '%s'".formatted(it.name()))))
-                    .flatMap(Optional::stream)
-                    .reduce(Condition.ANY, Condition::and);
-        }
-    }
-
-    /** What the orders must be, in SQL. */
-    public record Condition(String sql, List<?> values) {
-        public static final Condition ANY = of("true");
-
-        public static Condition of(String sql, Object... values) {
-            return new Condition(sql, List.of(values));
-        }
-
-        /** An order's id begins with the time at which it was placed. */
-        public static Condition placedOn(Days days) {
-            Condition since = days.first() == null ? ANY : of("id >= ?", days.first());
-            return days.end() == null ? since : since.and(of("id < ?", days.end()));
-        }
-
-        public Condition and(Condition other) {
-            return new Condition(
-                    "(%s) and (%s)".formatted(sql, other.sql),
-                    Stream.concat(values.stream(), other.values.stream()).toList());
-        }
+        // In the query, the owner could lead the planner to the index of all that customer's orders.
+        return OrderRows.TABLE.select(database, "id = ?", id.value()).stream()
+                .filter(it -> owner.map(it.purchase().userId().value()::equals).orElse(true))
+                .findFirst();
     }
 
     /** The order that a user has placed under an idempotency key. */
     public Optional<Order> placedUnder(UserId user, String key) throws SQLException {
-        return query(Optional.of(user.value()), "idempotency_key = ?", List.of(key)).stream()
+        return OrderRows.TABLE.select(database, "user_id = ? and idempotency_key = ?", user.value(), key).stream()
                 .findFirst();
     }
 
@@ -94,42 +64,60 @@ public final class Orders {
                 which.values().toArray());
     }
 
-    public List<Order> page(Which which, Optional<UUID> below, int limit) throws SQLException {
-        return page(which.condition(), below, limit);
-    }
-
     /** @param below the last id of the page before, if any */
-    public List<Order> page(Condition which, Optional<UUID> below, int limit) throws SQLException {
-        var all = which.and(Condition.of("id < ?", below.orElse(ABOVE_ALL)));
+    public List<Order> page(OrderFilter filter, Optional<UUID> below, int limit) throws SQLException {
+        Condition newest = newest(filter.between(null, below.orElse(null)), limit);
         return OrderRows.TABLE.select(
                 database,
-                all.sql() + " order by id desc limit " + limit,
-                all.values().toArray());
+                newest.sql() + " order by id desc limit " + limit,
+                newest.values().toArray());
     }
 
-    /** Like {@link #page(Condition, Optional, int)}, but reads each status through its own index. */
-    public List<Order> pageOfEachStatus(Condition which, Optional<UUID> below, int limit) throws SQLException {
-        var all = which.and(Condition.of("id < ?", below.orElse(ABOVE_ALL)));
-        var newest = new StringJoiner(" union all ", "id = any(array(", "))");
-        var values = new ArrayList<Object>();
-        for (OrderStatus status : OrderStatus.values()) {
-            newest.add("(select id from orders where status = '%s' and %s order by id desc limit %s)"
-                    .formatted(status.name(), all.sql(), limit));
-            values.addAll(all.values());
+    /** Chooses the index that serves the filter. */
+    private Condition newest(OrderFilter filter, int limit) throws SQLException {
+        if (filter.candidates != null) {
+            Condition all = filter.condition();
+            return new Condition(
+                    AMONG.formatted(filter.candidates.sql(), all.sql()),
+                    filter.candidates.and(all).values());
         }
-        return page(new Condition(newest.toString(), values), below, limit);
+        IndexRanges ranges = IndexRanges.WHOLE;
+        Condition rest = filter.rest;
+        if (filter.reference != null) {
+            ranges = filter.users == null
+                    ? ranges.by("reference", "text", List.of(filter.reference))
+                    : ranges.by(
+                            "(user_id::text || reference)",
+                            "text",
+                            filter.users.stream()
+                                    .map(it -> it + filter.reference)
+                                    .toList());
+            rest = rest.and(Condition.of("reference is not null"));
+        } else if (filter.users != null) {
+            ranges = ranges.by("user_id", "uuid", filter.users);
+        }
+        if (filter.totals != null && ranges.columns().isEmpty()) {
+            ranges =
+                    ranges.by(List.of("total_minor", "currency"), List.of("bigint", "bpchar"), existing(filter.totals));
+        } else if (filter.totals != null) {
+            rest = rest.and(OrderFilter.hasTotal(filter.totals));
+        }
+        if (ranges.columns().isEmpty() && filter.states.equals(OrderFilter.ALL.states)) {
+            return rest.and(Condition.of("id >= ? and id < ?", filter.first, filter.end));
+        }
+        List<Integer> states =
+                filter.states.stream().map(OrderFilter.State::number).toList();
+        return ranges.by(OrderFilter.STATE, "int4", states).newest(filter, rest, limit);
     }
 
-    /** Like {@link #page(Condition, Optional, int)}, for the orders that have exactly this reference. */
-    public List<Order> pageOfReference(String reference, Condition which, Optional<UUID> below, int limit)
-            throws SQLException {
-        // With "reference = ?", the planner would walk the primary key in search of a frequent reference.
-        var all = which.and(Condition.of(
-                "reference >= ? and (reference, id) < (?, ?)", reference, reference, below.orElse(ABOVE_ALL)));
-        return OrderRows.TABLE.select(
+    /** An amount without a currency means a total in each of some hundred currencies, of which a shop uses few. */
+    private List<List<Object>> existing(List<Money> totals) throws SQLException {
+        return Sql.select(
                 database,
-                all.sql() + " order by reference desc, id desc limit " + limit,
-                all.values().toArray());
+                EXISTING_TOTALS,
+                row -> List.of(row.number("minor"), row.text("code")),
+                Sql.array("bigint", totals, Money::getAmountMinorLong),
+                Sql.array("text", totals, it -> it.getCurrencyUnit().getCode()));
     }
 
     /**
@@ -149,24 +137,10 @@ public final class Orders {
                 Sql.array("bigint", known, Map.Entry::getValue));
     }
 
-    /** Returns the ids of the user's orders that are in progress, or cancelled and not settled. */
-    public List<UUID> unsettled(UserId user, int limit) throws SQLException {
-        return ids(
-                Condition.of("user_id = ? and (deadline is not null or outstanding <> 'NOTHING')", user.value()),
-                limit);
-    }
-
     /** How many are neither confirmed nor cancelled, counted up to {@code limit}. */
     public int open(int limit) throws SQLException {
         return (int) Sql.select(database, OPEN, row -> row.number("count"), limit)
                 .getFirst()
                 .longValue();
-    }
-
-    private List<Order> query(Optional<UUID> owner, String conditions, List<Object> parameters) throws SQLException {
-        var all = new ArrayList<>(parameters);
-        owner.ifPresent(all::addFirst);
-        return OrderRows.TABLE.select(
-                database, (owner.isPresent() ? "user_id = ? and " : "") + conditions, all.toArray());
     }
 }

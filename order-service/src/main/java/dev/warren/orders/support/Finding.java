@@ -16,24 +16,25 @@ import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.requests.Format;
 import dev.warren.messaging.requests.Requests;
 import dev.warren.orders.saga.Order;
+import dev.warren.orders.storage.Condition;
+import dev.warren.orders.storage.OrderFilter;
 import dev.warren.orders.storage.Orders;
-import dev.warren.orders.storage.Orders.Condition;
 import io.micronaut.http.HttpStatus;
 import jakarta.inject.Singleton;
+import java.math.BigInteger;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneId;
-import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.joda.money.Money;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,11 +46,6 @@ public final class Finding {
     private static final Duration ANSWER = Duration.ofSeconds(3);
     private static final int MOST_IDS = 10_000;
     private static final int INDEXED_DIGITS = 8;
-
-    /** The newest of each value, by its own range of the index: a page costs the same whether a value has one order or a million. */
-    private static final String NEWEST_OF_EACH = """
-            id = any(array(select found.id from unnest(?) as wanted, lateral (
-                select id from orders where (%1$s, id) < (wanted, ?) and %1$s >= wanted and (%2$s) order by %1$s desc, id desc limit ?) found))""";
 
     private final Orders orders;
     private final Requests requests;
@@ -67,7 +63,7 @@ public final class Finding {
      *
      * @param zone the time zone of a date in the text
      */
-    public Page<Order> find(String text, ZoneId zone, Condition filter, PageRequest page, Caller caller)
+    public Page<Order> find(String text, ZoneId zone, OrderFilter filter, PageRequest page, Caller caller)
             throws SQLException {
         List<Order> referenced = referenced(text, filter, page);
         var byReference = new Matches(
@@ -90,11 +86,11 @@ public final class Finding {
     }
 
     /** People write the reference 10042 as #10042. */
-    private List<Order> referenced(String text, Condition filter, PageRequest page) throws SQLException {
+    private List<Order> referenced(String text, OrderFilter filter, PageRequest page) throws SQLException {
         var found = new ArrayList<Order>();
         for (String reference : new HashSet<>(List.of(text, text.strip().replaceFirst("^# ?", "")))) {
             if (reference.matches(ApprovalEvent.REFERENCE)) {
-                found.addAll(orders.pageOfReference(reference, filter, page.after(), page.limit() + 1));
+                found.addAll(orders.page(filter.withReference(reference), page.after(), page.limit() + 1));
             }
         }
         found.sort(Comparator.comparing((Order it) -> it.id().toString()).reversed());
@@ -116,7 +112,7 @@ public final class Finding {
         return matches.page();
     }
 
-    private Matches byClues(List<Clue> clues, String text, ZoneId zone, Condition filter, PageRequest page)
+    private Matches byClues(List<Clue> clues, String text, ZoneId zone, OrderFilter filter, PageRequest page)
             throws SQLException {
         Clue likeliest = clues.getFirst();
         Clue matched = likeliest;
@@ -146,7 +142,7 @@ public final class Finding {
             throw failure;
         }
         var shown = Page.of(
-                orders.page(among(ids), page.after(), page.limit() + 1),
+                orders.page(among(ids, OrderFilter.ALL), page.after(), page.limit() + 1),
                 page,
                 it -> it.id().value());
         return new Matches(matched.getClass().getSimpleName(), shown);
@@ -161,38 +157,41 @@ public final class Finding {
         };
     }
 
-    private List<UUID> matching(Clue clue, ZoneId zone, Condition filter, PageRequest page) throws SQLException {
-        Condition found = switch (clue) {
-            case Clue.Id it -> withId(it.id(), filter, page);
+    private List<UUID> matching(Clue clue, ZoneId zone, OrderFilter filter, PageRequest page) throws SQLException {
+        OrderFilter found = switch (clue) {
+            case Clue.Id it -> withId(it.id(), filter);
             case Clue.PartOfId it -> withPart(it.digits(), filter, page);
-            case Clue.Day it -> placedOn(it.day(), zone);
-            case Clue.Amount it -> costing(it.totals(), filter, page);
-            case Clue.Reference it -> among(ask("payment-service", Catalogue.PAYMENT_SEARCH, it.text()));
-            case Clue.Person it -> ofPerson(it.text(), filter, page);
+            case Clue.Day it -> placedOn(it.day(), zone, filter);
+            case Clue.Amount it -> filter.withTotals(it.totals());
+            case Clue.Reference it -> among(ask("payment-service", Catalogue.PAYMENT_SEARCH, it.text()), filter);
+            case Clue.Person it -> filter.ofUsers(usersNamed(it.text()));
         };
-        return newest(filter.and(found), page);
+        return newest(found, page);
     }
 
-    private List<UUID> newest(Condition condition, PageRequest page) throws SQLException {
-        return orders.page(condition, page.after(), page.limit() + 1).stream()
+    private List<UUID> newest(OrderFilter filter, PageRequest page) throws SQLException {
+        return orders.page(filter, page.after(), page.limit() + 1).stream()
                 .map(it -> it.id().value())
                 .toList();
     }
 
-    private Condition withId(UUID id, Condition filter, PageRequest page) throws SQLException {
+    private OrderFilter withId(UUID id, OrderFilter filter) throws SQLException {
         // A mail's id has the time of its order.
-        var known = orders.ids(placed(id.getMostSignificantBits() >>> 16, Duration.ofMillis(1)), MOST_IDS).stream()
-                .filter(it -> it.equals(id) || new NotificationId(id).isAbout(new OrderId(it)))
-                .toList();
+        long millis = id.getMostSignificantBits() >>> 16;
+        var known =
+                orders.ids(Condition.of("id >= ? and id < ?", firstId(millis), firstId(millis + 1)), MOST_IDS).stream()
+                        .filter(it -> it.equals(id) || new NotificationId(id).isAbout(new OrderId(it)))
+                        .toList();
         if (!known.isEmpty()) {
-            return among(known);
+            return among(known, filter);
         }
-        return orders.ids(Condition.of("user_id = ?", id), 1).isEmpty()
-                ? among(ask("payment-service", Catalogue.PAYMENT_SEARCH, id.toString()))
-                : newestOfEach("user_id", Sql.ids(List.of(id)), filter, page);
+        return orders.page(OrderFilter.ALL.ofUsers(List.of(id)), Optional.empty(), 1)
+                        .isEmpty()
+                ? among(ask("payment-service", Catalogue.PAYMENT_SEARCH, id.toString()), filter)
+                : filter.ofUsers(List.of(id));
     }
 
-    private Condition withPart(String digits, Condition filter, PageRequest page) throws SQLException {
+    private OrderFilter withPart(String digits, OrderFilter filter, PageRequest page) throws SQLException {
         String end = new StringBuilder(digits).reverse().substring(0, Math.min(digits.length(), INDEXED_DIGITS));
         var ending = orders.ids(
                 Condition.of(
@@ -201,46 +200,34 @@ public final class Finding {
                         end + "g",
                         "%" + digits),
                 MOST_IDS);
-        var beginning = Condition.of("id between rpad(?, 32, '0')::uuid and rpad(?, 32, 'f')::uuid", digits, digits);
+        var beginning = new BigInteger(digits, 16);
+        int otherBits = 128 - 4 * digits.length();
         var all = new ArrayList<>(ending);
-        all.addAll(newest(filter.and(beginning), page));
-        return among(all);
+        all.addAll(newest(
+                filter.between(
+                        id(beginning.shiftLeft(otherBits)),
+                        id(beginning.add(BigInteger.ONE).shiftLeft(otherBits))),
+                page));
+        return among(all, filter);
+    }
+
+    private static UUID id(BigInteger bits) {
+        return new UUID(bits.shiftRight(64).longValue(), bits.longValue());
     }
 
     /** A day on which the clocks change does not have 24 hours. */
-    private static Condition placedOn(LocalDate day, ZoneId zone) {
-        ZonedDateTime start = day.atStartOfDay(zone);
-        return placed(
-                start.toInstant().toEpochMilli(),
-                Duration.between(start, day.plusDays(1).atStartOfDay(zone)));
+    private static OrderFilter placedOn(LocalDate day, ZoneId zone, OrderFilter filter) {
+        return filter.between(
+                firstId(day.atStartOfDay(zone).toInstant().toEpochMilli()),
+                firstId(day.plusDays(1).atStartOfDay(zone).toInstant().toEpochMilli()));
     }
 
     /** An id begins with the milliseconds at which it was made. */
-    private static Condition placed(long fromMillis, Duration within) {
-        return Condition.of(
-                "id >= ? and id < ?",
-                new UUID(fromMillis << 16, 0),
-                new UUID((fromMillis + within.toMillis()) << 16, 0));
+    private static UUID firstId(long millis) {
+        return new UUID(millis << 16, 0);
     }
 
-    private static Condition costing(List<Money> totals, Condition filter, PageRequest page) {
-        var exactly = Condition.of(
-                "currency || total_minor = any(?)",
-                Sql.array("text", totals, it -> it.getCurrencyUnit().getCode() + it.getAmountMinorLong()));
-        return newestOfEach(
-                "total_minor",
-                Sql.array(
-                        "bigint",
-                        totals.stream()
-                                .map(Money::getAmountMinorLong)
-                                .distinct()
-                                .toList(),
-                        it -> it),
-                filter.and(exactly),
-                page);
-    }
-
-    private Condition ofPerson(String text, Condition filter, PageRequest page) {
+    private List<UUID> usersNamed(String text) {
         var users = ask("user-service", Catalogue.USER_SEARCH, text);
         if (users.size() > Search.MOST_HITS) {
             throw ProblemException.invalid(
@@ -249,18 +236,11 @@ public final class Finding {
                     "matches more than %s users; enter more of the name, or the email address"
                             .formatted(Search.MOST_HITS));
         }
-        return newestOfEach("user_id", Sql.ids(users), filter, page);
+        return users;
     }
 
-    private static Condition newestOfEach(String column, Sql.Values wanted, Condition filter, PageRequest page) {
-        var values = new ArrayList<Object>(List.of(wanted, page.after().orElse(Orders.ABOVE_ALL)));
-        values.addAll(filter.values());
-        values.add(page.limit() + 1);
-        return new Condition(NEWEST_OF_EACH.formatted(column, filter.sql()), values);
-    }
-
-    private static Condition among(List<UUID> ids) {
-        return Condition.of("id = any(?)", Sql.ids(ids));
+    private static OrderFilter among(List<UUID> ids, OrderFilter filter) {
+        return filter.among(Condition.of("id = any(?)", Sql.ids(ids)));
     }
 
     /** No answer is not the same as nobody. */

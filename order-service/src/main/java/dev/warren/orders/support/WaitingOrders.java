@@ -3,7 +3,7 @@ package dev.warren.orders.support;
 import dev.warren.edge.support.Ranges;
 import dev.warren.messaging.database.Sql;
 import dev.warren.orders.saga.OrderStatus;
-import dev.warren.orders.storage.Orders.Condition;
+import dev.warren.orders.storage.Condition;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micronaut.context.annotation.ConfigurationProperties;

@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import javax.sql.DataSource;
@@ -33,12 +34,29 @@ public final class Payments {
             captured_at >= ? and (captured_at, payment_id) < (?, ?)
             order by captured_at desc, payment_id desc limit ?""";
 
+    /** With {@code user_id = ?}, the planner would walk through all payments in search of a large customer's. */
+    private static final String PAGE_OF_USER = """
+            user_id >= ? and (user_id, payment_id) < (?, ?) and payment_id is not null
+            order by user_id desc, payment_id desc limit ?""";
+
+    /** It has no earliest time, because that would not end the scan of the user's payments. */
+    private static final String CAPTURED_OF_USER = """
+            user_id >= ? and (user_id, captured_at, payment_id) < (?, ?, ?) and captured_at is not null
+            order by user_id desc, captured_at desc, payment_id desc limit ?""";
+
     private static final String STUCK = "status in ('REFUND_FAILED', 'UNRESOLVED') order by payment_id limit ?";
 
-    private static final String NEEDS_SOMEBODY =
-            "(status in ('REFUND_FAILED', 'UNRESOLVED') or status = 'DISPUTED' and deadline is not null) and ";
-    private static final String OPEN =
-            "payment_id is not null and status not in ('CAPTURED', 'REFUNDED', 'DECLINED') order by payment_id desc limit ?";
+    /** The offset keeps the planner to the partial indexes of these few payments. */
+    private static final String NEEDS_SOMEBODY = """
+            order_id = any(array(
+                select order_id from (
+                    select order_id, payment_id, user_id from payments
+                    where status in ('REFUND_FAILED', 'UNRESOLVED') or status = 'DISPUTED' and deadline is not null
+                    offset 0) as few
+                where user_id between ? and ? and %s))
+            order by payment_id desc""".formatted(PAGE);
+
+    private static final String OPEN = "status not in ('CAPTURED', 'REFUNDED', 'DECLINED') and " + PAGE_OF_USER;
     private static final UUID ABOVE_ALL = new UUID(-1, -1);
     private static final UUID LOWEST = new UUID(0, 0);
 
@@ -65,7 +83,7 @@ public final class Payments {
 
     /** Returns the ids of the user's orders whose payment, refund or dispute is not finished. */
     public List<UUID> openOrders(UUID user, int limit) throws SQLException {
-        return query(Optional.of(user), OPEN, limit).stream()
+        return query(Optional.empty(), OPEN, user, user, ABOVE_ALL, limit).stream()
                 .map(PaymentSummary::orderId)
                 .toList();
     }
@@ -94,7 +112,9 @@ public final class Payments {
 
     /** @param below the last id of the page before, if any */
     public List<PaymentSummary> page(Optional<UUID> owner, Optional<UUID> below, int limit) throws SQLException {
-        return query(owner, PAGE, below.orElse(ABOVE_ALL), limit);
+        return owner.isEmpty()
+                ? query(owner, PAGE, below.orElse(ABOVE_ALL), limit)
+                : query(owner, PAGE_OF_USER, owner.get(), owner.get(), below.orElse(ABOVE_ALL), limit);
     }
 
     /**
@@ -107,15 +127,20 @@ public final class Payments {
         Instant lastTime = last.isEmpty()
                 ? null
                 : find(last.get(), owner).map(PaymentSummary::capturedAt).orElse(Instant.EPOCH);
-        return lastTime != null && lastTime.isBefore(times.end())
-                ? query(owner, CAPTURED, times.start(), lastTime, last.orElseThrow(), limit)
-                : query(owner, CAPTURED, times.start(), times.end(), LOWEST, limit);
+        Instant end = lastTime != null && lastTime.isBefore(times.end()) ? lastTime : times.end();
+        UUID below = end.isBefore(times.end()) ? last.orElseThrow() : LOWEST;
+        return owner.isEmpty()
+                ? query(owner, CAPTURED, times.start(), end, below, limit)
+                : query(owner, CAPTURED_OF_USER, owner.get(), owner.get(), end, below, limit).stream()
+                        .filter(it -> !Objects.requireNonNull(it.capturedAt()).isBefore(times.start()))
+                        .toList();
     }
 
     /** A page of those that are stuck or disputed. */
     public List<PaymentSummary> needingSomebody(Optional<UUID> owner, Optional<UUID> below, int limit)
             throws SQLException {
-        return query(owner, NEEDS_SOMEBODY + PAGE, below.orElse(ABOVE_ALL), limit);
+        return query(
+                owner, NEEDS_SOMEBODY, owner.orElse(LOWEST), owner.orElse(ABOVE_ALL), below.orElse(ABOVE_ALL), limit);
     }
 
     /** By what the provider calls its capture, or the refund of its cancellation. */
@@ -129,14 +154,16 @@ public final class Payments {
         return query(Optional.empty(), STUCK, limit);
     }
 
+    /** Drops the payments of others afterwards. In the query, the owner could lead the planner to all their payments. */
     private List<PaymentSummary> query(Optional<UUID> owner, String conditions, Object... parameters)
             throws SQLException {
-        var all = new ArrayList<>(List.of(parameters));
-        owner.ifPresent(all::addFirst);
         return Sql.select(
-                database,
-                SELECT + (owner.isPresent() ? "user_id = ? and " : "") + conditions,
-                row -> PaymentSummary.of(PaymentRows.read(row), row.time("captured_at")),
-                all.toArray());
+                        database,
+                        SELECT + conditions,
+                        row -> PaymentSummary.of(PaymentRows.read(row), row.time("captured_at")),
+                        parameters)
+                .stream()
+                .filter(it -> owner.map(it.userId()::equals).orElse(true))
+                .toList();
     }
 }

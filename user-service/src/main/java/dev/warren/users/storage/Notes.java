@@ -31,8 +31,10 @@ public final class Notes {
 
     private static final String ORDER = "select from reservations where order_id = ? and user_id = ?";
 
-    private static final String PAGE =
-            "select id, order_id, text, by_whom, at from notes where user_id = ? and id < ? order by id desc limit ?";
+    /** With {@code user_id = ?}, the planner would walk through all notes in search of a large customer's. */
+    private static final String PAGE = """
+            select id, order_id, text, by_whom, at from notes
+            where user_id >= ? and (user_id, id) < (?, ?) order by user_id desc, id desc limit ?""";
 
     private final DataSource database;
 
@@ -70,6 +72,6 @@ public final class Notes {
     }
 
     public List<Note> page(UUID user, Optional<UUID> below, int limit) throws SQLException {
-        return Sql.select(database, PAGE, Notes::read, user, below.orElse(Users.ABOVE_ALL), limit);
+        return Sql.select(database, PAGE, Notes::read, user, user, below.orElse(Users.ABOVE_ALL), limit);
     }
 }

@@ -9,6 +9,7 @@ import dev.warren.system.load.Edge;
 import dev.warren.system.load.Orders;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.SharedRig;
+import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,13 +18,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** An idle period and some orders read no more rows from the shop's tables when they are full. */
+/** An idle period, some orders and the lists read no more rows from the shop's tables when they are full. */
 @ExtendWith(SharedRig.class)
 @Order(SharedRig.SECOND)
 @Tag("slow")
@@ -42,11 +44,16 @@ class ShopRowsReadIT {
         select relname, seq_tup_read + (select sum(idx_tup_read) from pg_stat_user_indexes where relid = t.relid) as rows
         from pg_stat_user_tables as t where relname <> all(?) and relname not like '%history'""";
 
+    /** Has the older half of the inserted orders, payments, notes and notifications. */
+    private static final String LARGE_CUSTOMER = new UUID(0, 1).toString();
+
     /** Creates an insert that copies the newest row under new ids, and makes up the required values if the table is empty. */
     private static final String FILL = """
         select format('insert into %1$s (%2$s) select %3$s from (select lpad(to_hex(n), 32, ''0'')::uuid as id, n'
                       ' from generate_series(1, %4$s) as n) as new left join (select * from %1$s order by age(xmin) limit 1) as old on true',
                       attrelid::regclass, string_agg(quote_ident(attname), ','), string_agg(case
+            when attname = 'user_id' and attrelid::regclass::text in ('orders', 'payments', 'notes', 'notifications')
+                then format('case when new.n <= %s / 2 then %L else new.id end', ?::int, ?::text)
             when atttypid = 'uuid'::regtype or attname in ('key', 'key_hash', 'reference', 'sku') then 'new.id'
             when attname = 'restored_at' then 'to_timestamp(new.n)'
             when not attnotnull then format('old.%I', attname)
@@ -62,7 +69,7 @@ class ShopRowsReadIT {
     private final List<Insert> inserts = new ArrayList<>();
 
     @Test
-    void no_periodic_or_per_order_statement_reads_a_whole_table(Rig rig) throws Exception {
+    void no_list_and_no_periodic_or_per_order_statement_reads_a_whole_table(Rig rig) throws Exception {
         insert(
                 rig,
                 new Table("order-service", "prices"),
@@ -70,7 +77,8 @@ class ShopRowsReadIT {
         Map<Table, Long> empty = measure(rig);
         for (Table table : empty.keySet()) {
             try (var connection = rig.database().connect(table.service())) {
-                String fill = Sql.select(connection, FILL, row -> row.text("sql"), ROWS, table.name())
+                String fill = Sql.select(
+                                connection, FILL, row -> row.text("sql"), ROWS, LARGE_CUSTOMER, ROWS, table.name())
                         .getFirst();
                 insert(rig, table, fill + "; analyze " + table.name());
             }
@@ -120,19 +128,75 @@ class ShopRowsReadIT {
                 .get("id")
                 .asText();
         Edge orders = rig.edge("order-service");
+        var placed = new ArrayList<String>();
         for (int i = 0; i < 10; i++) {
             String id = orders.post("/orders", Orders.order(user, "book", 1, "1.00", "pm_card_visa"))
                     .expect(202)
                     .get("id")
                     .asText();
+            placed.add(id);
             await().until(() ->
                     orders.read("/orders/" + id).get("status").asText().equals("CONFIRMED"));
         }
+        readEverything(rig, user, placed.getFirst());
         Instant end = Instant.now().plus(IDLE);
         await().until(() -> Instant.now().isAfter(end));
         Map<Table, Long> read = rowsRead(rig);
         read.replaceAll((table, rows) -> rows - before.get(table));
         return read;
+    }
+
+    /** The lists ask for one item, so that their answers do not grow. OrdersIT has more combinations of filters. */
+    private static void readEverything(Rig rig, String user, String order) throws IOException {
+        String large = "userId=" + LARGE_CUSTOMER;
+        String past = "from=2001-01-01&to=2001-01-02";
+        String ever = "from=1970-01-01&to=2999-01-01";
+        Edge orders = rig.edge("order-service");
+        for (String who : List.of("", large + "&")) {
+            list(
+                    orders,
+                    "/orders?" + who,
+                    "",
+                    "status=PLACED",
+                    "status=CANCELLED",
+                    "fulfilled=true",
+                    "fulfilled=false");
+            list(
+                    orders,
+                    "/orders?" + who,
+                    "status=CONFIRMED&fulfilled=false",
+                    "reference=none",
+                    "waiting=REFUND",
+                    past);
+            list(
+                    rig.edge("payment-service"),
+                    "/payments?" + who,
+                    "",
+                    "needsSomebody=true",
+                    "orderId=" + order,
+                    past,
+                    ever);
+            list(rig.edge("notification-service"), "/notifications?" + who, "", "orderId=" + order);
+        }
+        for (String text : List.of("1.00", "100+JPY", "2001-01-01", LARGE_CUSTOMER, order, order.substring(28))) {
+            list(orders, "/orders?q=" + text + "&", "", "status=CANCELLED");
+        }
+        list(orders, "/page/api/orders?stage=", "PLACED", "DELAYED", "FULFILLED", "REFUND", "SETTLED");
+        list(orders, "/prices?", "", "sku=book");
+        list(orders, "/orders/", "searches?", order + "/events?");
+        list(orders, "/users/", user + "/orders?");
+        Stream.of("/orders/" + order, "/orders/waiting", "/page/api/stages", "/page/api/totals?since=0")
+                .forEach(orders::read);
+        list(rig.edge("payment-service"), "/payments/refunds?", past);
+        rig.edge("payment-service").text("/payments/export?" + past);
+        list(rig.edge("user-service"), "/users", "?", "?email=nobody@example.com", "/" + LARGE_CUSTOMER + "/notes?");
+        rig.edge("user-service").read("/users/" + user + "/export");
+    }
+
+    private static void list(Edge service, String beginning, String... endings) {
+        for (String ending : endings) {
+            service.read((beginning + ending + "&limit=1").replaceAll("([?&])&", "$1"));
+        }
     }
 
     private static Map<Table, Long> rowsRead(Rig rig) throws SQLException {
