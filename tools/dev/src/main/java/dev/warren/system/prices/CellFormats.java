@@ -61,11 +61,14 @@ record CellFormats(XlsxParts workbook, SheetParts sheet) {
         if (section.filter(FormatSection::isDate).isPresent()) {
             return date(source.asDate(), format.code());
         }
+        String stored = number.toPlainString();
         return section.flatMap(it -> it.show(number.abs()))
                 .map(it -> Cell.text(it).text())
+                // Equal texts share their memory.
+                .map(it -> it.equals(stored) ? stored : it)
                 .map(it -> it.isEmpty() && number.signum() != 0
-                        ? hidden(number.toPlainString(), format)
-                        : new Cell(Type.NUMBER, it, number.toPlainString(), isSum(source), isAggregate(source)))
+                        ? hidden(stored, format)
+                        : new Cell(Type.NUMBER, it, stored, isSum(source), isAggregate(source)))
                 .orElseGet(() -> unsupported(format));
     }
 

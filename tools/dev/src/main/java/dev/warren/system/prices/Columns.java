@@ -78,7 +78,7 @@ final class Columns {
             throw new IOException("the header has no column \"%s\" for %s, or it is ignored. The headings are %s."
                     .formatted(chosen, field, table.headings()));
         }
-        if (field == Field.NAME && chosen == null && best.size() > 1) {
+        if (field.isInherited() && chosen == null && all.size() > 1) {
             unclear.put(field, best.getFirst());
             return;
         }
@@ -279,9 +279,12 @@ final class Columns {
     }
 
     private String remedy(Field field, int column) {
-        return field == Field.NAME
-                ? "add --name-column '%s'".formatted(name(column).replace("'", "'\\''"))
-                : "write the rates as percentages, such as 19%, or add % to the heading";
+        return field == Field.TAX_RATE && !holdsPercentages(column)
+                ? "write the rates as percentages, such as 19%, or add % to the heading"
+                : "add --%s-column '%s'"
+                        .formatted(
+                                field == Field.NAME ? "name" : "tax",
+                                name(column).replace("'", "'\\''"));
     }
 
     /** A row with several cells may be a price in the wrong columns. */

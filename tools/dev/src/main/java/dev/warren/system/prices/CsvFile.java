@@ -7,10 +7,10 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
@@ -20,15 +20,16 @@ final class CsvFile {
     private CsvFile() {}
 
     static Table read(Path file, Charset encoding, NamedColumns named) throws IOException {
-        List<String> lines = lines(file, encoding);
+        String text = text(file, encoding);
+        List<String> lines = text.lines().limit(Table.HEADER_LINES).toList();
         var seen = new ArrayList<String>();
-        for (int above = 0; above < Math.min(lines.size(), Table.HEADER_LINES); above++) {
+        for (int above = 0; above < lines.size(); above++) {
             String line = lines.get(above);
             for (String separator : List.of(",", ";", "\t", "|")) {
                 Row row = freeText(above + 1L, line, separator);
                 if (named.isHeader(
                         row.cells().values().stream().map(Cell::plain).toList())) {
-                    return parse(lines, above, separator, named);
+                    return parse(text, lines.subList(0, above), separator, named);
                 }
             }
             if (hasText(line)) {
@@ -38,20 +39,23 @@ final class CsvFile {
         throw named.headerNotFound(seen);
     }
 
-    private static List<String> lines(Path file, Charset encoding) throws IOException {
-        var lines = new ArrayList<String>();
+    /** Returns the text with a line feed after each line. */
+    private static String text(Path file, Charset encoding) throws IOException {
+        var lines = new StringBuilder();
+        int number = 1;
         try (var text = new TextFile(file).open(encoding)) {
-            for (String line = text.readLine(); line != null; line = text.readLine()) {
+            for (String line = text.readLine(); line != null; line = text.readLine(), number++) {
                 if (line.contains(TextFile.UNREADABLE)) {
                     throw new IOException(("line %s is not %s text. Save the file as \"CSV UTF-8\", or name its"
                                     + " encoding, such as --encoding windows-1252 for Excel in Western languages.")
-                            .formatted(lines.size() + 1, encoding));
+                            .formatted(number, encoding));
                 }
                 // Each of several joined files can begin with a byte order mark.
-                lines.add(line.replaceFirst("^\uFEFF+", ""));
+                lines.append(line.startsWith("\uFEFF") ? line.replaceFirst("^\uFEFF+", "") : line)
+                        .append('\n');
             }
         }
-        return lines;
+        return lines.toString();
     }
 
     /** Excel writes a line such as {@code sep=;} for its own use. */
@@ -59,25 +63,34 @@ final class CsvFile {
         return !line.matches("[\\s,;|\"]*|sep=.");
     }
 
-    private static Table parse(List<String> lines, int above, String separator, NamedColumns named) throws IOException {
-        var format = format(separator).get();
-        try (var records = CSVParser.parse(String.join("\n", lines.subList(above, lines.size())), format)) {
+    /** @param lines the lines above the header */
+    private static Table parse(String text, List<String> lines, String separator, NamedColumns named)
+            throws IOException {
+        int above = lines.size();
+        int start = lines.stream().mapToInt(it -> it.length() + 1).sum();
+        var capacity = new Capacity();
+        try (var records =
+                CSVParser.parse(text.substring(start), format(separator).get())) {
             List<String> headings = records.iterator().next().stream()
                     .map(it -> Cell.text(it).plain())
+                    .toList();
+            List<Integer> amounts = IntStream.range(0, separator.equals(",") ? headings.size() - 1 : 0)
+                    .filter(it -> named.names(headings.get(it), Heading.Field.AMOUNT))
+                    .boxed()
                     .toList();
             var rows = new ArrayList<Row>();
             for (CSVRecord record : records) {
                 Row row = row(above + record.getRecordNumber(), record);
-                if (separator.equals(",")) {
-                    requireUnsplitAmount(row, headings, record.size() > headings.size(), named);
+                for (int column : amounts) {
+                    requireUnsplitAmount(row, column, headings.get(column + 1), record.size() > headings.size(), named);
                 }
-                if (row.cells().keySet().stream().anyMatch(it -> it >= headings.size())) {
+                if (row.width() > headings.size()) {
                     throw new IOException(
                             "line %s has more cells than the header. Put amounts that contain a comma in quotes."
                                     .formatted(row.number()));
                 }
-                if (!row.cells().isEmpty()) {
-                    rows.add(row);
+                if (row.width() > 0) {
+                    rows.add(capacity.add(row.number(), row.cells()));
                 }
             }
             var titleRows = new ArrayList<Row>();
@@ -99,36 +112,38 @@ final class CsvFile {
         var lenient =
                 format(separator).setLenientEof(true).setTrailingData(true).get();
         try (var records = CSVParser.parse(line, lenient)) {
-            return records.stream().findFirst().map(it -> row(number, it)).orElse(new Row(number, Map.of()));
+            var all = records.iterator();
+            return all.hasNext() ? row(number, all.next()) : new Row(number, new TreeMap<>());
         }
     }
 
-    private static Row row(long number, CSVRecord record) {
-        var row = new Row(number, new HashMap<>());
+    private static Row row(long number, CSVRecord record) throws IOException {
+        Capacity.requireColumns(record.size());
+        var cells = new TreeMap<Integer, Cell>();
         for (int i = 0; i < record.size(); i++) {
             Cell cell = Cell.text(record.get(i));
             if (!cell.text().isEmpty()) {
-                row.cells().put(i, cell);
+                cells.put(i, cell);
             }
         }
-        return row;
+        return new Row(number, cells);
     }
 
-    /** Digits after a whole amount may be its cents or its thousands, unless they fit a column of numbers. */
-    private static void requireUnsplitAmount(Row row, List<String> headings, boolean hasSurplus, NamedColumns named)
+    /**
+     * Digits after a whole amount may be its cents or its thousands, unless they fit a column of numbers.
+     *
+     * @param next the heading of the next column
+     */
+    private static void requireUnsplitAmount(Row row, int column, String next, boolean hasSurplus, NamedColumns named)
             throws IOException {
-        for (int column = 0; column + 1 < headings.size(); column++) {
-            String amount = row.cell(column).text();
-            String rest = row.cell(column + 1).text();
-            String next = headings.get(column + 1);
-            if (amount.matches("\\D*\\d+")
-                    && rest.matches(hasSurplus ? "\\d{1,3}(\\.\\d+)?\\D*" : "(\\d{1,2}|\\d{3}(\\.\\d+)?) ?\\p{Sc}?")
-                    && named.names(headings.get(column), Heading.Field.AMOUNT)
-                    && (hasSurplus || !(named.names(next, Heading.Field.SKU) || Resemblance.namesNumbers(next)))) {
-                throw new IOException(
-                        ("line %s: \"%s,%s\" may be one amount. Put amounts that contain a comma in quotes. If these are two values, delete the column \"%s\", or save the file as .xlsx.")
-                                .formatted(row.number(), amount, rest, next));
-            }
+        String amount = row.cell(column).text();
+        String rest = row.cell(column + 1).text();
+        if (amount.matches("\\D*\\d+")
+                && rest.matches(hasSurplus ? "\\d{1,3}(\\.\\d+)?\\D*" : "(\\d{1,2}|\\d{3}(\\.\\d+)?) ?\\p{Sc}?")
+                && (hasSurplus || !(named.names(next, Heading.Field.SKU) || Resemblance.namesNumbers(next)))) {
+            throw new IOException(
+                    ("line %s: \"%s,%s\" may be one amount. Put amounts that contain a comma in quotes. If these are two values, delete the column \"%s\", or save the file as .xlsx.")
+                            .formatted(row.number(), amount, rest, next));
         }
     }
 }

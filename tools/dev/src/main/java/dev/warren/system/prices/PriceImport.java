@@ -53,8 +53,9 @@ public final class PriceImport {
     /**
      * Returns the file's articles whose prices change, in the order of the file.
      *
-     * @throws LocalException {@code PRICES_MISSING} if a price would be lost and the user has not chosen, or
-     *     {@code PRICES_AMBIGUOUS} if a price has no tax rate and replaces prices with different ones
+     * @throws LocalException {@code PRICES_MISSING} if a price would be lost and the user has not chosen,
+     *     {@code PRICES_AMBIGUOUS} if a price has no tax rate and replaces prices with different ones, or
+     *     {@code PRICES_TOO_MANY} if the shop would refuse the prices of an article
      */
     static List<Change> changes(List<Price> listed, List<Price> file, Missing missing, Instant now) {
         Map<String, List<Price>> current = bySku(listed);
@@ -72,7 +73,11 @@ public final class PriceImport {
                 after.addAll(uncovered);
             }
             if (!after.equals(Set.copyOf(before))) {
-                changes.add(new Change(before, List.copyOf(after)));
+                var change = new Change(before, List.copyOf(after));
+                PriceRequests.excess(change.after()).ifPresent(it -> {
+                    throw new LocalException("PRICES_TOO_MANY", "nothing was imported. " + it + ".");
+                });
+                changes.add(change);
             }
         });
         if (missing == Missing.REFUSE && !lost.isEmpty()) {
@@ -103,7 +108,10 @@ public final class PriceImport {
      * @throws LocalException {@code PRICES_FREE} if the file has a price of zero that the list does not have yet
      */
     static void requireNothingNewIsFree(List<Price> listed, List<Price> file) {
-        Set<Price> known = listed.stream().map(it -> it.with(null, null)).collect(Collectors.toSet());
+        Set<Price> known = listed.stream()
+                .filter(it -> it.price().isZero())
+                .map(it -> it.with(null, null))
+                .collect(Collectors.toSet());
         List<Price> free = file.stream()
                 .filter(it -> it.price().isZero() && !known.contains(it.with(null, null)))
                 .toList();
@@ -116,8 +124,12 @@ public final class PriceImport {
         }
     }
 
-    static Map<String, List<Price>> bySku(List<Price> prices) {
-        return prices.stream().collect(Collectors.groupingBy(Price::sku, LinkedHashMap::new, Collectors.toList()));
+    private static Map<String, List<Price>> bySku(List<Price> prices) {
+        return prices.stream()
+                .collect(Collectors.groupingBy(
+                        Price::sku,
+                        LinkedHashMap::new,
+                        Collectors.<Price, List<Price>>toCollection(() -> new ArrayList<>(1))));
     }
 
     /** Returns the parts of a price's period for which the file has no price in its currency. The past needs none. */

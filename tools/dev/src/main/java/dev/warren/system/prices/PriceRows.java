@@ -13,11 +13,10 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,8 +34,9 @@ final class PriceRows {
     private final PriceFile file;
     private final Columns columns;
     private final Currencies currencies;
-    private final List<String> errors = new ArrayList<>();
+    private final List<String> firstErrors = new ArrayList<>();
     private final Set<String> passedOver = new HashSet<>();
+    private int errors;
 
     PriceRows(Table table, PriceFile file, @Nullable CurrencyUnit chosen) throws IOException {
         this.table = table;
@@ -51,12 +51,12 @@ final class PriceRows {
         for (Row row : table.above()) {
             note("Passed over line %s, which is above the header: \"%s\".".formatted(row.number(), row.text()));
         }
-        errors.addAll(columns.review(file.notes()));
+        columns.review(file.notes()).forEach(this::error);
         List<Price> prices = prices(articles());
-        if (!errors.isEmpty()) {
-            int more = errors.size() - MAX_REPORTED_ERRORS;
-            throw new IOException(errors.stream().limit(MAX_REPORTED_ERRORS).collect(Collectors.joining("\n  "))
-                    + (more > 0 ? "\n  and %s more".formatted(more) : ""));
+        if (errors > 0) {
+            int more = errors - firstErrors.size();
+            throw new IOException(
+                    String.join("\n  ", firstErrors) + (more > 0 ? "\n  and %s more".formatted(more) : ""));
         }
         if (prices.isEmpty()) {
             throw new IOException("the file contains no prices");
@@ -72,8 +72,7 @@ final class PriceRows {
     }
 
     private List<Row> articles() {
-        List<Row> rows =
-                table.rows().stream().filter(it -> !it.cells().isEmpty()).toList();
+        List<Row> rows = table.rows().stream().filter(it -> it.width() > 0).toList();
         List<Totals.Kind> kinds = Totals.classify(rows, columns, currencies);
         var articles = new ArrayList<Row>();
         for (int i = 0; i < rows.size(); i++) {
@@ -82,11 +81,11 @@ final class PriceRows {
             switch (kinds.get(i)) {
                 case LAYOUT -> passOver(row, "has no price");
                 case AFTER_TOTAL ->
-                    errors.add(
+                    error(
                             "line %s: \"%s\" follows a total, so it may be a tax or another summary. Delete the row, or the totals above it."
                                     .formatted(row.number(), sku));
                 case TOTAL, FOOTER -> passOver(row, "is a total");
-                case DOUBTFUL -> errors.add("line %s: %s".formatted(row.number(), doubt(row)));
+                case DOUBTFUL -> error("line %s: %s".formatted(row.number(), doubt(row)));
                 case NAMED_LIKE_TOTAL ->
                     note("Reading line %s as an article, although \"%s\" may name a total."
                             .formatted(row.number(), sku));
@@ -103,13 +102,13 @@ final class PriceRows {
             }
         }
         var context = new RowContext(columns, currencies);
-        context.articleAboveHeader(table.above()).ifPresent(errors::add);
-        errors.addAll(context.datedHeadings(rows, kinds));
-        errors.addAll(context.unappliedTerms(table, articles));
-        errors.addAll(context.blankCurrencies(articles));
+        context.articleAboveHeader(table.above()).ifPresent(this::error);
+        context.datedHeadings(rows, kinds).forEach(this::error);
+        context.unappliedTerms(table, articles).forEach(this::error);
+        context.blankCurrencies(articles).forEach(this::error);
         var mentions = new Mentions(table, articles, columns, currencies);
         for (Row row : articles) {
-            mentions.conflict(row).ifPresent(it -> errors.add("line %s: %s".formatted(row.number(), it)));
+            mentions.conflict(row).ifPresent(it -> error("line %s: %s".formatted(row.number(), it)));
         }
         return articles;
     }
@@ -145,14 +144,7 @@ final class PriceRows {
     }
 
     private List<Price> prices(List<Row> rows) {
-        var written = new ArrayList<Written>();
-        for (Row row : rows) {
-            Cell amount = columns.cell(row, Field.AMOUNT);
-            currencies
-                    .find(columns.cell(row, Field.CURRENCY), amount)
-                    .ifPresent(it -> written.add(new Written(amount, it)));
-        }
-        var amounts = new Amounts(written);
+        Amounts amounts = amounts(rows);
         var dates = Dates.of(
                 rows.stream()
                         .flatMap(row -> Stream.of(columns.cell(row, Field.FROM), columns.cell(row, Field.UNTIL)))
@@ -160,27 +152,56 @@ final class PriceRows {
                         .toList(),
                 file.zone());
         var prices = new ArrayList<Price>();
-        var lines = new HashMap<String, List<Long>>();
+        var lines = new ArrayList<Line>();
         for (Row row : rows) {
             try {
                 Price price = price(row, amounts, dates);
                 prices.add(price);
-                lines.computeIfAbsent(price.sku(), it -> new ArrayList<>()).add(row.number());
+                lines.add(new Line(row.number(), price));
             } catch (IllegalArgumentException e) {
-                errors.add("line " + row.number() + ": " + e.getMessage());
+                error("line " + row.number() + ": " + e.getMessage());
             }
         }
-        prices.stream()
-                .collect(Collectors.groupingBy(Price::sku, TreeMap::new, Collectors.toList()))
-                .forEach((sku, ofOne) -> Price.contradiction(ofOne)
-                        .ifPresent(it -> errors.add("%s (lines %.200s%s)"
-                                .formatted(
-                                        it,
-                                        lines.getOrDefault(sku, List.of()).stream()
-                                                .map(String::valueOf)
-                                                .collect(Collectors.joining(", ")),
-                                        table.isWorksheet() ? "; a merged cell counts in each of its rows" : ""))));
+        // Sorting groups the lines in far less memory than a map would.
+        lines.sort(Comparator.comparing(Line::sku));
+        for (int first = 0, end = 1; end <= lines.size(); end++) {
+            if (end == lines.size()
+                    || !lines.get(end).sku().equals(lines.get(first).sku())) {
+                checkArticle(lines.subList(first, end));
+                first = end;
+            }
+        }
         return prices;
+    }
+
+    private record Line(long number, Price price) {
+        String sku() {
+            return price.sku();
+        }
+    }
+
+    private void checkArticle(List<Line> lines) {
+        List<Price> prices = lines.stream().map(Line::price).toList();
+        Price.contradiction(prices)
+                .or(() -> PriceRequests.excess(prices))
+                .ifPresent(it -> error("%s (lines %.200s%s)"
+                        .formatted(
+                                it,
+                                lines.stream()
+                                        .map(line -> String.valueOf(line.number()))
+                                        .collect(Collectors.joining(", ")),
+                                table.isWorksheet() ? "; a merged cell counts in each of its rows" : "")));
+    }
+
+    private Amounts amounts(List<Row> rows) {
+        var written = new ArrayList<Written>();
+        for (Row row : rows) {
+            Cell amount = columns.cell(row, Field.AMOUNT);
+            currencies
+                    .find(columns.cell(row, Field.CURRENCY), amount)
+                    .ifPresent(it -> written.add(new Written(amount, it)));
+        }
+        return new Amounts(written);
     }
 
     private Price price(Row row, Amounts amounts, Dates dates) {
@@ -217,6 +238,12 @@ final class PriceRows {
         note("Not reading the name in %s, which is not a text of at most 200 characters."
                 .formatted(columns.position(row, Field.NAME)));
         return null;
+    }
+
+    private void error(String text) {
+        if (++errors <= MAX_REPORTED_ERRORS) {
+            firstErrors.add(text);
+        }
     }
 
     private void note(String sentence) {

@@ -34,9 +34,13 @@ final class SheetParts {
         switch (element.getLocalName()) {
             case "sheetView" -> hidesZeros |= !XmlParts.isTrue(attribute(element, "showZeros", "1"));
             case "c" -> {
-                hasIsoDates |= attribute(element, "t", "").equals("d");
-                styles.textFormat(attribute(element, "s", "0"))
-                        .ifPresent(it -> textFormats.put(attribute(element, "r", ""), it));
+                String type = attribute(element, "t", "n");
+                hasIsoDates |= type.equals("d");
+                // Millions of numbers and empty cells can have a format that also has a section for texts.
+                if (!type.equals("n")) {
+                    styles.textFormat(attribute(element, "s", "0"))
+                            .ifPresent(it -> textFormats.put(attribute(element, "r", ""), it));
+                }
             }
             case "mergeCell" -> merges.add(CellRangeAddress.valueOf(attribute(element, "ref", "")));
             case "conditionalFormatting" -> rangesOfRules = attribute(element, "sqref", "");

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -32,6 +34,11 @@ final class StrictWorkbook {
             (?: (?<day>\\d{4}-\\d\\d-\\d\\d) (?:T(?<time>\\d\\d:[\\d:.]++))? Z? (?=<) )?
             """);
 
+    /** The end of a row or of a shared text. */
+    private static final Pattern END_OF_ITEM = Pattern.compile("</(?:\\w+:)?(?:row|si)>");
+
+    private static final int BLOCK_BYTES = 65_536;
+
     private StrictWorkbook() {}
 
     static byte[] convert(Path file, boolean countsFrom1904) throws IOException {
@@ -39,17 +46,41 @@ final class StrictWorkbook {
         try (var from = new ZipFile(file.toFile());
                 var to = new ZipOutputStream(converted)) {
             for (ZipEntry entry : Collections.list(from.entries())) {
+                to.putNextEntry(new ZipEntry(entry.getName()));
                 try (var bytes = from.getInputStream(entry)) {
-                    // This encoding keeps all other bytes as they are.
-                    String part =
-                            new String(bytes.readAllBytes(), ISO_8859_1).replace(RELATIONSHIPS, USUAL_RELATIONSHIPS);
-                    part = DATE_CELL.matcher(part).replaceAll(it -> numberCell(it, countsFrom1904));
-                    to.putNextEntry(new ZipEntry(entry.getName()));
-                    to.write(part.getBytes(ISO_8859_1));
+                    convert(bytes, to, countsFrom1904);
                 }
             }
         }
         return converted.toByteArray();
+    }
+
+    /** Converts some rows at a time, because a whole sheet and its copies do not fit into the heap. */
+    private static void convert(InputStream from, OutputStream to, boolean countsFrom1904) throws IOException {
+        var pending = new StringBuilder();
+        for (boolean isLast = false; !isLast; ) {
+            // This encoding keeps all other bytes as they are.
+            var block = new String(from.readNBytes(BLOCK_BYTES), ISO_8859_1);
+            isLast = block.length() < BLOCK_BYTES;
+            int end = isLast
+                    ? block.length()
+                    : END_OF_ITEM
+                            .matcher(block)
+                            .results()
+                            .mapToInt(MatchResult::end)
+                            .max()
+                            .orElse(0);
+            pending.append(block, 0, end);
+            if (isLast || end > 0) {
+                String items = pending.toString().replace(RELATIONSHIPS, USUAL_RELATIONSHIPS);
+                to.write(DATE_CELL
+                        .matcher(items)
+                        .replaceAll(it -> numberCell(it, countsFrom1904))
+                        .getBytes(ISO_8859_1));
+                pending.setLength(0);
+            }
+            pending.append(block, end, block.length());
+        }
     }
 
     /** A value without a day remains, and is later read as an error in its cell. */

@@ -1,8 +1,9 @@
 package dev.warren.system.prices;
 
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -31,19 +32,49 @@ record Table(List<String> headings, List<Row> rows, List<Row> above, String shee
                 .collect(Collectors.joining("\n"));
     }
 
-    /** @param cells the cells that are not empty, by the index of their column */
-    record Row(long number, Map<Integer, Cell> cells) {
+    /** Keeps its cells in an array, because a map for each row would take more memory than the texts. Immutable. */
+    static final class Row {
+        private final long number;
+        private final Cell[] byColumn;
+
+        /** @param cells the cells that are not empty, by the index of their column */
+        Row(long number, SortedMap<Integer, Cell> cells) {
+            this.number = number;
+            byColumn = new Cell[cells.isEmpty() ? 0 : cells.lastKey() + 1];
+            Arrays.fill(byColumn, Cell.EMPTY);
+            cells.forEach((column, cell) -> byColumn[column] = cell);
+        }
+
+        long number() {
+            return number;
+        }
+
+        /** Returns the number of columns up to the last cell that is not empty. */
+        int width() {
+            return byColumn.length;
+        }
+
         Cell cell(int column) {
-            return cells.getOrDefault(column, Cell.EMPTY);
+            return column >= 0 && column < byColumn.length ? byColumn[column] : Cell.EMPTY;
+        }
+
+        /** Returns a copy of the cells that are not empty, by the index of their column. */
+        SortedMap<Integer, Cell> cells() {
+            var cells = new TreeMap<Integer, Cell>();
+            for (int column = 0; column < byColumn.length; column++) {
+                if (!byColumn[column].text().isEmpty()) {
+                    cells.put(column, byColumn[column]);
+                }
+            }
+            return cells;
         }
 
         /** Returns the cells from left to right, on one line. */
         String text() {
-            return new TreeMap<>(cells)
-                    .values().stream()
-                            .filter(it -> it.type() != Type.MERGED)
-                            .map(it -> it.plain().replaceAll("[\\s\\p{Cc}]+", " "))
-                            .collect(Collectors.joining(" | "));
+            return cells().values().stream()
+                    .filter(it -> it.type() != Type.MERGED)
+                    .map(it -> it.plain().replaceAll("[\\s\\p{Cc}]+", " "))
+                    .collect(Collectors.joining(" | "));
         }
     }
 

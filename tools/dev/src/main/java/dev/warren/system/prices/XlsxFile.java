@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,6 +41,7 @@ final class XlsxFile {
         var tables = new LinkedHashMap<String, Table>();
         var otherSheets = new HashSet<String>();
         var seen = new ArrayList<String>();
+        var capacity = new Capacity();
         XlsxParts parts = inspect(file);
         try (var workbook = open(file, parts)) {
             List<String> names = workbook.getSheets().map(Sheet::getName).toList();
@@ -52,13 +52,13 @@ final class XlsxFile {
                 String name = sheet.getName();
                 boolean isVisible = sheet.getVisibility() == SheetVisibility.VISIBLE;
                 NavigableMap<Integer, Row> rows =
-                        isVisible || name.equals(chosen) ? rows(sheet, parts) : new TreeMap<>();
+                        isVisible || name.equals(chosen) ? rows(sheet, parts, capacity) : new TreeMap<>();
                 Optional<Table> table = Optional.empty();
                 if (chosen == null ? isVisible : name.equals(chosen)) {
                     for (Row row : rows.headMap(Table.HEADER_LINES, true).values()) {
                         seen.add("sheet \"%s\", line %s: \"%.200s\"".formatted(name, row.number(), row.text()));
                     }
-                    table = table(rows, parts.sheet(name).merges(), named, name);
+                    table = table(rows, parts.sheet(name).merges(), named, name, capacity);
                 }
                 if (table.isEmpty()) {
                     rows.values().forEach(row -> row.cells().values().forEach(it -> otherSheets.add(it.text())));
@@ -128,7 +128,7 @@ final class XlsxFile {
     }
 
     /** Returns the rows that are not empty, by their number. */
-    private static NavigableMap<Integer, Row> rows(Sheet sheet, XlsxParts parts) throws IOException {
+    private static NavigableMap<Integer, Row> rows(Sheet sheet, XlsxParts parts, Capacity capacity) throws IOException {
         var formats = new CellFormats(parts, parts.sheet(sheet.getName()));
         var rows = new TreeMap<Integer, Row>();
         long cells = 0;
@@ -140,13 +140,13 @@ final class XlsxFile {
                     throw new IOException("the sheet \"%s\" has more than %s cells. Delete unused rows and columns."
                             .formatted(sheet.getName(), MAX_CELLS));
                 }
-                var row = new Row(source.getRowNum(), new HashMap<>());
+                var filled = new TreeMap<Integer, Cell>();
                 source.stream()
                         .filter(Objects::nonNull)
-                        .forEach(it -> row.cells().put(it.getColumnIndex(), formats.shown(it)));
-                row.cells().values().removeIf(it -> it.text().isEmpty());
-                if (!row.cells().isEmpty()) {
-                    rows.put(source.getRowNum(), row);
+                        .forEach(it -> filled.put(it.getColumnIndex(), formats.shown(it)));
+                filled.values().removeIf(it -> it.text().isEmpty());
+                if (!filled.isEmpty()) {
+                    rows.put(source.getRowNum(), capacity.add(source.getRowNum(), filled));
                 }
             }
         }
@@ -154,18 +154,22 @@ final class XlsxFile {
     }
 
     private static Optional<Table> table(
-            NavigableMap<Integer, Row> rows, List<CellRangeAddress> merges, NamedColumns named, String sheet) {
+            NavigableMap<Integer, Row> rows,
+            List<CellRangeAddress> merges,
+            NamedColumns named,
+            String sheet,
+            Capacity capacity)
+            throws IOException {
         for (var candidate : rows.headMap(Table.HEADER_LINES, true).entrySet()) {
             Row header = candidate.getValue();
-            List<String> headings = IntStream.rangeClosed(
-                            0, Collections.max(header.cells().keySet()))
+            List<String> headings = IntStream.range(0, header.width())
                     .mapToObj(it -> header.cell(it).plain())
                     .toList();
             if (named.isHeader(headings)) {
                 var below = rows.tailMap(candidate.getKey(), false);
                 for (var merge : merges) {
                     if (merge.getFirstRow() >= candidate.getKey()) {
-                        fill(merge, below, headings.size());
+                        fill(merge, below, headings.size(), capacity);
                     }
                 }
                 var above = List.copyOf(rows.headMap(candidate.getKey()).values());
@@ -176,19 +180,22 @@ final class XlsxFile {
     }
 
     /** A merged value is stored in its first cell, and applies to each of its rows. Content that it covers is not shown. */
-    private static void fill(CellRangeAddress merge, NavigableMap<Integer, Row> rows, int columns) {
+    private static void fill(CellRangeAddress merge, NavigableMap<Integer, Row> rows, int columns, Capacity capacity)
+            throws IOException {
         Row first = rows.get(merge.getFirstRow() + 1);
         int left = merge.getFirstColumn();
         Cell value = first == null ? Cell.EMPTY : first.cell(left);
-        for (Row row : rows.subMap(
+        for (var row : rows.subMap(
                         merge.getFirstRow() + 1, true, Math.max(merge.getFirstRow(), merge.getLastRow()) + 1, true)
-                .values()) {
-            row.cells().keySet().removeIf(merge::containsColumn);
+                .entrySet()) {
+            var cells = row.getValue().cells();
+            cells.keySet().removeIf(merge::containsColumn);
             if (!value.equals(Cell.EMPTY)) {
-                row.cells().put(left, value);
+                cells.put(left, value);
                 IntStream.rangeClosed(left + 1, Math.min(merge.getLastColumn(), columns - 1))
-                        .forEach(it -> row.cells().put(it, MERGED));
+                        .forEach(it -> cells.put(it, MERGED));
             }
+            row.setValue(capacity.replace(row.getValue(), cells));
         }
     }
 }

@@ -92,6 +92,13 @@ class NamesAndRatesTest extends PriceFileFixture {
     }
 
     @Test
+    void none_of_several_columns_of_names_or_rates_is_preferred() throws IOException {
+        assertThat(readOne("Name;Product name", "Tea Ltd;Green tea").name()).isNull();
+        assertThat(readOne("Tax rate;VAT rate", "3%;19%").taxRate()).isNull();
+        assertThat(notes).anyMatch(it -> it.endsWith("add --tax-column 'Tax rate'."));
+    }
+
+    @Test
     void a_name_with_a_date_is_read_only_if_the_user_names_its_column() throws IOException {
         assertThatThrownBy(() -> readOne("Name", "Tea until 02.03.2027")).hasMessageContaining("looks like dates");
 

@@ -6,11 +6,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpServer;
 import dev.warren.system.load.Edge;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -36,8 +39,13 @@ class ShopPricesTest extends PriceFileFixture {
         server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         server.createContext("/prices", exchange -> {
             if (exchange.getRequestMethod().equals("GET")) {
+                String query = exchange.getRequestURI().getQuery();
+                var page = (ObjectNode) new ObjectMapper().readTree(LISTED);
+                page.withArray("items")
+                        .removeIf(it -> query.contains("sku=")
+                                && !query.endsWith(it.get("sku").asText()));
                 exchange.sendResponseHeaders(200, 0);
-                exchange.getResponseBody().write(LISTED.getBytes(UTF_8));
+                exchange.getResponseBody().write(page.toString().getBytes(UTF_8));
             } else {
                 String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
                 changes.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " " + body);
@@ -63,6 +71,24 @@ class ShopPricesTest extends PriceFileFixture {
                 .hasMessageContaining("PRICES_MISSING");
 
         assertThat(changes).isEmpty();
+    }
+
+    @Test
+    void an_article_with_too_many_prices_is_named_before_anything_changes() throws IOException {
+        var csv = new StringBuilder("sku,currency,amount,from,until\nPOT,EUR,30.00,,\n");
+        for (int i = 0; i < 600; i++) {
+            csv.append("JAM,EUR,3.00,%1$s,%1$s\n"
+                    .formatted(LocalDate.of(2900, 1, 1).plusDays(2L * i)));
+            if (i == 300) {
+                read(csv.toString());
+            }
+        }
+
+        assertThatThrownBy(() -> prices.importFrom(contents, KEEP, true, false))
+                .hasMessageContainingAll("PRICES_TOO_MANY", "JAM would have 603 prices");
+        assertThat(changes).isEmpty();
+        assertThatThrownBy(() -> read(csv.toString()))
+                .hasMessageContainingAll("JAM would have 600 prices", "lines 3, 4");
     }
 
     @Test
