@@ -47,9 +47,12 @@ class ShopRowsReadIT {
     /** Has the older half of the inserted orders, payments, notes and notifications. */
     private static final String LARGE_CUSTOMER = new UUID(0, 1).toString();
 
-    /** Creates an insert that copies the newest row under new ids, and makes up the required values if the table is empty. */
+    /**
+     * Creates an insert that copies the newest row under new ids, and makes up the required values if the table is
+     * empty. Each id begins with another time, as real ones do.
+     */
     private static final String FILL = """
-        select format('insert into %1$s (%2$s) select %3$s from (select lpad(to_hex(n), 32, ''0'')::uuid as id, n'
+        select format('insert into %1$s (%2$s) select %3$s from (select rpad(lpad(to_hex(n), 12, ''0''), 32, ''0'')::uuid as id, n'
                       ' from generate_series(1, %4$s) as n) as new left join (select * from %1$s order by age(xmin) limit 1) as old on true',
                       attrelid::regclass, string_agg(quote_ident(attname), ','), string_agg(case
             when attname = 'user_id' and attrelid::regclass::text in ('orders', 'payments', 'notes', 'notifications')
