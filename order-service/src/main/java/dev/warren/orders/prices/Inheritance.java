@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
 /** Gives a new price that has no name or tax rate those of the prices that it replaces. */
 public final class Inheritance {
 
-    /** The replaced prices have different tax rates, so the new price must state its own. */
+    /** The replaced prices have different tax rates, or have one only in other currencies, so the new price must state its own. */
     public static final class AmbiguousRateException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        private AmbiguousRateException(Price price, List<String> rates) {
-            super("%s has no tax rate, and the stored prices of its SKU have different ones: %s"
-                    .formatted(price, String.join(", ", rates)));
+        private AmbiguousRateException(Price price, String stored, List<String> rates) {
+            super("%s has no tax rate, and the stored prices of its SKU have %s: %s"
+                    .formatted(price, stored, String.join(", ", rates)));
         }
     }
 
@@ -26,6 +26,7 @@ public final class Inheritance {
     /**
      * @param stored all stored prices of the same SKU
      * @throws AmbiguousRateException if the price has no rate, and its closest predecessors do not agree on one
+     *     or are in another currency
      */
     public static Price complete(Price price, List<Price> stored, Instant now) {
         List<Price> closest = prefer(stored, it -> it.price().isSameCurrency(price.price()));
@@ -57,7 +58,11 @@ public final class Inheritance {
                 .sorted()
                 .toList();
         if (rates.size() > 1) {
-            throw new AmbiguousRateException(price, rates);
+            throw new AmbiguousRateException(price, "different ones", rates);
+        }
+        // Another currency usually means another country, with its own tax.
+        if (prices.stream().anyMatch(it -> it.taxRate() != null && !it.price().isSameCurrency(price.price()))) {
+            throw new AmbiguousRateException(price, "one only in other currencies", rates);
         }
         return prices.isEmpty() ? null : prices.getFirst().taxRate();
     }
