@@ -2,6 +2,7 @@ package dev.warren.system.commands;
 
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.Running;
+import dev.warren.system.launcher.Service;
 import dev.warren.system.replay.Recording;
 import java.time.Duration;
 import java.util.UUID;
@@ -27,7 +28,8 @@ public final class RecordCommand extends WritingCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        var events = Recording.of(order, Running.in(Home.here()).administrator(), LIMIT);
+        Running running = Running.in(Home.here());
+        var events = Recording.of(order, running.administrator(), running.edge(Service.ORDER), LIMIT);
         // JSON allows U+FFFF as it is, but the reader of event files takes it for bytes of another encoding.
         events.forEach(it -> out().println(String.valueOf(it).replace("\uFFFF", "\\uFFFF")));
         return 0;

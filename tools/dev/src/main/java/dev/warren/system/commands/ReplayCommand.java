@@ -163,7 +163,8 @@ public final class ReplayCommand extends WritingCommand {
         if (!from.isBefore(until)) {
             throw new LocalException("BAD_OPTION", "--to %s must be after --from %s".formatted(until, from));
         }
-        var source = what.file == null ? new JournalSource(administrator, from) : new FileSource(what.file);
+        var journal = new JournalSource(administrator, from).until(until);
+        var source = what.file == null ? journal : new FileSource(what.file);
         var selection =
                 new Selection(from, until, types, Optional.ofNullable(order).map(UUID::toString));
         Target target = target(administrator, participants);
@@ -175,6 +176,11 @@ public final class ReplayCommand extends WritingCommand {
                         "%s has consumed %s only since %s, so it gets no earlier event.%n",
                         it.queue(), it.type(), it.since()));
         Survey survey = replay.survey();
+        journal.stoppedAt()
+                .ifPresent(at -> out.printf(
+                        "The journal was read up to its events of %s. If an event waited in an outbox for longer, use"
+                                + " a later --to.%n",
+                        at));
         if (dryRun) {
             tell(survey, out);
         }

@@ -3,28 +3,38 @@ package dev.warren.system.replay;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
+import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.internal.amqp.Connections;
+import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.ReconnectingConnection;
 import dev.warren.internal.journal.JournalEntry;
 import dev.warren.internal.journal.JournalListener;
+import dev.warren.internal.journal.JournalPosition;
 import dev.warren.internal.journal.JournalReader;
+import dev.warren.internal.journal.JournalScan;
 import dev.warren.internal.journal.StartPosition;
 import dev.warren.local.errors.LocalException;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The journal, as the administrator reads it: each event once, in the order in which the broker took them. */
 public final class JournalSource implements Source {
 
+    private static final String CONNECTION = "replay reads the journal";
     private static final int PREFETCH = 1_000;
 
     /** The broker goes by when it took a message, by its own clock, which may be behind that of whoever said it. */
@@ -33,9 +43,14 @@ public final class JournalSource implements Source {
     /** Times before 1970 are none to the broker. */
     private static final Instant EARLIEST = Instant.EPOCH.plus(MARGIN);
 
+    /** So many events in a row must be too late, because the clock of one publisher may be wrong. */
+    private static final int LATER_EVENTS = 1_000;
+
     private final ConnectionFactory administrator;
     private final Instant from;
     private final Duration limit;
+    private final Instant to;
+    private volatile @Nullable Instant stoppedAt;
 
     /** @param from when the first event of interest was said */
     public JournalSource(ConnectionFactory administrator, Instant from) {
@@ -44,33 +59,93 @@ public final class JournalSource implements Source {
 
     /** @param limit for how long it may be read */
     public JournalSource(ConnectionFactory administrator, Instant from, Duration limit) {
+        this(administrator, from, Instant.MAX.minus(MARGIN), limit);
+    }
+
+    private JournalSource(ConnectionFactory administrator, Instant from, Instant to, Duration limit) {
+        this.to = to;
         this.limit = limit;
         this.administrator = administrator;
         this.from = from.isBefore(EARLIEST) ? EARLIEST : from;
     }
 
+    /** Returns a source that ends where the journal's events are more than a minute later than the time. */
+    public JournalSource until(Instant time) {
+        return new JournalSource(administrator, from, time.isBefore(to) ? time : to, limit);
+    }
+
+    /** Returns the time of the event at which {@link #each} stopped before the journal's end. */
+    public Optional<Instant> stoppedAt() {
+        return Optional.ofNullable(stoppedAt);
+    }
+
     @Override
     public void each(Consumer<Told> consumer) throws InterruptedException {
-        var end = new CompletableFuture<Void>();
-        read(new StartPosition.Since(from.minus(MARGIN)), PREFETCH, end, new JournalListener() {
+        Instant tooLate = to.plus(MARGIN);
+        var later = new AtomicInteger();
+        readUntil(from.minus(MARGIN), (message, position) -> {
+            consumer.accept(message);
+            message.at().ifPresent(at -> {
+                if (!at.isAfter(tooLate)) {
+                    later.set(0);
+                } else if (later.incrementAndGet() == LATER_EVENTS) {
+                    stoppedAt = at;
+                }
+            });
+            return later.get() == LATER_EVENTS;
+        });
+    }
+
+    /**
+     * Reads the messages that reached the broker since a time, until one is the last that is needed.
+     *
+     * @return the position of that message; empty if the journal ended first
+     */
+    Optional<JournalPosition> readUntil(Instant since, BiPredicate<Told, JournalPosition> isLast)
+            throws InterruptedException {
+        var end = new CompletableFuture<Optional<JournalPosition>>();
+        read(new StartPosition.Since(since), PREFETCH, end, new JournalListener() {
             /** The time of the preceding event, for an answer that has none. */
             private Instant latest = from;
 
             @Override
             public void accept(JournalEntry entry) {
                 if (!end.isDone()) {
-                    Told sent = told(entry);
-                    Told message = AnswerEnvelope.complete(sent, latest).orElse(sent);
+                    Told message = told(entry.properties(), entry.body(), latest);
                     latest = message.at().orElse(latest);
-                    consumer.accept(message);
+                    if (isLast.test(message, entry.mark())) {
+                        end.complete(Optional.of(entry.mark()));
+                    }
                 }
             }
 
             @Override
             public void caughtUp() {
-                end.complete(null);
+                end.complete(Optional.empty());
             }
         });
+        return end.join();
+    }
+
+    /** Returns the messages at these offsets. */
+    List<Told> at(List<Long> offsets) throws InterruptedException {
+        var messages = new ArrayList<Told>();
+        try (Connection broker = Connections.open(administrator, CONNECTION)) {
+            for (long offset : offsets) {
+                try (var scan = new JournalScan(broker, offset, offset)) {
+                    Delivery entry = scan.next();
+                    if (entry == null) {
+                        throw new IOException("it no longer has the entry at offset " + offset);
+                    }
+                    Instant latest =
+                            messages.isEmpty() ? from : messages.getLast().at().orElse(from);
+                    messages.add(told(entry.properties(), entry.body(), latest));
+                }
+            }
+            return messages;
+        } catch (IOException | TimeoutException | ShutdownSignalException e) {
+            throw new LocalException("JOURNAL_UNREADABLE", "the journal cannot be read: " + e, e);
+        }
     }
 
     @Override
@@ -83,7 +158,7 @@ public final class JournalSource implements Source {
     private <T> void read(StartPosition start, int prefetch, CompletableFuture<T> end, JournalListener receiver)
             throws InterruptedException {
         var opened = new AtomicBoolean();
-        var link = new ReconnectingConnection("replay reads the journal", name -> {
+        var link = new ReconnectingConnection(CONNECTION, name -> {
             try {
                 Connection connection = Connections.open(administrator, name);
                 opened.set(true);
@@ -115,11 +190,11 @@ public final class JournalSource implements Source {
     }
 
     /** As it was published: where it was in the stream is nobody else's business. */
-    private static Told told(JournalEntry entry) {
-        BasicProperties properties = entry.properties();
+    private static Told told(BasicProperties properties, byte[] body, Instant estimatedTime) {
         var headers = new HashMap<>(properties.getHeaders());
         headers.remove("x-stream-offset");
-        return new Told(properties.builder().headers(headers).build(), entry.body());
+        var sent = new Told(properties.builder().headers(headers).build(), body);
+        return AnswerEnvelope.complete(sent, estimatedTime).orElse(sent);
     }
 
     /** Finds out from when on a journal is complete, given its entries from the first that is kept. */

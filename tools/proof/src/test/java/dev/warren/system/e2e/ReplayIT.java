@@ -6,9 +6,12 @@ import static org.awaitility.Awaitility.await;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import dev.warren.internal.support.Participant;
+import dev.warren.local.Await;
+import dev.warren.local.errors.LocalException;
 import dev.warren.payments.PaymentService;
 import dev.warren.system.load.Load;
 import dev.warren.system.replay.JournalSource;
+import dev.warren.system.replay.Recording;
 import dev.warren.system.replay.Replay;
 import dev.warren.system.replay.Selection;
 import dev.warren.system.replay.Target;
@@ -17,6 +20,7 @@ import dev.warren.system.rig.SharedRig;
 import dev.warren.system.topology.SystemTopology;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.BeforeAll;
@@ -108,6 +112,17 @@ class ReplayIT {
                 .isEmpty();
         missed.tell(told -> {});
         await().untilAsserted(() -> assertThat(status(order)).isEqualTo("CONFIRMED"));
+    }
+
+    @Test
+    void a_recording_that_order_service_locates_has_all_that_reading_the_whole_journal_finds() throws Exception {
+        var broker = system.broker().administrator();
+        UUID order = UUID.fromString(load.place());
+
+        await().ignoreException(LocalException.class)
+                .untilAsserted(() -> assertThat(Recording.of(order, broker, system.edge("order-service"), Await.LIMIT))
+                        .anyMatch(it -> it.isA("notification.sent"))
+                        .isEqualTo(Recording.of(order, broker, Await.LIMIT)));
     }
 
     private Replay replay(Participant participant, boolean isMissed) {
