@@ -20,6 +20,7 @@ import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
@@ -88,9 +89,19 @@ final class EventsController {
                 caller.only());
     }
 
+    /** The server would copy a large event whole for every client, even for one that reads nothing. */
+    private static Flux<byte[]> split(byte[] blocks) {
+        int size = Feed.CHUNK_BYTES;
+        return blocks.length <= size
+                ? Flux.just(blocks)
+                : Flux.range(0, Math.ceilDiv(blocks.length, size))
+                        .map(i -> Arrays.copyOfRange(blocks, i * size, Math.min(blocks.length, (i + 1) * size)));
+    }
+
     private static HttpResponse<ByteBody> answer(ServerHttpRequest<?> http, Flux<byte[]> blocks) {
         var buffers = ReadBufferFactory.getJdkFactory();
-        ByteBody body = http.byteBodyFactory().adapt(blocks.map(buffers::adapt), OptionalLong.empty());
+        ByteBody body = http.byteBodyFactory()
+                .adapt(blocks.concatMap(EventsController::split, 0).map(buffers::adapt), OptionalLong.empty());
         return HttpResponse.ok(body)
                 .contentType(MediaType.TEXT_EVENT_STREAM_TYPE)
                 // Proxies that collect answers before they pass them on are asked not to.

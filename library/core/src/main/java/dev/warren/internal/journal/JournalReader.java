@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 public final class JournalReader implements AutoCloseable {
 
     /** Some 5 MB; read in a second or two. */
-    static final int REMEMBERED = 50_000;
+    public static final int REMEMBERED = 50_000;
 
     private static final Logger log = LoggerFactory.getLogger(JournalReader.class);
     private static final Duration PAUSE = Duration.ofSeconds(1);

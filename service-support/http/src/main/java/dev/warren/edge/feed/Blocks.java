@@ -1,6 +1,8 @@
 package dev.warren.edge.feed;
 
+import dev.warren.edge.problem.Ids;
 import dev.warren.edge.problem.ProblemException;
+import dev.warren.internal.journal.JournalEntry;
 import dev.warren.internal.journal.JournalPosition;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +22,20 @@ final class Blocks {
 
     static final String LIVE = notice("live", "LIVE", "The recent events end here");
 
+    static final String RESET = notice(
+            "reset",
+            "NOT_KEPT",
+            "The event in Last-Event-ID is no longer retained. The feed continues from the oldest retained event");
+
     private Blocks() {}
+
+    /** A message without a UUID is no event. It gets an id from its content, so that a read can end at any entry. */
+    static JournalPosition positionOf(JournalEntry entry) {
+        return Ids.isId(entry.mark().id())
+                ? entry.mark()
+                : new JournalPosition(
+                        entry.offset(), UUID.nameUUIDFromBytes(entry.body()).toString());
+    }
 
     static String text(JournalPosition mark) {
         return mark.offset() + "-" + mark.id();

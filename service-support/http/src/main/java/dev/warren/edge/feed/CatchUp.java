@@ -1,83 +1,182 @@
 package dev.warren.edge.feed;
 
-import dev.warren.edge.beans.ServiceHost;
-import dev.warren.internal.journal.JournalEntry;
-import dev.warren.internal.journal.JournalListener;
+import com.rabbitmq.client.Connection;
+import dev.warren.edge.feed.IndexedScan.Entry;
 import dev.warren.internal.journal.JournalPosition;
 import dev.warren.internal.journal.JournalReader;
-import dev.warren.internal.journal.StartPosition.After;
+import dev.warren.internal.support.ProblemLog;
+import dev.warren.internal.support.Supervisor;
+import dev.warren.messaging.UnavailableException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
 import java.util.concurrent.ArrayBlockingQueue;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads the journal for one reader whose position is older than the window, at that reader's pace. The reader closes
  * it on reaching the window. Thread-safe.
  */
-final class CatchUp implements JournalListener, AutoCloseable {
+final class CatchUp implements AutoCloseable {
 
-    private static final int READ_AHEAD = 100;
+    /** Precedes the oldest retained event if the position is gone. */
+    private static final FeedEvent RESET = new FeedEvent(
+            Blocks.START, new EventKeys("reset", null, null, null), Blocks.RESET.getBytes(StandardCharsets.UTF_8));
+
+    private static final Logger log = LoggerFactory.getLogger(CatchUp.class);
+    private static final ProblemLog problems = new ProblemLog(log);
     private static final int READY = 64;
+    private static final Duration PAUSE = Duration.ofSeconds(1);
 
     /** Counted from the first entry, because each turn first reads the ids before its position, which takes time. */
     private static final Duration TURN = Duration.ofSeconds(3);
 
     private static final long NOWHERE = Long.MIN_VALUE;
 
-    private final FeedEvents events;
+    private final Journal journal;
     private final Selection selection;
-    private final JournalPosition from;
     private final Runnable wake;
     private final ArrayBlockingQueue<FeedEvent> ready = new ArrayBlockingQueue<>(READY);
-    private final JournalReader journal;
+    private final SequencedSet<String> ids = new LinkedHashSet<>();
+    private final Thread thread;
+
+    /** Null after a reset, until there is an entry. */
+    private @Nullable JournalPosition from;
+
     private volatile long since;
     private volatile @Nullable JournalPosition read;
     private volatile long reached = NOWHERE;
-    private volatile boolean isReset;
+    private volatile boolean isClosed;
+    private volatile boolean isBroken;
 
     /** @param wake called when there is an event to send */
-    CatchUp(ServiceHost host, FeedEvents events, Selection selection, JournalPosition from, Runnable wake) {
-        this.events = events;
+    CatchUp(Journal journal, Selection selection, JournalPosition from, Runnable wake) {
+        this.journal = journal;
         this.selection = selection;
         this.from = from;
         this.wake = wake;
-        this.journal = host.journal(new After(from), READ_AHEAD, this).start();
+        thread = Supervisor.PROCESS.thread("feed-catch-up", () -> isClosed, this::run);
     }
 
-    @Override
-    public void accept(JournalEntry entry) throws InterruptedException {
-        if (read == null) {
-            since = System.nanoTime();
-        }
-        Optional<FeedEvent> event = events.of(entry).filter(selection);
-        if (event.isPresent()) {
-            ready.put(event.get());
-            wake.run();
-        }
-        read = entry.mark();
-        reached = entry.offset();
+    CatchUp start() {
+        thread.start();
+        return this;
     }
 
-    @Override
-    public void caughtUp() {
-        if (reached == NOWHERE) {
-            reached = isReset ? -1 : from.offset();
+    private void run() {
+        try {
+            while (!isClosed) {
+                advance();
+                Thread.sleep(PAUSE);
+            }
+        } catch (InterruptedException closed) {
+            Thread.currentThread().interrupt();
+        } catch (RuntimeException | Error e) {
+            log.error("Could not read past events for a client of the live feed, which is being disconnected", e);
+            isBroken = true;
+        }
+    }
+
+    private void advance() throws InterruptedException {
+        try {
+            journal.read(broker -> {
+                readToEnd(broker);
+                return reached;
+            });
+            problems.ended("read", "Clients of the live feed get past events again");
+        } catch (UnavailableException e) {
+            if (!isClosed) {
+                problems.occurred("read", "Cannot read past events for the live feed and will retry: " + e.getCause());
+            }
+        }
+    }
+
+    private void readToEnd(Connection broker) throws IOException, InterruptedException {
+        JournalPosition after = from;
+        long end = Journal.end(broker, after == null || after.equals(Blocks.START) ? -1 : after.offset());
+        if (after != null && (after.offset() > end || !readAfter(after, end, broker))) {
+            reached = NOWHERE;
+            add(RESET);
+            ids.clear();
+            from = null;
+        }
+        if (end < 0) {
+            reached = end;
+        } else if (from == null) {
+            try (var scan = scan(broker, 0, end)) {
+                readAll(scan);
+            }
         }
         wake.run();
     }
 
-    @Override
-    public void gap() {
-        isReset = true;
+    /** Returns false if the journal does not have the position. */
+    private boolean readAfter(JournalPosition after, long end, Connection broker)
+            throws IOException, InterruptedException {
+        if (read == null) {
+            readIdsUpTo(after.offset(), broker);
+        }
+        try (var scan = scan(broker, after.offset(), end)) {
+            Entry first = scan.next();
+            if (first == null || !first.position().equals(after)) {
+                return false;
+            }
+            moveTo(after);
+            readAll(scan);
+            return true;
+        }
     }
 
-    /** Whether it began with the oldest retained entry, because the requested position is gone. */
-    boolean isReset() {
-        return isReset;
+    /** The client has these events, so it must not get their duplicates. A skipped event can have none that it selects. */
+    private void readIdsUpTo(long offset, Connection broker) throws IOException, InterruptedException {
+        try (var scan = scan(broker, Math.max(0, offset - JournalReader.REMEMBERED), offset)) {
+            for (Entry entry = scan.next(); entry != null && !isClosed; entry = scan.next()) {
+                isNew(entry);
+            }
+        }
     }
 
-    /** Returns null if no event is ready. */
+    private void readAll(IndexedScan scan) throws IOException, InterruptedException {
+        for (Entry entry = scan.next(); entry != null && !isClosed; entry = scan.next()) {
+            FeedEvent event = isNew(entry) ? entry.event(selection).orElse(null) : null;
+            if (event != null) {
+                add(event);
+            }
+            moveTo(entry.position());
+        }
+    }
+
+    private IndexedScan scan(Connection broker, long start, long end) throws IOException {
+        return new IndexedScan(journal, broker, start, end, segment -> segment.mayMatch(selection));
+    }
+
+    private boolean isNew(Entry entry) {
+        boolean isNew = ids.add(String.valueOf(entry.position().id()));
+        if (ids.size() > JournalReader.REMEMBERED + 1) {
+            ids.removeFirst();
+        }
+        return isNew;
+    }
+
+    private void add(FeedEvent event) throws InterruptedException {
+        ready.put(event);
+        wake.run();
+    }
+
+    private void moveTo(JournalPosition position) {
+        if (read == null) {
+            since = System.nanoTime();
+        }
+        from = position;
+        read = position;
+        reached = position.offset();
+    }
+
+    /** Returns null if no event is ready. The control event {@code reset} has the position {@link Blocks#START}. */
     @Nullable
     FeedEvent poll() {
         return ready.poll();
@@ -101,11 +200,12 @@ final class CatchUp implements JournalListener, AutoCloseable {
     }
 
     boolean isBroken() {
-        return journal.ended().isCompletedExceptionally();
+        return isBroken;
     }
 
     @Override
     public void close() {
-        journal.close();
+        isClosed = true;
+        thread.interrupt();
     }
 }

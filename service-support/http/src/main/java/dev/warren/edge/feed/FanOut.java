@@ -1,6 +1,5 @@
 package dev.warren.edge.feed;
 
-import dev.warren.edge.beans.ServiceHost;
 import dev.warren.edge.feed.Feed.CutOff;
 import dev.warren.internal.amqp.Definitions;
 import dev.warren.internal.events.Tracing;
@@ -40,8 +39,7 @@ final class FanOut {
     /** Each has a connection to the broker; the others wait for their turn. */
     private static final int CATCH_UPS = 4;
 
-    private final ServiceHost host;
-    private final FeedEvents events;
+    private final Journal journal;
     private final FeedSettings settings;
     private final MeterRegistry meters;
     private final Tracing tracing;
@@ -56,15 +54,8 @@ final class FanOut {
     private volatile int epoch;
     private volatile @Nullable JournalReader reading;
 
-    FanOut(
-            ServiceHost host,
-            FeedEvents events,
-            FeedSettings settings,
-            MeterRegistry meters,
-            Tracing tracing,
-            Feed feed) {
-        this.host = host;
-        this.events = events;
+    FanOut(Journal journal, FeedSettings settings, MeterRegistry meters, Tracing tracing, Feed feed) {
+        this.journal = journal;
         this.settings = settings;
         this.meters = meters;
         this.tracing = tracing;
@@ -93,8 +84,8 @@ final class FanOut {
     /** Why the journal is not read now, or null if it is. */
     @Nullable
     String problem() {
-        JournalReader journal = reading;
-        return journal == null ? "not reading yet" : journal.problem();
+        JournalReader tail = reading;
+        return tail == null ? "not reading yet" : tail.problem();
     }
 
     static Counter cutOffs(MeterRegistry meters, CutOff why) {
@@ -105,11 +96,12 @@ final class FanOut {
     }
 
     private void run() {
-        try (var journal =
-                host.journal(new Tail(TAIL), READ_AHEAD, new IntoWindow()).start()) {
-            reading = journal;
+        try (var tail = journal.host()
+                .journal(new Tail(TAIL), READ_AHEAD, new IntoWindow())
+                .start()) {
+            reading = tail;
             long busyAt = System.nanoTime();
-            while (!isFinished(journal, busyAt)) {
+            while (!isFinished(tail, busyAt)) {
                 if (work.tryAcquire(TICK.toMillis(), TimeUnit.MILLISECONDS)) {
                     work.drainPermits();
                 }
@@ -128,9 +120,9 @@ final class FanOut {
         arriving.forEach(this::leave);
     }
 
-    private boolean isFinished(JournalReader journal, long busyAt) {
-        if (journal.ended().isDone()) {
-            journal.ended().join();
+    private boolean isFinished(JournalReader tail, long busyAt) {
+        if (tail.ended().isDone()) {
+            tail.ended().join();
         }
         boolean isIdle = present.isEmpty() && arriving.isEmpty();
         return isIdle
@@ -177,7 +169,7 @@ final class FanOut {
     private Optional<CatchUp> catchUp(Selection selection, JournalPosition from) {
         boolean isFree = present.stream().filter(FeedReader::isCatchingUp).count() < CATCH_UPS;
         isCatchUpWanted |= !isFree;
-        return isFree ? Optional.of(new CatchUp(host, events, selection, from, this::wake)) : Optional.empty();
+        return isFree ? Optional.of(new CatchUp(journal, selection, from, this::wake).start()) : Optional.empty();
     }
 
     /** On the journal's thread. */
@@ -189,7 +181,7 @@ final class FanOut {
                 tracing.reading(Definitions.JOURNAL, entry.properties(), entry.body())
                         .end();
             }
-            events.of(entry).ifPresentOrElse(window::add, () -> window.pass(entry.offset()));
+            journal.events().of(entry).ifPresentOrElse(window::add, () -> window.pass(entry.offset()));
             wake();
         }
 

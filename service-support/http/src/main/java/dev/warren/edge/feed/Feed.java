@@ -40,13 +40,15 @@ import reactor.core.publisher.Flux;
 @Requires(beans = {ServiceHost.class, Owners.class, SelectionCheck.class})
 public final class Feed implements GracefulShutdownCapable {
 
+    /** The size of what a reader is sent at a time, unless one event is larger. A reader that stops holds two or three. */
+    public static final int CHUNK_BYTES = 4 * 1024;
+
     private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
 
     /** While the broker is unavailable, a client gets its response after this time, and waits for events. */
     private static final Duration PLACED = Duration.ofSeconds(5);
 
-    private final ServiceHost host;
-    private final FeedEvents events;
+    private final Journal journal;
     private final SelectionCheck check;
     private final FeedSettings settings;
     private final MeterRegistry meters;
@@ -70,8 +72,7 @@ public final class Feed implements GracefulShutdownCapable {
             MeterRegistry meters,
             Tracing tracing,
             Clock clock) {
-        this.host = host;
-        this.events = new FeedEvents(owners);
+        this.journal = new Journal(host, new FeedEvents(owners), new JournalIndex());
         this.check = check;
         this.settings = settings;
         this.meters = meters;
@@ -105,7 +106,7 @@ public final class Feed implements GracefulShutdownCapable {
      * @param recent how many of the latest events in memory a client without {@code lastEventId} receives first. Unless
      *     it is 0, the control event {@code live} follows them.
      * @param positions whether to send the control event {@code position} at the start and as each heartbeat
-     * @return what to send, once the start position is known, or after five seconds. It fails with a
+     * @return whole server-sent events, in arrays that must not be modified, once the start position is known, or after five seconds. It fails with a
      *     {@link ProblemException} (429 {@code TOO_MANY_READERS}, 400 {@code INVALID_VALUE}), or with an
      *     {@link UnavailableException} if this instance has too many readers, or stops
      */
@@ -136,13 +137,12 @@ public final class Feed implements GracefulShutdownCapable {
 
     /**
      * Returns the selected events that were published within seconds of any of the times. Unlike the other methods,
-     * it blocks: up to four seconds for its turn, and ten for the reading.
+     * it blocks: up to four seconds for its turn, and ten for the reading unless the broker falls silent.
      *
      * @throws UnavailableException if the journal cannot be read, or too many excerpts are being read
      */
     public Excerpt around(Collection<Instant> times, Selection selection) throws InterruptedException {
-        return excerpts.run(
-                selection.owner().isPresent(), () -> new JournalExcerpt(host, events, selection).read(times));
+        return excerpts.run(selection.owner().isPresent(), () -> new JournalExcerpt(journal, selection).read(times));
     }
 
     /**
@@ -155,7 +155,7 @@ public final class Feed implements GracefulShutdownCapable {
     public EventPage page(@Nullable String after, Selection selection, int limit) throws InterruptedException {
         JournalPosition mark = after == null ? null : Blocks.mark("after", after);
         check.requireMatchable(selection);
-        var reader = new PageReader(host, events, selection, limit);
+        var reader = new PageReader(journal, selection, limit);
         return excerpts.run(selection.owner().isPresent(), () -> reader.read(mark));
     }
 
@@ -177,7 +177,7 @@ public final class Feed implements GracefulShutdownCapable {
                             .formatted(caller.name(), settings.readersEach()));
         }
         if (fanOut == null) {
-            fanOut = new FanOut(host, events, settings, meters, tracing, this);
+            fanOut = new FanOut(journal, settings, meters, tracing, this);
             fanOut.start();
         }
         var reader = new FeedReader(caller, selection, wanted, recent, positions, clock, settings, fanOut::wake);

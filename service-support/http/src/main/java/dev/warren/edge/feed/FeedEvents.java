@@ -9,6 +9,7 @@ import dev.warren.edge.problem.Ids;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.UnreadableMessageException;
 import dev.warren.internal.journal.JournalEntry;
+import dev.warren.internal.journal.JournalPosition;
 import io.cloudevents.CloudEvent;
 import io.cloudevents.core.builder.CloudEventBuilder;
 import io.cloudevents.core.format.EventSerializationException;
@@ -47,8 +48,15 @@ final class FeedEvents {
         }
     }
 
+    /** An event that is not formatted yet, which would be wasted on one that no reader selects. */
+    record Parsed(JournalPosition mark, EventKeys keys, CloudEvent envelope, JsonNode data) {}
+
     /** Returns nothing for an entry that is not a valid event. */
     Optional<FeedEvent> of(JournalEntry entry) {
+        return parse(entry).flatMap(this::format);
+    }
+
+    Optional<Parsed> parse(JournalEntry entry) {
         try {
             CloudEvent event = EventMessages.inJson(entry.event());
             JsonNode data = JSON.readTree(
@@ -60,18 +68,26 @@ final class FeedEvents {
                     || data.isMissingNode()) {
                 return Optional.empty();
             }
-            var whole = CloudEventBuilder.v1(event)
-                    .withData(JsonCloudEventData.wrap(data))
-                    .build();
             Object order = event.getExtension("correlationid");
-            return Optional.of(new FeedEvent(
-                    entry.mark(),
+            var keys = new EventKeys(
                     event.getType(),
                     event.getSubject(),
                     order == null ? null : order.toString(),
-                    owners.of(event.getType(), data).orElse(null),
-                    Blocks.event(entry.mark(), event.getType(), format.serialize(whole))));
-        } catch (UnreadableMessageException | IOException | EventSerializationException e) {
+                    owners.of(event.getType(), data).orElse(null));
+            return Optional.of(new Parsed(entry.mark(), keys, event, data));
+        } catch (UnreadableMessageException | IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    Optional<FeedEvent> format(Parsed event) {
+        var whole = CloudEventBuilder.v1(event.envelope())
+                .withData(JsonCloudEventData.wrap(event.data()))
+                .build();
+        try {
+            byte[] block = Blocks.event(event.mark(), whole.getType(), format.serialize(whole));
+            return Optional.of(new FeedEvent(event.mark(), event.keys(), block));
+        } catch (EventSerializationException e) {
             return Optional.empty();
         }
     }

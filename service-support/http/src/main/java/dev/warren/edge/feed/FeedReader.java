@@ -3,9 +3,7 @@ package dev.warren.edge.feed;
 import dev.warren.edge.feed.Feed.CutOff;
 import dev.warren.edge.security.Caller;
 import dev.warren.internal.journal.JournalPosition;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -23,7 +21,7 @@ import reactor.core.publisher.FluxSink.OverflowStrategy;
  */
 final class FeedReader {
 
-    private static final int BATCH_SIZE = 256;
+    private static final int BATCH_SIZE = 64;
     private static final long RETRY_MILLIS = 2_000;
 
     /** Another instance may have been ahead of this one. */
@@ -47,14 +45,13 @@ final class FeedReader {
     private volatile boolean gone;
     private volatile boolean hasEnded;
 
-    private final Chunk chunk = new Chunk();
+    private final Chunks chunk = new Chunks();
     private @Nullable JournalPosition wanted;
     private boolean isPlaced;
     private long passed;
     private long lastRecent = -1;
     private int epoch;
     private @Nullable CatchUp catchUp;
-    private boolean isResetSent;
     private long readAt = since;
     private long sentAt = since;
     private @Nullable CutOff cutOff;
@@ -212,7 +209,7 @@ final class FeedReader {
             cutOff = why;
             cutOffAt = now;
             placed.complete(null);
-            chunk.take();
+            chunk.clear();
             chunk.add(Blocks.notice("closing", why.name(), why.detail()));
         }
     }
@@ -233,12 +230,16 @@ final class FeedReader {
 
     private void send(FluxSink<byte[]> ready, Window window, int epoch, long now) {
         if (isPlaced && epoch != this.epoch) {
-            reset();
+            chunk.add(Blocks.RESET);
             passed = -1;
             this.epoch = epoch;
         }
+        if (catchUp != null && epoch != this.epoch) {
+            // Its offsets may be those of the replaced journal. The next catch-up checks the position.
+            yieldCatchUp();
+        }
         if (catchUp != null) {
-            takeFromCatchUp(catchUp, window, epoch);
+            takeFromCatchUp(catchUp, window);
         }
         if (isPlaced) {
             takeFrom(window);
@@ -275,34 +276,26 @@ final class FeedReader {
     }
 
     /** Switches to the window when the catch-up's queue is empty and the window has all later events. */
-    private void takeFromCatchUp(CatchUp from, Window window, int epoch) {
-        if (from.isReset() && !isResetSent) {
-            reset();
-            isResetSent = true;
-        }
+    private void takeFromCatchUp(CatchUp from, Window window) {
         long reached = from.reached();
         boolean arrived = window.covers(reached);
         long sent = reached;
         FeedEvent next = null;
         while (!chunk.isFull() && (next = from.poll()) != null) {
             chunk.add(next.block());
+            if (next.mark().equals(Blocks.START)) {
+                // A reset, so the offset that was reached may be from before it.
+                wake.run();
+                return;
+            }
             sent = Math.max(sent, next.offset());
             wanted = next.mark();
         }
         if (arrived && next == null) {
             from.close();
             catchUp = null;
-            this.epoch = epoch;
             continueFrom(sent, window);
         }
-    }
-
-    private void reset() {
-        chunk.add(Blocks.notice(
-                "reset",
-                "NOT_KEPT",
-                "The event in Last-Event-ID is no longer retained. The feed"
-                        + " continues from the oldest retained event"));
     }
 
     /** Whether the client has left, was disconnected, or never subscribed. */
@@ -322,7 +315,6 @@ final class FeedReader {
     void yieldCatchUp() {
         if (catchUp != null) {
             wanted = catchUp.place(wanted);
-            isResetSent = false;
             catchUp.close();
             catchUp = null;
         }
@@ -334,38 +326,6 @@ final class FeedReader {
         hasEnded = true;
         if (sink != null) {
             sink.complete();
-        }
-    }
-
-    /** The data that is sent next. Not thread-safe. */
-    private static final class Chunk {
-
-        /** A slow reader costs only this and the connection's buffer. */
-        private static final int FULL = 16 * 1024;
-
-        private ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-
-        void add(byte[] block) {
-            bytes.writeBytes(block);
-        }
-
-        void add(String text) {
-            add(text.getBytes(StandardCharsets.UTF_8));
-        }
-
-        boolean isEmpty() {
-            return bytes.size() == 0;
-        }
-
-        boolean isFull() {
-            return bytes.size() >= FULL;
-        }
-
-        /** Replaces the buffer, which would otherwise stay as large as the largest event for every reader. */
-        byte[] take() {
-            byte[] taken = bytes.toByteArray();
-            bytes = new ByteArrayOutputStream();
-            return taken;
         }
     }
 }

@@ -1,11 +1,10 @@
 package dev.warren.edge.feed;
 
-import dev.warren.edge.beans.ServiceHost;
+import com.rabbitmq.client.Connection;
 import dev.warren.edge.feed.Feed.Excerpt;
-import dev.warren.internal.journal.JournalEntry;
-import dev.warren.internal.journal.JournalListener;
-import dev.warren.internal.journal.StartPosition;
-import dev.warren.messaging.UnavailableException;
+import dev.warren.edge.feed.IndexedScan.Entry;
+import dev.warren.internal.journal.JournalScan;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,10 +13,7 @@ import java.util.Date;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 
 /** Reads the parts of the journal around some times, once. */
 final class JournalExcerpt {
@@ -29,22 +25,20 @@ final class JournalExcerpt {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MOST_ENTRIES = 100_000;
     private static final int MOST_EVENTS = 200;
-    private static final int PREFETCH = 500;
 
     /** A period ends after this many later entries in a row, because one publisher's clock may be wrong. */
     private static final int LATER_ENTRIES = 10;
 
     private record Period(Instant from, Instant to) {}
 
-    private final ServiceHost host;
-    private final FeedEvents events;
+    private final Journal journal;
     private final Selection selection;
     private final Map<String, FeedEvent> found = new LinkedHashMap<>();
+    private final long deadline = System.nanoTime() + TIMEOUT.toNanos();
     private int entries;
 
-    JournalExcerpt(ServiceHost host, FeedEvents events, Selection selection) {
-        this.host = host;
-        this.events = events;
+    JournalExcerpt(Journal journal, Selection selection) {
+        this.journal = journal;
         this.selection = selection;
     }
 
@@ -62,70 +56,48 @@ final class JournalExcerpt {
     }
 
     Excerpt read(Collection<Instant> times) throws InterruptedException {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        boolean isComplete = true;
-        for (Period period : around(times)) {
-            isComplete = isComplete && read(period, deadline);
-        }
-        synchronized (this) {
-            return new Excerpt(
-                    found.values().stream().map(it -> Blocks.data(it.block())).toList(), isComplete);
-        }
+        boolean isComplete = journal.read(broker -> read(around(times), broker));
+        return new Excerpt(
+                found.values().stream().map(it -> Blocks.data(it.block())).toList(), isComplete);
     }
 
-    /** Returns whether the whole period was read. */
-    private boolean read(Period period, long deadline) throws InterruptedException {
-        var reading = new Reading(period.to());
-        try (var journal = host.journal(new StartPosition.Since(period.from()), PREFETCH, reading)
-                .start()) {
-            try {
-                return reading.done.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
-            } catch (TimeoutException | ExecutionException e) {
-                if (journal.problem() != null) {
-                    throw new UnavailableException("the journal cannot be read at the moment", TIMEOUT, e);
+    /** Returns false if a limit ended the reading. */
+    private boolean read(List<Period> periods, Connection broker) throws IOException, InterruptedException {
+        long end = JournalScan.end(broker);
+        long reached = -1;
+        for (Period period : periods) {
+            if (reached < end && !isAtLimit()) {
+                reached = read(period, broker, end);
+            }
+        }
+        return !isAtLimit();
+    }
+
+    /** Returns the offset at which the period ended. */
+    private long read(Period period, Connection broker, long end) throws IOException, InterruptedException {
+        // The broker does not understand a time before 1970.
+        Object start = period.from().isAfter(Instant.EPOCH) ? period.from() : 0L;
+        Predicate<Segment> isNeeded =
+                it -> it.mayMatch(selection) || it.latest().isAfter(period.to());
+        try (var scan = new IndexedScan(journal, broker, start, end, isNeeded)) {
+            int later = 0;
+            for (Entry entry = scan.next(); entry != null; entry = scan.next()) {
+                entries++;
+                entry.event(selection)
+                        .ifPresent(it -> found.putIfAbsent(it.mark().id(), it));
+                Date time = entry.message().properties().getTimestamp();
+                if (time != null) {
+                    later = time.toInstant().isAfter(period.to()) ? later + 1 : 0;
                 }
-                return false;
+                if (later == LATER_ENTRIES || isAtLimit()) {
+                    return entry.position().offset();
+                }
             }
+            return end;
         }
     }
 
-    /** Returns false once a limit is reached. */
-    private synchronized boolean add(JournalEntry entry) {
-        events.of(entry)
-                .filter(selection)
-                .ifPresent(it -> found.putIfAbsent(it.mark().id(), it));
-        return ++entries < MOST_ENTRIES && found.size() < MOST_EVENTS;
-    }
-
-    private final class Reading implements JournalListener {
-
-        final CompletableFuture<Boolean> done = new CompletableFuture<>();
-        private final Instant end;
-        private int later;
-
-        Reading(Instant end) {
-            this.end = end;
-        }
-
-        @Override
-        public void accept(JournalEntry entry) {
-            if (done.isDone()) {
-                return;
-            }
-            Date time = entry.properties().getTimestamp();
-            if (time != null) {
-                later = time.toInstant().isAfter(end) ? later + 1 : 0;
-            }
-            if (!add(entry)) {
-                done.complete(false);
-            } else if (later == LATER_ENTRIES) {
-                done.complete(true);
-            }
-        }
-
-        @Override
-        public void caughtUp() {
-            done.complete(true);
-        }
+    private boolean isAtLimit() {
+        return entries >= MOST_ENTRIES || found.size() >= MOST_EVENTS || System.nanoTime() - deadline > 0;
     }
 }

@@ -53,10 +53,18 @@ public record Selection(List<String> types, Optional<UUID> subject, Optional<UUI
 
     @Override
     public boolean test(FeedEvent event) {
+        return matches(event.keys());
+    }
+
+    boolean matches(EventKeys event) {
         return (owner.isEmpty() || owner.get().equals(event.owner()))
                 && (order.isEmpty() || order.get().toString().equals(event.order()))
                 && (subject.isEmpty() || subject.get().toString().equals(event.subject()))
-                && (types.isEmpty() || types.stream().anyMatch(type -> covers(type, event.type())));
+                && includesType(event.type());
+    }
+
+    boolean includesType(String type) {
+        return types.isEmpty() || types.stream().anyMatch(wanted -> covers(wanted, type));
     }
 
     /** Whether an entry of {@link #types} selects events of this type. */

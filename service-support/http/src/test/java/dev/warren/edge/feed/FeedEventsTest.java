@@ -31,7 +31,7 @@ class FeedEventsTest {
                 .startsWith("id: 7-" + ID + "\nevent: a.b.v1\ndata: {")
                 .contains("\"data\":{\"a\":[1.15,\"\\n\"]}")
                 .endsWith("}\n\n");
-        assertThat(event.owner()).isEqualTo(OWNER);
+        assertThat(event.keys().owner()).isEqualTo(OWNER);
     }
 
     @ParameterizedTest

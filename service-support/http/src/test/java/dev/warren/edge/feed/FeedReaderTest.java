@@ -94,10 +94,7 @@ class FeedReaderTest {
         var mark = new JournalPosition(offset, new UUID(0, offset).toString());
         return new FeedEvent(
                 mark,
-                "order.placed.v2",
-                "",
-                null,
-                null,
+                new EventKeys("order.placed.v2", "", null, null),
                 Blocks.event(mark, "order.placed.v2", text.getBytes(StandardCharsets.UTF_8)));
     }
 }

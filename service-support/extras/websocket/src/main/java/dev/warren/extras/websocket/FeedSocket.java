@@ -7,6 +7,7 @@ import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Callers;
 import dev.warren.edge.security.Roles;
+import dev.warren.edge.wire.SlowClients;
 import dev.warren.messaging.UnavailableException;
 import io.micronaut.context.annotation.Requires;
 import io.micronaut.http.HttpRequest;
@@ -20,6 +21,8 @@ import io.micronaut.websocket.annotation.OnMessage;
 import io.micronaut.websocket.annotation.OnOpen;
 import io.micronaut.websocket.annotation.ServerWebSocket;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelOption;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -30,15 +33,20 @@ import org.slf4j.LoggerFactory;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
+import reactor.core.scheduler.Schedulers;
 
 /** The feed is asked for more only when the socket has taken the last, so a slow reader is treated as it is over HTTP. */
-@ServerWebSocket("/events/socket")
+@ServerWebSocket(FeedSocket.PATH)
 @Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR, Roles.READER})
 @Requires(beans = Feed.class)
 final class FeedSocket {
 
+    static final String PATH = "/events/socket";
+
     private static final Logger log = LoggerFactory.getLogger(FeedSocket.class);
     private static final String READER = "reader";
+    private static final byte[] SELECTED = "event: selected\n\n".getBytes(StandardCharsets.UTF_8);
 
     /** Each message gets a reply, even if the client does not read it. */
     private static final int MAX_MESSAGES = 100;
@@ -58,7 +66,9 @@ final class FeedSocket {
         Channel connection =
                 ((NettyHttpRequest<?>) request).getChannelHandlerContext().channel();
         CloseHandshake.addTo(connection);
-        var reader = new Reader(session, callers.of(request).orElseThrow());
+        connection.config().setOption(ChannelOption.SO_SNDBUF, SlowClients.STREAM_SEND_BUFFER);
+        var reader =
+                new Reader(session, callers.of(request).orElseThrow(), Schedulers.fromExecutor(connection.eventLoop()));
         session.put(READER, reader);
         reader.follow(() -> new FeedQuery(session.getRequestParameters().asMap(String.class, String.class)));
     }
@@ -77,13 +87,15 @@ final class FeedSocket {
 
         private final WebSocketSession session;
         private final Caller caller;
+        private final Scheduler eventLoop;
         private Disposable.Swap following = Disposables.swap();
         private @Nullable String reached;
         private int messages;
 
-        Reader(WebSocketSession session, Caller caller) {
+        Reader(WebSocketSession session, Caller caller, Scheduler eventLoop) {
             this.session = session;
             this.caller = caller;
+            this.eventLoop = eventLoop;
         }
 
         synchronized void stop() {
@@ -105,9 +117,8 @@ final class FeedSocket {
                 FeedQuery query = parser.get();
                 // Subscribes even if the filter was replaced since, because only that frees the reader at once.
                 feed.open(caller, query.selection(caller), query.position(reached), 0, /* positions= */ false)
-                        .thenAccept(blocks -> subscription.update(blocks.map(Frame::of)
-                                .startWith(Mono.just(List.of(new Frame(null, "selected", null))))
-                                .concatMap(frames -> Mono.fromFuture(send(frames, subscription)), 0)
+                        .thenAccept(blocks -> subscription.update(blocks.startWith(Mono.just(SELECTED))
+                                .concatMap(chunk -> sendLater(chunk, subscription), 0)
                                 .subscribe(null, this::broken, () -> session.close(CloseReason.GOING_AWAY))))
                         .exceptionally(failure -> {
                             refuse(Objects.requireNonNullElse(failure.getCause(), failure));
@@ -128,6 +139,11 @@ final class FeedSocket {
                     session.close(CloseReason.INTERNAL_ERROR);
                 }
             }
+        }
+
+        /** On the feed's thread, it would queue a copy of a large event for every client before any is written. */
+        private Mono<?> sendLater(byte[] chunk, Disposable subscription) {
+            return Mono.fromFuture(() -> send(Frame.of(chunk), subscription)).subscribeOn(eventLoop);
         }
 
         private synchronized CompletableFuture<?> send(List<Frame> frames, Disposable subscription) {
