@@ -2,7 +2,6 @@ package dev.warren.system.load;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.local.Await;
-import dev.warren.system.check.Amount;
 import dev.warren.system.check.Call;
 import dev.warren.system.check.ClientHistory;
 import dev.warren.system.load.Edge.Answer;
@@ -55,10 +54,7 @@ public final class Customers {
      * @param user whose number it is among the users
      * @param cancelAfterMillis when the order is cancelled, counted from its acceptance; negative if it is not
      */
-    public record Wish(int user, int quantity, String paymentMethod, long cancelAfterMillis) {
-
-        /** The price of one piece, in cents. */
-        private static final long PRICE = 999;
+    public record Wish(int user, Cart cart, String paymentMethod, long cancelAfterMillis) {
 
         private static final int LATEST_CANCELLATION_MILLIS = 3_000;
 
@@ -69,7 +65,8 @@ public final class Customers {
             int quantity = random.nextInt(1, 4);
             String method = method(random.nextInt(100));
             long cancel = random.nextInt(100) < 10 ? random.nextInt(LATEST_CANCELLATION_MILLIS) : -1;
-            return new Wish(user, quantity, method, cancel);
+            Cart cart = random.nextBoolean() ? Cart.mixed(n, random) : Cart.plain(n, quantity);
+            return new Wish(user, cart, method, cancel);
         }
 
         private static String method(int percent) {
@@ -146,14 +143,14 @@ public final class Customers {
 
     private void visit(int n, Wish wish) {
         String user = users.get(wish.user());
-        var total = new Amount(wish.quantity() * Wish.PRICE, "EUR");
         insist(
                 n,
                 new Asked(
                         "/orders",
-                        Orders.order(user, "sku-" + n % 97, wish.quantity(), "9.99", wish.paymentMethod()),
+                        wish.cart().order(user, wish.paymentMethod()),
                         Map.of("Idempotency-Key", client(n)),
-                        new Call.Place(UUID.fromString(user), client(n), total)));
+                        new Call.Place(
+                                UUID.fromString(user), client(n), wish.cart().total())));
         UUID order = placed.get(n);
         if (order != null && wish.cancelAfterMillis() >= 0) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(wish.cancelAfterMillis()));

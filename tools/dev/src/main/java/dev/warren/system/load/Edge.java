@@ -40,6 +40,10 @@ public final class Edge {
         this.token = token;
     }
 
+    public URI uri(String path) {
+        return base.resolve(path);
+    }
+
     /** Where the live page shows an order. */
     public URI pageOf(String order) {
         return base.resolve("/#/orders/" + order);

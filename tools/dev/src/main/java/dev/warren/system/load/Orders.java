@@ -20,7 +20,7 @@ public final class Orders {
                 "paymentMethod", paymentMethod);
     }
 
-    private static Map<String, Object> euros(String amount) {
+    public static Map<String, Object> euros(String amount) {
         return Map.of("amount", amount, "currency", "EUR");
     }
 }

@@ -103,6 +103,7 @@ public final class ChaosCommand extends WritingCommand {
             out.println(run.refunds());
         }
         out.println(Situation.line(run.situations()) + ", held back from shipping " + run.held());
+        out.println(run.export());
         outcome.violations().forEach(out::println);
         out.println("report: " + home.project().relativize(folder.report()));
         out.println(outcome);

@@ -7,6 +7,8 @@ import dev.warren.system.chaos.Schedule.Plan;
 import dev.warren.system.chaos.Schedule.Planned;
 import dev.warren.system.check.Checker;
 import dev.warren.system.check.ClientHistory;
+import dev.warren.system.check.Evidence;
+import dev.warren.system.check.Ledger;
 import dev.warren.system.check.Limits;
 import dev.warren.system.check.Violation;
 import dev.warren.system.check.collect.Collector;
@@ -61,6 +63,7 @@ final class ChaosRun {
     private final List<String> violations = new ArrayList<>();
     private Map<Situation, Long> situations = Map.of();
     private int held;
+    private ExportCheck export = ExportCheck.NONE;
 
     /** @param rig whose services run, with no orders yet */
     ChaosRun(Plan plan, Rig rig, RunFolder folder, ProgressBar progress) {
@@ -104,17 +107,25 @@ final class ChaosRun {
             if (!refunds.finish(REST)) {
                 violations.add("The webhooks of the fake Stripe server were not all accepted within " + REST);
             }
+            List<Ledger.Entry> ledger = List.of();
             for (int time = 1; time <= 2; time++) {
                 progress.setExtraMessage("checking consistency, %s of 2".formatted(time));
                 customers.lookAgain();
-                check(baseline);
+                ledger = check(baseline).books().ledger();
             }
+            // This comes last, so that the threads of the export do not count as a leak.
+            export = ExportCheck.of(rig.edge("order-service").text(ExportCheck.ALL_TIME), ledger);
+            violations.addAll(export.differences());
             return new Outcome(plan, done, samples, customers.accepted(), violations);
         }
     }
 
     ShopRefunds refunds() {
         return refunds;
+    }
+
+    ExportCheck export() {
+        return export;
     }
 
     /** Returns how many orders were in each situation. */
@@ -141,12 +152,12 @@ final class ChaosRun {
     private Wish wish(int n, List<String> users) {
         Wish usual = Wish.of(plan.seed(), n, users.size());
         if (rig.paysWithStripe() && n % 10 == 1) {
-            return new Wish(usual.user(), usual.quantity(), "pm_card_createDispute", n % 20 == 1 ? 2_000 : -1);
+            return new Wish(usual.user(), usual.cart(), "pm_card_createDispute", n % 20 == 1 ? 2_000 : -1);
         }
         return rig.paysWithStripe() && n % 5 == 0
                 ? new Wish(
                         usual.user(),
-                        usual.quantity(),
+                        usual.cart(),
                         n % 2 == 0 ? "pm_card_threeDSecure2Required" : StripeBooks.debit(users.get(usual.user())),
                         usual.cancelAfterMillis())
                 : usual;
@@ -225,7 +236,7 @@ final class ChaosRun {
         }
     }
 
-    private void check(Optional<Usage> baseline) throws IOException {
+    private Evidence check(Optional<Usage> baseline) throws IOException {
         var system = rig.live();
         new Quiescence(system, plan.calm()).await(REST).forEach(this::add);
         var interference = faults.interference(unrecordedMails());
@@ -234,6 +245,7 @@ final class ChaosRun {
         folder.write(evidence);
         situations = Situation.count(evidence.traffic().events());
         Checker.check(evidence).forEach(this::add);
+        return evidence;
     }
 
     private Limits limits() {

@@ -104,10 +104,9 @@ record Outcome(Plan plan, List<Done> faults, List<Sampler.Sample> samples, int a
         private static final Logger log = LoggerFactory.getLogger(Sampler.class);
         private static final Duration INTERVAL = Duration.ofMillis(500);
 
-        /** The warehouse's orders are free or have details. */
-        private static final String ENDED = """
-                select count(*) from orders
-                where status in ('CONFIRMED', 'CANCELLED') and total_minor > 0 and details is null""";
+        /** The warehouse's orders have no key. */
+        private static final String ENDED =
+                "select count(*) from orders where status in ('CONFIRMED', 'CANCELLED') and idempotency_key is not null";
 
         private final Database database;
         private final IntSupplier accepted;

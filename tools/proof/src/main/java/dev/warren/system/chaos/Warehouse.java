@@ -1,5 +1,7 @@
 package dev.warren.system.chaos;
 
+import static dev.warren.system.load.Orders.euros;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.system.check.Amount;
 import dev.warren.system.check.Call;
@@ -140,7 +142,7 @@ final class Warehouse {
         record(request, () -> orders.post("/orders/" + order + "/" + route, body, Map.of("Idempotency-Key", key)));
     }
 
-    /** The order has all that the customers' orders lack: a language, an address, rates, charges and a discount. */
+    /** Unlike the customers' orders, it has a language, an address, and both included and added tax. */
     private void takePhoneOrder() throws IOException {
         var body = Map.of(
                 "userId", sampleUser,
@@ -168,10 +170,6 @@ final class Warehouse {
 
     private static Map<String, String> address(String street) {
         return Map.of("name", "Erika Muster", "line1", street, "postalCode", "50667", "city", "Köln", "country", "DE");
-    }
-
-    private static Map<String, String> euros(String amount) {
-        return Map.of("amount", amount, "currency", "EUR");
     }
 
     /** Every second sample is cancelled again. */

@@ -11,6 +11,7 @@ import dev.warren.system.check.collect.Collector;
 import dev.warren.system.check.collect.Interference;
 import dev.warren.system.check.collect.Quiescence;
 import dev.warren.system.crash.CrashMatrix.CrashPlan.Crash;
+import dev.warren.system.load.Cart;
 import dev.warren.system.load.Customers;
 import dev.warren.system.load.Customers.Wish;
 import dev.warren.system.rig.Rig;
@@ -168,7 +169,7 @@ final class CrashMatrix {
     /** One in ten thinks better of it at once. */
     private static Wish wish(int n, Random random) {
         long cancel = random.nextInt(10) == 0 ? 0 : -1;
-        return new Wish(n % USERS, 1 + n % 3, METHODS.get(n % METHODS.size()), cancel);
+        return new Wish(n % USERS, Cart.plain(n, 1 + n % 3), METHODS.get(n % METHODS.size()), cancel);
     }
 
     /** The services of the plan must not be running. Each is launched again after its last crash. */

@@ -46,6 +46,7 @@ class ChaosIT {
             assertThat(outcome.accepted()).isEqualTo(plan.orders());
             assertThat(outcome.kinds()).isEqualTo(FAULTS);
             assertThat(run.held()).as("refused fulfillments of refunded orders").isPositive();
+            assertThat(run.export().movements()).containsKeys("sale", "refund");
             assertThat(run.situations())
                     .containsKeys(
                             Situation.FULFILLED,
