@@ -1,5 +1,6 @@
 package dev.warren.system.chaos;
 
+import dev.warren.local.Await;
 import dev.warren.local.stripe.StripeBooks;
 import dev.warren.system.chaos.Outcome.Done;
 import dev.warren.system.chaos.Outcome.Sampler;
@@ -20,6 +21,7 @@ import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.ServiceProcess;
 import dev.warren.system.simulation.Situation;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -175,11 +177,27 @@ final class ChaosRun {
     private Usage baseline(Customers customers, Warehouse warehouse) {
         progress.setExtraMessage("warming up");
         shop(customers, 0, plan.warmUp(), WARM_UP);
-        // Its requests make payment-service and user-service open their channels for replies.
+        // These requests make payment-service and user-service open their channels for replies.
+        if (!Await.until(REST, this::listsOrdersToShip)) {
+            violations.add("No order of the warm-up was ready to ship within " + REST);
+        }
         warehouse.act();
         var system = rig.live();
         new Quiescence(system, plan.calm()).await(REST).forEach(this::add);
         return Usage.of(system);
+    }
+
+    /** The list has an order only if payment-service has replied about its holds. */
+    private boolean listsOrdersToShip() {
+        try {
+            return rig.edge("order-service")
+                    .get("/orders?status=CONFIRMED&fulfilled=false")
+                    .body()
+                    .path("items")
+                    .has(0);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static void shop(Customers customers, int from, int to, Duration over) {
