@@ -16,6 +16,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Warren does not declare the exchange. While the exchange is missing, or no queue is bound for the routing key, the
  * event waits in the outbox. It is delivered at least once, always with the same {@code message_id}.
  *
+ * <p>Warren also sets the properties {@code type}, {@code timestamp} and {@code app_id}, the trace headers, and headers
+ * that begin with {@code warren-} and describe the JSON. It sets no priority, so a consumer on Spring AMQP 4.0.0 sees
+ * no headers and needs another version.
+ *
  * @since 0.1.0
  */
 public final class DestinationBuilder<E> {

@@ -38,6 +38,9 @@ public @interface Event {
      * Whether the journal, a RabbitMQ stream, keeps these events and their bodies. It keeps at most a week and at most
      * 5 GB of events, whichever limit is reached first. Turn it off for personal data. Such an event cannot be
      * replayed, and it waits in the outbox until a consumer's queue is bound.
+     *
+     * <p>Turning it off removes the type's binding to the journal at the next start, if the service may do that, and
+     * otherwise an administrator must. Earlier events stay until they expire.
      */
     boolean journal() default true;
 
@@ -46,6 +49,18 @@ public @interface Event {
      * them is being retried or is a parked dead letter, the later ones are {@linkplain HeldEvents held back}. Set this
      * on both the publisher's record and the consumer's: an event that only the consumer orders becomes a dead letter.
      * By default, events can arrive in any order.
+     *
+     * <p>Events from before the consumer's first start with this option are accepted without an order, and so is a
+     * redrive of such a dead letter. The broker must be available at that start. Handlers must use the isolation level
+     * read committed. Delayed, recurring and aliased events are never ordered.
+     *
+     * <p>Transactions that publish about the same subject wait for each other, and each event needs two more SQL
+     * statements. With several instances, each held event takes its own round trip through the broker, so a subject
+     * whose events come faster than that does not catch up.
+     *
+     * <p>A publisher forgets a subject after 90 days without an event, so resolve dead letters before then. Do not sort
+     * by the header {@code cloudEvents:sequence} instead: outside sagas and deciders it holds a time, and does not show
+     * the commit order.
      */
     boolean ordered() default false;
 
@@ -59,6 +74,10 @@ public @interface Event {
      * Other publishers' names for this event, such as {@code com.example.OrderPlaced}. A CloudEvent matches by its type.
      * A plain JSON message with a {@code message_id} matches by its {@code __TypeId__} header, its {@code type} property,
      * its MassTransit {@code messageType} or its routing key.
+     *
+     * <p>Bind the queue {@code SERVICE.events} to the other publisher's exchange. Warren never publishes under an
+     * alias. A CloudEvent, in binary or structured mode, is handled once for each combination of {@code source} and
+     * {@code id}. Its data must be JSON in UTF-8.
      */
     String[] aliases() default {};
 }

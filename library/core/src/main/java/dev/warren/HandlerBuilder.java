@@ -130,6 +130,9 @@ public final class HandlerBuilder<E> {
      * handled at least once. If the handler has several event types, a message selects its type by the class name, the
      * event name or an alias in its {@code __TypeId__} header or {@code type} property. To choose another id or
      * selection, also name the queue in {@link WarrenBuilder#consumes(Class, java.util.function.Consumer)}.
+     *
+     * <p>Retries and dead letters belong to this exact list of queues, so resolve them before you change it. If each
+     * instance has its own queue, a retry returns to that instance, but a redrive goes to any.
      */
     public HandlerBuilder<E> queues(String... names) {
         if (name == null) {
@@ -152,6 +155,11 @@ public final class HandlerBuilder<E> {
      * Gives the handler a dedicated queue and this many threads in each instance, from 1 to 1,000. Ordered events stay
      * in order for each subject. By default, transactional handlers share one thread, and a non-transactional handler
      * has one dedicated thread.
+     *
+     * <p>All handlers together use at most {@code messaging.handlers.connections} connections. One is reserved for the
+     * shared thread, and one for each handler with dedicated threads. Warren reads the size of HikariCP, Tomcat JDBC,
+     * DBCP and c3p0 pools, and otherwise assumes 10. Bodies above 16 KiB share an eighth of the heap, so a stuck
+     * handler that holds many delays those of other handlers.
      */
     public HandlerBuilder<E> concurrency(int threads) {
         Settings.between("concurrency", threads, 1, 1_000);
@@ -185,6 +193,9 @@ public final class HandlerBuilder<E> {
     /**
      * Sets how long a call may run before it is reported in health, metrics and the log, from 1 ms to 1 day. The call is
      * not interrupted. The default is {@code messaging.handlers.timeout}, 60 seconds.
+     *
+     * <p>The service stays ready meanwhile. While a transactional handler runs, its name is appended to
+     * {@code application_name} in {@code pg_stat_activity}.
      */
     public HandlerBuilder<E> timeout(Duration timeout) {
         Settings.between("timeout", timeout, Duration.ofMillis(1), Duration.ofDays(1));
@@ -218,6 +229,10 @@ public final class HandlerBuilder<E> {
      * Those failures do not count as attempts. Messages then wait, and one is tried every five seconds until one
      * succeeds. An exception that is not retried, such as {@link dev.warren.messaging.NonRetryableException}, never
      * opens the breaker. The handler gets a dedicated queue, and cannot use batches.
+     *
+     * <p>A failure does count if five seconds without a call follow it before the breaker opens. With little traffic,
+     * choose a schedule that outlasts an outage. Health lists the breaker under {@code circuitBreakers}, and a rate
+     * limit under {@code rateLimits}.
      */
     public HandlerBuilder<E> circuitBreaker() {
         limits = limits.withCircuitBreaker();

@@ -26,6 +26,10 @@ import org.slf4j.LoggerFactory;
  * Inspects and releases {@linkplain Event#ordered() ordered} events that are held back because an earlier event with
  * the same subject has not been handled yet. All methods block on the database. Thread-safe.
  *
+ * <p>An event does not wait for a missing one that is older than the inbox's oldest row, or than the consumer's first
+ * start with its type. Nor does it wait for one that was erased, left out of a recovery, or meant for a removed
+ * handler.
+ *
  * @since 0.1.0
  */
 public final class HeldEvents {
@@ -67,7 +71,11 @@ public final class HeldEvents {
         this.clock = clock;
     }
 
-    /** Returns up to {@code limit} events that later events are waiting for, longest wait first. */
+    /**
+     * Returns up to {@code limit} events that later events are waiting for, longest wait first.
+     *
+     * <p>They include events that are queued, being retried or dead letters, so do not {@link #skip} them all.
+     */
     public List<Awaited> awaited(int limit) throws SQLException {
         return waits(limit).stream().map(Wait::awaited).toList();
     }

@@ -18,6 +18,18 @@ import org.jspecify.annotations.Nullable;
  * <p>Duplicates are detected by the {@code message_id} property, unless you choose another id. A message without the id
  * becomes a dead letter.
  *
+ * <p>The first matching type wins, and types that share an exchange without a selection are told apart by their binding
+ * keys. The content type is ignored. Warren never unbinds a source queue, so remove unused bindings yourself.
+ *
+ * <p>An id must be unique among the events of one type, across all of its sources. It is case-sensitive, and a number
+ * counts as its text. A blank id, a boolean, a list or a table counts as missing. A {@code message_id} must be valid
+ * UTF-8, so send binary ids in a header. Spring AMQP sets one with the converter's {@code setCreateMessageIds(true)}.
+ *
+ * <p>Retries and redrives use Warren's own queues. The copy keeps the body and the headers except {@code x-death}. Its
+ * {@code type} is the event's name and its {@code message_id} a derived UUID, and the headers
+ * {@code warren-original-type} and {@code warren-original-message-id} have the original values. A body above 16 MiB
+ * becomes a dead letter that holds only its beginning.
+ *
  * @since 0.1.0
  */
 public final class SourceBuilder {

@@ -12,6 +12,58 @@ import java.util.List;
  * Prints the SQL that creates the library's tables. Use it if services are not allowed to create tables in your
  * database: run {@code java -cp warren-messaging.jar dev.warren.Tables} and apply the output.
  *
+ * <p>The tables are created in the first schema of the search path. For {@code messaging.schema=warren}, create that
+ * schema and run {@code set search_path = warren} first. Grant the service's role {@code USAGE} on the schema, and
+ * {@code SELECT}, {@code INSERT}, {@code UPDATE} and {@code DELETE} on its tables.
+ *
+ * <h2>The tables</h2>
+ *
+ * <ul>
+ *   <li>{@code outbox}: unconfirmed and delayed events, and retries.
+ *   <li>{@code publishing}: when the service could last publish, for postponing deadlines.
+ *   <li>{@code inbox}: the ids of handled messages.
+ *   <li>{@code suspects}: counters for messages that may be crashing their consumer.
+ *   <li>{@code dead_letters}, {@code dead_letter_audit}, {@code redrives}: dead letters and the actions on them.
+ *   <li>{@code ordered_subjects}, {@code ordered_types}: the last events of each subject, and the ordered types.
+ *   <li>{@code held_events}, {@code warren_waiting_events}: ordered events that wait or have failed.
+ *   <li>{@code warren_sagas}, {@code warren_saga_audit}: saga instances and the actions on them.
+ *   <li>{@code warren_saga_calls}, {@code warren_saga_commands}: their open calls and unanswered commands.
+ *   <li>{@code warren_saga_definitions}: the sagas of each release.
+ *   <li>{@code warren_console_audit}, {@code warren_pauses}: other actions of operators, and paused handlers.
+ *   <li>{@code warren_markers}, {@code warren_subscriptions}: the state of a recovery, and when each handler was added.
+ *   <li>{@code warren_instances}, {@code warren_queues}: what each instance declares, and the consumed queues.
+ *   <li>{@code warren_consumers}, {@code warren_returning_messages}: what deadlines wait for.
+ *   <li>{@code erased_subjects}, {@code warren_erasures}: erased subjects, and unfinished erasures.
+ *   <li>{@code caught_up}: whether the service has caught up from the journal.
+ *   <li>{@code warren_services}: the service that owns the tables.
+ *   <li>{@code messaging_schema_history}: the applied migrations.
+ * </ul>
+ *
+ * <p>Warren adds indexes to some tables in the background once they exceed 1 MiB. If it may not, it logs the statements
+ * for an administrator.
+ *
+ * <h2>Moving the tables to another schema</h2>
+ *
+ * <p>{@code messaging.schema} does not move existing tables. Stop all instances, run these statements as the owner,
+ * grant the privileges, and start with the setting:
+ *
+ * {@snippet lang=sql :
+ * create schema warren;
+ * do $$
+ * declare name text;
+ * begin
+ *     foreach name in array array['outbox', 'publishing', 'inbox', 'suspects', 'dead_letters', 'dead_letter_audit',
+ *         'redrives', 'ordered_subjects', 'ordered_types', 'held_events', 'warren_sagas', 'warren_saga_audit',
+ *         'warren_saga_calls', 'warren_saga_definitions', 'warren_console_audit', 'erased_subjects', 'caught_up',
+ *         'warren_services', 'warren_pauses', 'warren_markers', 'warren_subscriptions', 'warren_queues',
+ *         'warren_consumers', 'warren_returning_messages', 'warren_instances', 'warren_waiting_events',
+ *         'warren_saga_commands', 'warren_erasures', 'messaging_schema_history']
+ *     loop
+ *         execute format('alter table %I set schema warren', name);
+ *     end loop;
+ * end $$;
+ * }
+ *
  * @since 0.1.0
  */
 public final class Tables {

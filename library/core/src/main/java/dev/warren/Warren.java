@@ -117,7 +117,13 @@ public final class Warren implements AutoCloseable {
      */
     public interface Transaction {
 
-        /** Returns the transaction's connection. Do not commit, roll back or close it. */
+        /**
+         * Returns the transaction's connection. Do not commit, roll back or close it.
+         *
+         * <p>{@code commit()} and {@code setAutoCommit(true)} throw, and a rollback fails the attempt. Warren cannot
+         * prevent a {@code COMMIT} statement, or a commit through your own transaction manager. If the handler fails
+         * after that, its event becomes a dead letter at once, and a redrive repeats the committed work.
+         */
         Connection connection();
 
         /**
@@ -345,7 +351,8 @@ public final class Warren implements AutoCloseable {
 
     /**
      * Pauses a handler in this instance until {@link #resume} is called or the instance restarts. Running calls finish.
-     * The handler's messages wait on the broker or go to other instances, and no attempt is counted.
+     * The handler's messages wait or go to other instances, and no attempt is counted. Without a dedicated queue they
+     * cycle through the outbox, so give the handler one if you expect a large backlog.
      *
      * @param handler the handler's name, or the event's name for an unnamed handler
      * @throws IllegalArgumentException if there is no such handler

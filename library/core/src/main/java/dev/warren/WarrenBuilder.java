@@ -59,7 +59,28 @@ public final class WarrenBuilder {
         inspector = new ServiceInspector(service, engineOptions);
     }
 
-    /** Sets the service's PostgreSQL database. Warren creates its outbox, inbox and other tables there. */
+    /**
+     * Sets the service's PostgreSQL database. Warren creates its outbox, inbox and other tables there.
+     *
+     * <p>Warren returns each connection without an open transaction, and with the auto-commit mode, isolation level,
+     * read-only flag, schema and network timeout that it had. It cannot undo a {@code SET} statement. It closes a
+     * connection on which a write fails because the server is read-only, so that the pool follows a failover.
+     *
+     * <p>If a statement has had no response for 12 seconds, Warren asks the server about its session. A slow statement
+     * continues. A lost connection is closed, its session is ended, and Warren repeats its own work. Health only
+     * reports the stall if the pool hangs while it connects, or if a handler's statement is blocked while it sends its
+     * values. Behind a pooler, the lost session keeps its locks until the pooler or the server ends it.
+     *
+     * <p>So that a frozen instance releases its locks, Warren sets {@code idle_in_transaction_session_timeout} to 20
+     * seconds in its own transactions, and in yours once they publish an ordered or erasing event, or change a saga. A
+     * running instance renews it every five seconds, so a slow handler is not affected. A session's own timeout of up
+     * to a minute is kept. Set one if you read from {@code COPY TO STDOUT} for over 15 seconds, which blocks the
+     * renewal.
+     *
+     * <p>If the pool's user changes, as with Vault, give all users one owner for the tables with
+     * {@code alter role USER set role = OWNER}. Also grant them {@code pg_read_all_stats} and
+     * {@code pg_signal_backend}, so that Warren can end a lost session.
+     */
     public WarrenBuilder database(DataSource database) {
         engineOptions.database = database;
         return this;
@@ -88,6 +109,9 @@ public final class WarrenBuilder {
     /**
      * Sets the broker by its connection factory, for options such as TLS and timeouts. Warren turns off the factory's
      * automatic recovery and handles reconnection, so do not share the factory with other code.
+     *
+     * <p>Warren needs {@code com.rabbitmq:amqp-client} 5.22.0 or newer, and 5.37.0 or newer for a factory with TLS. It
+     * limits the heartbeat interval to 15 seconds, connecting to 10 seconds, and the wait for a reply to 30 seconds.
      */
     public WarrenBuilder broker(ConnectionFactory broker) {
         return broker(broker, List.of(new Address(broker.getHost(), broker.getPort())));
@@ -140,6 +164,11 @@ public final class WarrenBuilder {
     /**
      * Declares the events that this service publishes. Each goes to the exchange that is named after the prefix of its
      * name, such as {@code order.events} for {@code order.placed.v1}. Other services may publish to the same exchange.
+     *
+     * <p>A service may publish several prefixes, and consume its own events. While one bound queue is full, the other
+     * queues get each event at once, and a duplicate for each further attempt. An event that exceeds the broker's
+     * {@code max_message_size} or {@code frame_max} becomes a dead letter with the handler {@code SERVICE/(outbox)}. If
+     * you discard an ordered one, {@linkplain HeldEvents#skip skip} it in each consumer.
      */
     public WarrenBuilder publishes(Class<?>... events) {
         service.published.addAll(List.of(events));
@@ -160,6 +189,9 @@ public final class WarrenBuilder {
      * Adds the unnamed handler of an event type, with options. It uses the same inbox entries as a handler added with
      * {@link #on}, so a release can change the options without handling an event twice.
      *
+     * <p>With dedicated threads, it has the queue {@code SERVICE.handler.EVENT.events}, where {@code EVENT} is the
+     * event's name. For a sealed type, each permitted class counts as one handler, and these share only the rate limit.
+     *
      * @throws IllegalArgumentException if the type already has an unnamed handler
      */
     public <E> WarrenBuilder handler(Class<E> event, Consumer<HandlerBuilder<E>> options) {
@@ -171,6 +203,16 @@ public final class WarrenBuilder {
      * Adds a named handler, which has a separate queue, inbox entries, retries and dead letters. An event type can have
      * any number of named handlers, and one name can be used for several event types. The name is stored, so renaming a
      * handler creates a new handler.
+     *
+     * <p>A name that is used for several types receives their ordered events in order. If named handlers replace an
+     * unnamed one, each gets its backlog.
+     *
+     * <p>Instances may have different handlers, and learn of each other's within ten seconds. An instance postpones a
+     * message for one that has its handler, which can take several deliveries. A handler counts as removed when an
+     * instance has run for ten minutes without seeing it. Its messages in the service's queue then become dead letters,
+     * ordered events no longer wait for its types, and it gets no more copies from a shared existing queue. To confirm
+     * a removal earlier, stop the handler's instances and run
+     * {@code update warren_instances set removed_before = now()}.
      *
      * @param name 1 to 120 ASCII letters, digits, dots, hyphens or underscores, beginning with a letter or digit
      * @throws IllegalArgumentException if the name is invalid or is already used for this event type
@@ -245,6 +287,12 @@ public final class WarrenBuilder {
      * same history, and, with {@code messaging.management-uri}, policies and limits. It changes nothing and takes no
      * event from a queue. It blocks, for each part of the check at most for the {@link #startupTimeout}.
      *
+     * <p>It decodes up to 50,000 stored messages of each kind and 2,000 entries at each end of the journal, but none in
+     * a queue. The management URI may have a path prefix. Warren signs in there with the broker connection's password
+     * or OAuth 2 token, or with the URI's own {@code user:password@}, which a certificate login needs. A running
+     * service with that URI checks the policies every 30 seconds, and reports them under {@code policies} in its
+     * health.
+     *
      * @return each problem with its remedy, after a stable code such as {@code BROKER_PERMISSION:}. A part that was not
      *     checked is listed as {@code NOT_CHECKED:}, or as {@code SAMPLED:} if only some of its events were decoded.
      *     Empty if everything was checked and passed
@@ -318,6 +366,18 @@ public final class WarrenBuilder {
      * Also consumes an old version of an event, and converts it before it reaches the handlers or the decider of the
      * newer version. Upcasts can be chained. If the function throws, the message becomes a dead letter immediately.
      *
+     * <p>{@link dev.warren.messaging.MessageMetadata#type()} is the version that was received.
+     *
+     * <p>A service also binds the two versions after the newest that it consumes, so topic permissions must let it read
+     * them. Such an event waits a minute for a newer instance, and then becomes a dead letter. That does not happen if
+     * any handler of the service consumes the version, so give it to all handlers of the older one.
+     *
+     * <p>A publisher can instead send both versions, with the same subject and in one transaction. A service that
+     * consumes only the older one then skips the newer, and separate handlers for the two are both called. If one
+     * handler would get both, the newer becomes a dead letter. To switch such a consumer, stop it when its queue and
+     * its retries are empty, unbind the old version,
+     * {@linkplain #handler(String, Class, Consumer) confirm the handler's removal}, and start the new release.
+     *
      * @throws IllegalArgumentException if the old version already has an upcast, or the upcasts form a cycle
      */
     public <O, N> WarrenBuilder upcast(Class<O> old, Class<N> newer, Function<? super O, ? extends N> convert) {
@@ -333,6 +393,16 @@ public final class WarrenBuilder {
      *
      * <p>Customer 42 is not order 42. An id that is not a UUID therefore needs
      * {@link #erasesSubjectOn(Class, Class...)}.
+     *
+     * <p>The service must publish the event, or have a transactional handler, a saga or a decider for it. The
+     * transaction searches the 200 oldest dead letters. The others follow in the background, also after a restart, and
+     * cannot be redriven meanwhile. An erased held event counts as skipped. An audit row without the content remains
+     * for each message, and the subject's UUID stays in {@code erased_subjects}.
+     *
+     * <p>A later event about the person that keeps failing is lost, because it gets no dead letter. Warren does not
+     * erase a dead letter of the erasing event, delayed events that are published in or after its transaction, a note
+     * on a dead letter whose retention has ended, or your tables and logs. It finds another publisher's CloudEvent by
+     * its {@code subject}, which must be the id alone. It does not see a UUID in {@code data_base64} or in UTF-16 text.
      */
     public WarrenBuilder erasesSubjectOn(Class<?> event) {
         return erasesSubjectOn(event, new Class<?>[0]);
@@ -341,6 +411,13 @@ public final class WarrenBuilder {
     /**
      * Like {@link #erasesSubjectOn(Class)}, for an id that other things can have too. An id that is not a UUID then
      * erases only what is listed here, and the sagas that use {@code erasedWith}.
+     *
+     * <p>A {@code String} needs the list even if it holds a UUID, and so does a subject that a function computes. The
+     * classes may hold the id as different types, such as a number, its text, or a class with one field.
+     *
+     * <p>A login or an address can get a new owner. For such a text, Warren therefore keeps the dead letter of an event
+     * that is published after the erasure, until the next erasure. That includes what active sagas and waiting events
+     * still publish about the erased person. A text that holds a number or a UUID stays erased.
      *
      * @param aboutPerson the events whose subject is the person, and the data classes of the sagas whose key is; pass
      *     the erasing event itself if there are none
@@ -379,6 +456,11 @@ public final class WarrenBuilder {
      * Makes a new service consume past events. On its first start, the service handles the events in the journal (a
      * RabbitMQ stream that keeps recently published events) and then continues with its queue. By default, a service
      * receives only the events that are published after its queue was bound.
+     *
+     * <p>What its handlers publish is new for all consumers. A handler with its own queue gets past and live events
+     * mixed, unless they are ordered. Another instance with further handlers catches up only within ten minutes of the
+     * first, and only beside a running instance that has a handler which it lacks. To repeat the catch-up, delete the
+     * row in {@code caught_up} and restart.
      */
     public WarrenBuilder catchesUp() {
         service.catchesUp = true;
@@ -393,6 +475,11 @@ public final class WarrenBuilder {
      * .recurring(now -> now.truncatedTo(ChronoUnit.DAYS).plus(1, ChronoUnit.DAYS), DayEnded::new)
      * }
      *
+     * <p>A function that throws at startup fails the start. Later, health reports its exception and it is called again
+     * every second. An occurrence whose time passes meanwhile is skipped. For a local time of day, use
+     * {@code ZonedDateTime.of(date, time, zone)}, which moves a time that daylight saving skips, and takes the first of
+     * a repeated one.
+     *
      * @param next returns the first scheduled time after the given time
      * @param event creates the event for a scheduled time
      */
@@ -405,6 +492,19 @@ public final class WarrenBuilder {
      * Like {@link #recurring(UnaryOperator, Function)}, with a name by which later releases recognize the schedule. An
      * unnamed schedule is recognized by its event type, so use names if several schedules publish the same type.
      *
+     * <p>The instance that started last decides about the pending occurrence. One that is already due is always
+     * published.
+     *
+     * <ul>
+     *   <li>If a fixed schedule changes, the occurrence moves to the nearest new time, unless that has passed. An added
+     *       time can be mistaken for a moved one, and is then skipped once.
+     *   <li>If a relative schedule such as {@code now -> now.plusSeconds(60)} changes, the occurrence keeps its time,
+     *       unless the new one is earlier.
+     *   <li>If no running instance declares the event, its occurrence is withdrawn.
+     *   <li>Naming an unnamed event keeps its time. After a renaming, both events are published while both releases
+     *       run.
+     * </ul>
+     *
      * @param name unique in the service; 1 to 100 characters without {@code #}
      * @throws IllegalArgumentException if the name is invalid or already used
      */
@@ -416,6 +516,16 @@ public final class WarrenBuilder {
     /**
      * Sets the mapper that serializes and deserializes events; Warren uses it unchanged. The default mapper supports
      * {@code java.time} and {@code Optional}, and ignores unknown properties.
+     *
+     * <p>The default mapper keeps the offset of a time, and the scale and up to 1,000 digits of a {@code BigDecimal}.
+     * It writes a {@code ZonedDateTime} in RFC 3339, and the zone of one in a record in the additional property
+     * {@code $zones}, so your own mapper must ignore unknown properties too. It reads a missing or null
+     * {@code Optional} as empty.
+     *
+     * <p>With either mapper, a message becomes a dead letter if a number or a time would change, a primitive would get
+     * null, a field's name differs only in case or separators, or no field is known. So does one that lacks a primitive
+     * number without a default. If the publisher may omit zeros, as one without Warren or with {@code NON_DEFAULT} may,
+     * that number is 0 instead. Your own deserializers and a {@link #codec} are not checked.
      */
     public WarrenBuilder json(ObjectMapper json) {
         service.json = json;
@@ -513,6 +623,8 @@ public final class WarrenBuilder {
      * Returns an AsyncAPI 3 document in JSON that describes the events that the service publishes and consumes. It
      * requires {@code com.github.victools:jsonschema-generator} on the class path. Test scope is enough if only a test
      * calls this method.
+     *
+     * <p>It needs version 4 of that library, and leaves out the events of existing queues and exchanges.
      */
     public String asyncApi() {
         return inspector.asyncApi();
@@ -522,6 +634,14 @@ public final class WarrenBuilder {
      * Returns RabbitMQ definitions in JSON for an administrator to import. They contain the service's exchanges, queues
      * and policies, and a broker user with the service's name and minimal permissions. The administrator must set that
      * user's password. The virtual host must exist.
+     *
+     * <p>Import them into the virtual host, because an import for the whole broker clears the user's password and
+     * resets its permissions. They change no other queue or policy.
+     *
+     * <p>Each quorum queue has the arguments {@code x-overflow=reject-publish} and {@code x-delivery-limit=1000000000}.
+     * A policy with the queue's name and priority 0 repeats them for a queue that already exists without arguments.
+     * Such a queue can lose messages if another policy wins. Exclude it from that policy, or stop the service and its
+     * publishers, delete the empty queue, and import the definitions again.
      */
     public String definitions(String vhost) {
         return inspector.definitions(vhost);

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A broker that the released library has set up keeps working, and can be brought up to date as the manual says. */
+/** A broker that the released library has set up keeps working, and can be brought up to date as the Javadoc of the definitions says. */
 @Order(1)
 @Tag("slow")
 class ReleasedBrokerIT {

@@ -49,7 +49,10 @@ class RowsReadIT {
     /** The planner reads the ends of an index, and the number of polls varies. */
     private static final long NOISE = 1_000;
 
-    /** How many rows the samples that the manual states can read in thirty seconds. */
+    /**
+     * How many rows the periodic samples can read in thirty seconds. The gauges of parked dead letters, parked sagas and
+     * the oldest unsent event stop at 10,000, and the search for stranded held events reads 2,000 every ten seconds.
+     */
     private static final Map<String, Integer> SAMPLES =
             Map.of("dead_letters", 10_000, "warren_sagas", 10_000, "held_events", 12_000, "outbox", 90_000);
 

@@ -105,14 +105,15 @@ class SchemaIT {
     }
 
     @Test
-    void a_new_schema_is_refused_until_the_statements_of_the_manual_have_moved_the_tables() throws Exception {
+    void a_new_schema_is_refused_until_the_statements_of_the_javadoc_have_moved_the_tables() throws Exception {
         var service = workshop.service().on(Note.class, (note, it) -> Workshop.store(it, note.name()));
         try (Warren before = service.start()) {
             before.awaitBroker(Await.LIMIT);
             before.transact(it -> before.publishAt(Instant.now().plusSeconds(3600), it, new Note("stored")));
         }
-        var move = Pattern.compile("(?s)```sql\n(create schema warren;.*?)```")
-                .matcher(Files.readString(Path.of("../../docs/library/database-and-broker.md")));
+        var move = Pattern.compile("(?s)lang=sql :\n(create schema warren;.*?)\n}")
+                .matcher(Files.readString(Path.of("src/main/java/dev/warren/Tables.java"))
+                        .replace("\n * ", "\n"));
         assertThat(move.find()).isTrue();
 
         service.set("messaging.schema", "warren");

@@ -247,7 +247,7 @@ class SharedBrokerIT {
     }
 
     @Test
-    void the_manual_lists_everything_that_warren_declares() throws Exception {
+    void the_manual_and_the_javadoc_list_everything_that_warren_declares() throws Exception {
         broker.channel().queueDeclare("legacy", true, false, false, Map.of());
         var service = withEveryQueue()
                 .handler("legacy", Shipped.class, it -> it.queues("legacy").transactional((shipped, transaction) -> {}))
@@ -268,10 +268,14 @@ class SharedBrokerIT {
         declared.addAll(workshop.texts("""
                 select tablename from pg_tables where schemaname = current_schema() and tablename <> 'done'"""));
 
-        var listed = Files.readAllLines(Path.of("../../docs/library/database-and-broker.md")).stream()
+        var onBroker = Files.readAllLines(Path.of("../../docs/library/production.md")).stream()
                 .filter(line -> line.startsWith("| `"))
                 .flatMap(line ->
-                        Pattern.compile("`(.+?)`").matcher(line.split("\\|")[1]).results())
+                        Pattern.compile("`(.+?)`").matcher(line.split("\\|")[1]).results());
+        var tables = Files.readAllLines(Path.of("src/main/java/dev/warren/Tables.java")).stream()
+                .filter(line -> line.contains("<li>"))
+                .flatMap(line -> Pattern.compile("@code (\\w+)").matcher(line).results());
+        var listed = Stream.concat(onBroker, tables)
                 .map(name -> name.group(1)
                         .replace(".", "\\.")
                         .replace("SERVICE", "workshop")

@@ -21,6 +21,31 @@ import java.util.stream.Stream;
  *
  * <p>Handlers, sagas and deciders use the delays as given.
  *
+ * <p>A retry waits in the outbox. The instance that stored it sends it within about 250 ms of its time, unless a
+ * backlog is ahead of it. If that instance has stopped, it can be a few seconds late.
+ *
+ * <h2>Database errors</h2>
+ *
+ * <p>After an error that an unavailable database could explain, Warren makes a test write. If that fails, the message
+ * waits and no attempt is counted. Otherwise these rules apply, in which several calls count as one attempt:
+ *
+ * <ul>
+ *   <li>An error about values, such as a violated check constraint, makes a dead letter at once.
+ *   <li>A duplicate key makes a dead letter after 2 calls of a handler, or 5 of a decider.
+ *   <li>A foreign-key violation is retried, because an event can overtake the one that creates the referenced row.
+ *   <li>A deadlock or a serialization failure fails the attempt after 5 calls. A decider is repeated until it succeeds.
+ *   <li>A lost connection fails the attempt after 3 calls. So does a failover in the AWS JDBC wrapper, which a decider
+ *       waits out.
+ *   <li>{@code cached plan must not change result type}, which a migration causes once on each connection, fails the
+ *       attempt after 20 calls of a handler, or 50 of a decider.
+ *   <li>An {@code SQLException} without an SQLSTATE fails the attempt, for a decider after 3 calls.
+ *   <li>A statement timeout or a lock timeout fails the attempt.
+ *   <li>A missing table or privilege, or a full disk, fails a handler's attempt. In a decider, or in Warren's own
+ *       tables before the handler is called, it is an outage.
+ * </ul>
+ *
+ * <p>The storage of sagas follows the rules of a decider. A non-transactional handler is called once for each attempt.
+ *
  * @since 0.1.0
  */
 public final class Retries {

@@ -21,6 +21,26 @@ import java.lang.annotation.Target;
  * <p>Listeners share one thread unless they set {@link #concurrency}. Durations use the format of
  * {@code application.properties}, such as {@code 500ms}, and can be property placeholders.
  *
+ * <p>The event can be of a sealed or generic type. The method can also take {@code @MessageHeader} parameters, and can
+ * be a Kotlin {@code suspend} function. A missing header makes a dead letter, and so does an event that fails
+ * {@code @Valid}, after its retries. {@code ConsumeInterceptor} beans run around the call in their {@code @Order}.
+ *
+ * <p>If {@code noRollbackFor} or Jakarta's {@code dontRollbackOn} matches an exception, the listener's changes are
+ * committed, and the event becomes a dead letter that no redrive handles again. To record each failed attempt, call a
+ * {@code REQUIRES_NEW} method instead.
+ *
+ * <p>A called {@code @Transactional} method joins the transaction, so its {@code timeout} and {@code readOnly} do not
+ * apply. If it declares a higher isolation level, the event becomes a dead letter. If the listener catches its
+ * exception, the attempt still fails, unless {@code noRollbackFor} matches. With other advice, such as
+ * {@code @Retryable}, each call runs in a savepoint that is undone if the call throws.
+ *
+ * <p>A transaction synchronization that such a failed call has registered still runs.
+ *
+ * <p>The class must be a bean. Warren calls the instance that the application uses: that of a factory, the
+ * {@code @Primary} one of several, or a mock or a factory's replacement whose type has the method. If another class
+ * replaces the bean, only that class's listeners are called. A bean that its decorator injects keeps its events, unless
+ * the decorator has a listener for them.
+ *
  * @since 0.1.0
  */
 @Documented

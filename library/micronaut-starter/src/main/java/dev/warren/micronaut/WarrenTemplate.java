@@ -20,6 +20,10 @@ import java.util.UUID;
  *
  * <p>If {@code warren.enabled} is false, it records them for {@link WarrenTester} instead.
  *
+ * <p>At shutdown, publish from a listener of {@code ShutdownEvent}, because Micronaut may close the database before it
+ * calls a {@code @PreDestroy} method. An entity listener that the commit's flush calls, such as {@code @PostUpdate},
+ * cannot publish.
+ *
  * @since 0.1.0
  */
 @Singleton

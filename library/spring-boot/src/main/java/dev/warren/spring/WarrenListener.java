@@ -20,6 +20,24 @@ import java.lang.annotation.Target;
  * <p>Listeners share one thread unless they set {@link #concurrency}. Durations use the format of
  * {@code application.properties}, such as {@code 500ms}, and can be property placeholders.
  *
+ * <p>The event can be of a sealed or generic type. The method can also take {@code @Header}, {@code @Headers},
+ * {@code MessageHeaders} or {@code Message<T>}, and can be a Kotlin {@code suspend} function. A missing header or an
+ * event that fails {@code @Valid} makes a dead letter. A prototype bean is created for each event.
+ * {@code ConsumeInterceptor} beans run around the call in their {@code @Order}.
+ *
+ * <p>If {@code noRollbackFor} or Jakarta's {@code dontRollbackOn} matches an exception, the listener's changes are
+ * committed, and the event becomes a dead letter that no redrive handles again. To record each failed attempt, call a
+ * {@code REQUIRES_NEW} method instead.
+ *
+ * <p>A called {@code @Transactional} method joins the transaction, so its {@code timeout} and {@code readOnly} do not
+ * apply. If it declares a higher isolation level, the event becomes a dead letter. If the listener catches its
+ * exception, the attempt still fails, unless {@code noRollbackFor} matches. With other advice, such as
+ * {@code @Retryable}, each call runs in a savepoint that is undone if the call throws.
+ *
+ * <p>Spring AMQP's {@code AmqpRejectAndDontRequeueException} makes a dead letter immediately. After an
+ * {@code ImmediateAcknowledgeAmqpException}, the event counts as handled, but its changes are rolled back if the
+ * exception leaves a {@code @Transactional} method.
+ *
  * @since 0.1.0
  */
 @Documented
@@ -43,6 +61,15 @@ public @interface WarrenListener {
      *
      * <p>A value is a name, a property placeholder or an expression that returns names or {@code Queue} beans, such as
      * {@code #{evictions.name}}. The bean can be an {@code AnonymousQueue}.
+     *
+     * <p>Warren declares such a queue again after a lost connection, if {@code messaging.topology.declare} is true. The
+     * broker deletes its messages with the connection, and its retries expire after an hour, so use a durable queue for
+     * messages that you must not lose.
+     *
+     * <p>The converter's mapping of {@code __TypeId__} also selects a class. A message that names another event class
+     * of the application becomes a dead letter, unless that name is an alias of the listener's event. The headers lack
+     * {@code amqp_receivedExchange}, and on a retry also {@code amqp_receivedUserId} and {@code amqp_expiration}. Wrap
+     * a bare JSON value, such as an id, in a record with {@code @JsonValue} and {@code @JsonCreator}.
      */
     String[] queues() default {};
 

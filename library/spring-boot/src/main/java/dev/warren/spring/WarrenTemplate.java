@@ -23,6 +23,10 @@ import org.springframework.jdbc.UncategorizedSQLException;
  *
  * <p>In test slices and if {@code warren.enabled} is false, it records events for {@link WarrenTester} instead.
  *
+ * <p>Any bean can inject it, and so can a JPA entity listener. A call that waits for the start holds its transaction's
+ * connection, so such calls fail if they take the whole pool. An event that is published after the stop stays in the
+ * outbox for another instance or the next start.
+ *
  * @since 0.1.0
  */
 public class WarrenTemplate implements SmartLifecycle {

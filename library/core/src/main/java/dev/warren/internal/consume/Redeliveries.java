@@ -15,6 +15,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 /**
  * Replaces a message that has repeatedly returned to its queue with a copy, whose delivery count starts at zero. Without
  * that, pauses, restarts, crashes and consumer timeouts would add up to the queue's delivery limit. Thread-safe.
+ *
+ * <p>Any limit of 3 or more is therefore enough. A message can still reach it if the process repeatedly ends before the
+ * copy is stored, if the database accepts the test write but rejects the real ones for several consumer timeouts, if a
+ * large body repeatedly finds no room in the heap, or if another program consumes the queue.
  */
 final class Redeliveries {
     /** Not 1, because a copy goes to the end of the queue, and a single restart should keep the order. */

@@ -45,9 +45,9 @@ public final class SchemaCheck {
                 throw new NameClashException(
                         "TABLES_IN_ANOTHER_SCHEMA", """
                         %1$s has its tables in the schema %2$s, so new ones in %3$s would lack its unsent events, \
-                        sagas and inbox. Set messaging.schema=%2$s, or move the tables as the manual shows. If they \
-                        belong to another tenant or environment, use a separate database. To give them up, run: \
-                        delete %4$s'%1$s'""".formatted(service, other.getKey(), wanted, registration));
+                        sagas and inbox. Set messaging.schema=%2$s, or move the tables as the Javadoc of \
+                        dev.warren.Tables shows. If they belong to another tenant or environment, use a separate \
+                        database. To give them up, run: delete %4$s'%1$s'""".formatted(service, other.getKey(), wanted, registration));
             }
         }
     }

@@ -14,6 +14,9 @@ import java.util.UUID;
  * through the outbox with its original id, so it survives a crash and the inbox still detects duplicates. Methods that
  * declare {@link SQLException} block on the database and throw it if the database is unavailable. Thread-safe.
  *
+ * <p>If a dead letter has a character that the database's encoding lacks, its texts have JSON escapes for everything
+ * but ASCII, and a filter must match those.
+ *
  * @since 0.1.0
  */
 public interface DeadLetters {
@@ -125,6 +128,10 @@ public interface DeadLetters {
      *
      * <p>No event is published and no effect of a decider is performed, but anything that a handler does outside its
      * transaction does happen. Non-transactional handlers are not called. Do not call this method from a handler.
+     *
+     * <p>Rate limits do not apply, and constraints that are deferred to the commit are not checked. Messages that
+     * compete, as for limited stock, can succeed in different transactions and still fail in the redrive. A dead letter
+     * that is older than the inbox's retention period counts as failing.
      *
      * @throws SQLException if the database is unavailable, or a group of up to 100 messages takes more than 60 seconds
      */
