@@ -35,7 +35,6 @@ class DeploymentCheckIT {
         String brokerUri = vhost.amqpUri().toString();
         String managementUri = vhost.admin().uri().toString();
 
-        // manual:begin
         Map<String, Object> properties = Map.of(
                 "warren.enabled",
                 false,
@@ -50,7 +49,6 @@ class DeploymentCheckIT {
             assertThat(warren.check(service -> service.database(production).broker(brokerUri)))
                     .isEmpty();
         }
-        // manual:end
 
         vhost.admin()
                 .put(

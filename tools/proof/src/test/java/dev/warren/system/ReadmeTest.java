@@ -20,14 +20,12 @@ class ReadmeTest {
         "docs/shop/new-service.md, user-service/src/main/java/dev/warren/users/UserService.java",
         "docs/shop/events.md, order-service/src/test/java/dev/warren/orders/RabbitListenerIT.java",
         "docs/library/quickstart.md, examples/plain-java/src/main/java/com/example/shop/Shop.java",
-        "docs/library/deployment-check.md, library/core/src/test/java/dev/warren/BrokerCheckIT.java",
-        "docs/library/deployment-check.md, library/spring-boot/src/test/java/dev/warren/spring/trips/DeploymentCheckIT.java",
-        "docs/library/deployment-check.md, library/micronaut-starter/src/test/java/dev/warren/micronaut/DeploymentCheckIT.java",
+        "docs/library/production.md, library/core/src/test/java/dev/warren/BrokerCheckIT.java",
         "docs/library/recovery.md, library/core/src/test/java/dev/warren/Restore.java",
         "docs/library/requests.md, library/streams/src/test/java/dev/warren/extras/streams/Stock.java",
         "docs/library/frameworks.md, examples/micronaut/src/main/java/com/example/shop/Orders.java",
         "docs/library/sagas.md, library/core/src/test/java/dev/warren/internal/saga/MatchByCommandTest.java",
-        "docs/library/spring-boot.md, library/spring-boot/src/test/java/dev/warren/spring/trips/Trips.java",
+        "docs/library/frameworks.md, library/spring-boot/src/test/java/dev/warren/spring/trips/Trips.java",
         "docs/library/console.md, library/spring-boot/src/test/java/dev/warren/spring/console/ResourceServerConsole.java",
         "docs/library/saga-processes.md, library/simulation/src/test/java/dev/warren/simulation/processes/CreateOrder.java",
         "docs/library/saga-processes.md, library/simulation/src/test/java/dev/warren/simulation/processes/BuyersRemorse.java",
@@ -37,7 +35,7 @@ class ReadmeTest {
         "docs/library/saga-processes.md, library/simulation/src/test/java/dev/warren/simulation/processes/Approval.java",
         "docs/library/saga-processes.md, library/simulation/src/test/java/dev/warren/simulation/processes/Subscription.java",
         "docs/library/deciders.md, library/simulation/src/test/java/dev/warren/simulation/Trips.java",
-        "docs/library/spring-boot.md, examples/spring-boot/src/main/java/com/example/shop/Orders.java"
+        "docs/library/frameworks.md, examples/spring-boot/src/main/java/com/example/shop/Orders.java"
     })
     void a_service_in_the_manual_is_one_that_is_compiled(String page, String source) throws IOException {
         assertThat(Files.readString(PROJECT.resolve(page)))

@@ -25,14 +25,12 @@ class DeploymentCheckIT {
                         "spring.application.name=agency",
                         "messaging.management-uri=" + vhost.admin().uri())
                 .run(context -> {
-                    // manual:begin
                     WarrenTester warren = context.getBean(WarrenTester.class);
 
                     List<String> problems =
                             warren.check(service -> service.database(production).broker(brokerUri));
 
                     assertThat(problems).isEmpty();
-                    // manual:end
 
                     vhost.admin()
                             .put(
