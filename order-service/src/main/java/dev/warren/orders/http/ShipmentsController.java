@@ -82,7 +82,7 @@ class ShipmentsController {
     }
 
     /**
-     * The tracking data of a shipment. A field that is omitted is removed.
+     * The tracking data of a shipment. A field that is omitted is removed, but one must remain.
      *
      * @param trackingUrl an absolute HTTP or HTTPS URL
      */

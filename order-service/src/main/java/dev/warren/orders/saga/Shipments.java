@@ -2,6 +2,7 @@ package dev.warren.orders.saga;
 
 import dev.warren.events.OrderLine;
 import dev.warren.events.ShippedUnits;
+import dev.warren.events.Tracking;
 import dev.warren.messaging.Decision;
 import dev.warren.orders.saga.History.Request;
 import dev.warren.orders.saga.History.Shipment;
@@ -46,6 +47,12 @@ final class Shipments {
         if (before.tracking().equals(command.tracking())) {
             return Decision.ignore();
         }
+        if (command.tracking().equals(Tracking.NONE)) {
+            // The customer would get an email about corrected details that has none.
+            throw Rejection.invalid(
+                    "carrier",
+                    "must be present if there is no tracking number or URL. Send the values that the shipment keeps");
+        }
         var after = new Shipment(
                 before.number(),
                 before.sequence(),
@@ -57,7 +64,10 @@ final class Shipments {
         return Amendments.append(order, order.history().with(after), now, it -> Events.corrected(it, after));
     }
 
-    /** A request for all open units needs no key, because it can succeed only once. */
+    /**
+     * A request for all open units needs no key, because it can succeed only once. Without a key, it could also come
+     * from a second packer, who must not be told to ship a cancelled order.
+     */
     private static boolean isRepeated(Order order, Ship command, Request request) {
         List<Shipment> shipments = order.history().shipments();
         for (Shipment earlier : shipments) {
@@ -66,8 +76,9 @@ final class Shipments {
             }
         }
         return command.items() == null
+                && order instanceof Order.Confirmed
                 && !shipments.isEmpty()
-                && shipments.getLast().request().fingerprint().equals(request.fingerprint());
+                && shipments.getLast().request().equals(request);
     }
 
     private static List<SelectedUnits> select(Order order, Ship command) {

@@ -140,7 +140,9 @@ class StaffActionsIT {
                     post(path + "/fulfill", "{\"carrier\":\"UPS\"}", BACKEND).status() == 202);
         }
         for (int i = 0; i < 2; i++) {
-            service.client().send("PUT", path + "/shipments/1", "{}", headers).json(202);
+            service.client()
+                    .send("PUT", path + "/shipments/1", "{\"carrier\":\"GLS\"}", headers)
+                    .json(202);
             assertThat(service.post(path + "/returns", unit, headers).json(202).findValuesAsText("requestedBy"))
                     .containsExactly("backend");
         }

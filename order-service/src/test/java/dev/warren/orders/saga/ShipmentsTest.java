@@ -75,6 +75,26 @@ class ShipmentsTest {
     }
 
     @Test
+    void a_second_packer_with_the_same_tracking_is_refused() {
+        var first = new Ship(ORDER, null, DHL, "anna", 3L);
+        order.submit(first);
+
+        assertThat(order.submit(new Ship(ORDER, null, DHL, "ben", 3L))).startsWith("ORDER_CHANGED: ");
+        assertThat(order.submit(new Ship(ORDER, null, DHL, "ben", null))).contains("already fulfilled");
+        assertThat(order.submit(new Ship(ORDER, null, DHL, null, null))).contains("already fulfilled");
+        assertThat(order.submit(first)).isEqualTo("ignored");
+    }
+
+    @Test
+    void a_shipment_without_a_key_is_not_repeated_after_a_cancellation() {
+        var all = new Ship(ORDER, null, DHL, null, null);
+        order.submit(all);
+        order.submit(new CancelOrder(ORDER));
+
+        assertThat(order.submit(all)).startsWith("CONFLICT: ").contains("is CANCELLED");
+    }
+
+    @Test
     void a_plain_fulfillment_ships_the_rest_without_a_shipment() {
         order.ship(line(1, 1));
 
@@ -87,7 +107,7 @@ class ShipmentsTest {
     @Test
     void a_key_repeats_its_shipment_whatever_has_happened_since_and_fits_no_other() {
         order.submit(new Ship(ORDER, List.of(line(1, 1), line(2, 1)), DHL, "a", 3L));
-        order.submit(new CorrectShipment(ORDER, 1, Tracking.NONE));
+        order.submit(new CorrectShipment(ORDER, 1, new Tracking("UPS", null, null)));
         order.submit(new CancelOrder(ORDER));
 
         assertThat(order.submit(new Ship(ORDER, List.of(line(2, 1), line(1, 1)), DHL, "a", 99L)))
@@ -156,6 +176,13 @@ class ShipmentsTest {
                 .containsExactly(DHL, Tracking.NONE);
         assertThat(order.submit(new CorrectShipment(ORDER, 1, DHL))).isEqualTo("ignored");
         assertThat(order.submit(new CorrectShipment(ORDER, 3, DHL))).startsWith("NOT_FOUND: ");
+    }
+
+    @Test
+    void a_correction_cannot_remove_all_tracking_data() {
+        order.submit(new Ship(ORDER, null, DHL, null, null));
+
+        assertThat(order.submit(new CorrectShipment(ORDER, 1, Tracking.NONE))).startsWith("INVALID_VALUE: carrier ");
     }
 
     @Test

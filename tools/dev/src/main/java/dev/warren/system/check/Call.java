@@ -47,7 +47,7 @@ public record Call(long number, String client, Instant askedAt, Request request,
     /** {@code POST /orders/{id}/fulfill} without a body. */
     public record Fulfill(UUID orderId) implements Shipping {}
 
-    /** {@code POST /orders/{id}/fulfill} with a shipment. Requests with different keys must have different tracking. */
+    /** {@code POST /orders/{id}/fulfill} with a shipment. */
     public record Ship(UUID orderId, String key) implements Shipping {}
 
     /** {@code POST /orders/{id}/returns}. */
