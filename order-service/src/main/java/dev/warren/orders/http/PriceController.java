@@ -96,7 +96,7 @@ class PriceController {
     @ApiResponse(
             responseCode = "409",
             description = "Validity periods overlap, one does not end after it starts, or a price has no tax rate and"
-                    + " replaces prices with different ones or in other currencies. No price was changed.")
+                    + " replaces prices with different ones. No price was changed.")
     HttpResponse<?> setPrices(@Body @Valid NewPrices body) throws SQLException {
         var all = body.prices().stream().map(PriceController::price).toList();
         Price.contradiction(all).ifPresent(it -> {

@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
 /** Gives a new price that has no name or tax rate those of the prices that it replaces. */
 public final class Inheritance {
 
-    /** The replaced prices have different tax rates, or have one only in other currencies, so the new price must state its own. */
+    /** The replaced prices have different tax rates, so the new price must state its own. */
     public static final class AmbiguousRateException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        private AmbiguousRateException(Price price, String stored, List<String> rates) {
-            super("%s has no tax rate, and the stored prices of its SKU have %s: %s"
-                    .formatted(price, stored, String.join(", ", rates)));
+        private AmbiguousRateException(Price price, List<String> rates) {
+            super("%s has no tax rate, and the stored prices of its SKU have different ones: %s"
+                    .formatted(price, String.join(", ", rates)));
         }
     }
 
@@ -26,16 +26,22 @@ public final class Inheritance {
     /**
      * @param stored all stored prices of the same SKU
      * @throws AmbiguousRateException if the price has no rate, and its closest predecessors do not agree on one
-     *     or are in another currency
      */
     public static Price complete(Price price, List<Price> stored, Instant now) {
-        List<Price> closest = prefer(stored, it -> it.price().isSameCurrency(price.price()));
-        closest = prefer(closest, it -> it.overlaps(price, Price.EARLIEST));
-        // A rate that applied only in the past must not make a current price ambiguous.
-        closest = prefer(closest, it -> it.overlaps(price, now));
+        List<Price> sameCurrency = stored.stream()
+                .filter(it -> it.price().isSameCurrency(price.price()))
+                .toList();
+        // Another currency usually means another country, where the article has the same name but not the same tax.
+        List<Price> named = sameCurrency.isEmpty() ? stored : sameCurrency;
         return price.with(
-                price.name() == null ? latestName(closest) : price.name(),
-                price.taxRate() == null ? commonRate(price, closest) : price.taxRate());
+                price.name() == null ? latestName(closest(price, named, now)) : price.name(),
+                price.taxRate() == null ? commonRate(price, closest(price, sameCurrency, now)) : price.taxRate());
+    }
+
+    private static List<Price> closest(Price price, List<Price> stored, Instant now) {
+        List<Price> overlapping = prefer(stored, it -> it.overlaps(price, Price.EARLIEST));
+        // A rate that applied only in the past must not make a current price ambiguous.
+        return prefer(overlapping, it -> it.overlaps(price, now));
     }
 
     private static List<Price> prefer(List<Price> prices, Predicate<Price> isCloser) {
@@ -58,11 +64,7 @@ public final class Inheritance {
                 .sorted()
                 .toList();
         if (rates.size() > 1) {
-            throw new AmbiguousRateException(price, "different ones", rates);
-        }
-        // Another currency usually means another country, with its own tax.
-        if (prices.stream().anyMatch(it -> it.taxRate() != null && !it.price().isSameCurrency(price.price()))) {
-            throw new AmbiguousRateException(price, "one only in other currencies", rates);
+            throw new AmbiguousRateException(price, rates);
         }
         return prices.isEmpty() ? null : prices.getFirst().taxRate();
     }

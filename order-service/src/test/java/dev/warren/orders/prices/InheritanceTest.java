@@ -42,12 +42,11 @@ class InheritanceTest {
     }
 
     @Test
-    void a_new_currency_inherits_the_name_but_must_state_its_rate_if_the_others_have_one() {
+    void a_new_currency_inherits_the_name_but_no_rate() {
         Price francs = tea("CHF", null, null);
 
-        assertThat(complete(francs, EUROS.with("Tea", null))).isEqualTo(francs.with("Tea", null));
-        assertThat(complete(francs.with(null, OLD), CURRENT)).isEqualTo(francs.with("Green tea", OLD));
-        assertThatThrownBy(() -> complete(francs, CURRENT)).hasMessageContainingAll("TEA", "other currencies: 0.19");
+        assertThat(complete(francs, CURRENT)).isEqualTo(francs.with("Green tea", null));
+        assertThat(complete(francs, CURRENT, tea("USD", null, null)).taxRate()).isNull();
     }
 
     @Test

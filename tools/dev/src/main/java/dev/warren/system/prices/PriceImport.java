@@ -54,7 +54,7 @@ public final class PriceImport {
      * Returns the file's articles whose prices change, in the order of the file.
      *
      * @throws LocalException {@code PRICES_MISSING} if a price would be lost and the user has not chosen,
-     *     {@code PRICES_AMBIGUOUS} if a price has no tax rate and cannot inherit one, or
+     *     {@code PRICES_AMBIGUOUS} if a price has no tax rate and replaces prices with different ones, or
      *     {@code PRICES_TOO_MANY} if the shop would refuse the prices of an article
      */
     static List<Change> changes(List<Price> listed, List<Price> file, Missing missing, Instant now) {
