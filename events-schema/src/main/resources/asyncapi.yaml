@@ -3053,6 +3053,11 @@ components:
                         currency: EUR
                       - amount: "0.00"
                         currency: EUR
+                    tax:
+                      - amount: "0.82"
+                        currency: EUR
+                      - amount: "0.00"
+                        currency: EUR
   schemas:
     cloudEvent:
       title: Attributes of a CloudEvent
@@ -5577,6 +5582,7 @@ components:
                   required:
                     - number
                     - gross
+                    - tax
                   properties:
                     number:
                       type: integer
@@ -5587,5 +5593,10 @@ components:
                       type: array
                       description: "One amount for each row of taxes, and a last one for the lines without a row."
                       minItems: 1
+                      items:
+                        $ref: "#/components/schemas/money"
+                    tax:
+                      type: array
+                      description: "The part of gross that is tax, for each row of taxes."
                       items:
                         $ref: "#/components/schemas/money"

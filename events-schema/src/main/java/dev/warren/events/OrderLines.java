@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
@@ -123,31 +124,36 @@ public final class OrderLines {
     /**
      * Returns one row for each rate, in ascending order. If a rate is both included and added, it has two rows, and the
      * included tax comes first. Added taxes with unknown rates come last, with one row for the lines that have the same
-     * taxes. A line that has no rate and is not covered is in no row.
+     * taxes. A line is in no row if it is free, or if it has no rate and is not covered.
      *
      * <p>Included tax is {@code gross * rate / (1 + rate)}, rounded half up once for each rate. Added tax is not rounded.
      */
     public static List<TaxAmount> taxes(List<OrderLine> lines) {
+        return taxes(lines, line -> lines.get(line - 1).quantity());
+    }
+
+    /**
+     * Returns the same rows as {@link #taxes(List)}, but only for what the first units of each line were {@link #paid}.
+     *
+     * @param units gives the number of units for the number of a line
+     */
+    public static List<TaxAmount> taxes(List<OrderLine> lines, IntUnaryOperator units) {
         List<Money> added = added(lines);
         var taxes = new ArrayList<TaxAmount>();
         rows(lines).forEach((row, numbers) -> {
-            Money amount = Money.total(
-                    numbers.stream().map(it -> lines.get(it - 1).amount()).toList());
-            Money tax =
-                    Money.total(numbers.stream().map(it -> added.get(it - 1)).toList());
+            Money amount = zero(lines);
+            Money tax = amount;
+            for (int line : numbers) {
+                OrderLine it = lines.get(line - 1);
+                amount = amount.plus(part(it.amount(), units.applyAsInt(line), it.quantity()));
+                tax = tax.plus(part(added.get(line - 1), units.applyAsInt(line), it.quantity()));
+            }
             taxes.add(
                     row.isAdded()
                             ? new TaxAmount(row.rate(), amount, tax, amount.plus(tax))
                             : included(Objects.requireNonNull(row.rate()), amount));
         });
         return List.copyOf(taxes);
-    }
-
-    /** Returns the index of a line's row in {@link #taxes}, or the number of rows if it has none, like a TAX line. */
-    public static int taxRow(List<OrderLine> lines, int line) {
-        return (int) rows(lines).values().stream()
-                .takeWhile(numbers -> !numbers.contains(line))
-                .count();
     }
 
     /** Returns a line's share of the {@code TAX} lines that cover it. */
@@ -215,7 +221,7 @@ public final class OrderLines {
         var rows = new TreeMap<Row, List<Integer>>(Row.ORDER);
         for (int line = 1; line <= lines.size(); line++) {
             Row row = row(lines, line);
-            if (row != null) {
+            if (row != null && !lines.get(line - 1).amount().isZero()) {
                 rows.computeIfAbsent(row, it -> new ArrayList<>()).add(line);
             }
         }

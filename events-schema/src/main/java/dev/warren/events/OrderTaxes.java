@@ -48,6 +48,7 @@ public record OrderTaxes(List<UUID> orderIds) {
             returns = List.copyOf(Checks.present("returns", returns));
             for (OfReturn it : returns) {
                 Checks.list("returns[].gross", it.gross(), taxes.size() + 1, taxes.size() + 1);
+                Checks.list("returns[].tax", it.tax(), taxes.size(), taxes.size());
             }
         }
     }
@@ -56,13 +57,16 @@ public record OrderTaxes(List<UUID> orderIds) {
      * What the units of one return were paid.
      *
      * @param gross one amount for each row of the order's taxes, and a last one for the lines without a row
+     * @param tax the part of {@code gross} that is tax, for each row of the order's taxes
      */
-    public record OfReturn(int number, List<Money> gross) {
+    public record OfReturn(int number, List<Money> gross, List<Money> tax) {
 
         public OfReturn {
             Checks.atLeast("number", number, 1);
             gross = List.copyOf(Checks.present("gross", gross));
             gross.forEach(amount -> Checks.notNegative("gross", amount));
+            tax = List.copyOf(Checks.present("tax", tax));
+            tax.forEach(amount -> Checks.notNegative("tax", amount));
         }
     }
 }

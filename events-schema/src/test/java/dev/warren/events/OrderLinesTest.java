@@ -54,8 +54,9 @@ class OrderLinesTest {
         assertThat(OrderLines.taxes(lines))
                 .containsExactly(
                         row("0.04", "1.00", "0.04"), row("0.08875", "30.00", "2.66"), row(null, "5.00", "0.50"));
-        assertThat(IntStream.rangeClosed(1, 5).map(line -> OrderLines.taxRow(lines, line)))
-                .containsExactly(1, 2, 3, 0, 3);
+        assertThat(OrderLines.taxes(lines, line -> line == 1 ? 1 : 0))
+                .containsExactly(
+                        row("0.04", "0.00", "0.00"), row("0.08875", "10.00", "0.88"), row(null, "0.00", "0.00"));
         assertThat(IntStream.rangeClosed(0, 3).mapToObj(units -> OrderLines.paid(lines, 1, units)))
                 .containsExactly(usd("0.00"), usd("10.88"), usd("21.77"), usd("32.66"));
     }
@@ -70,8 +71,13 @@ class OrderLinesTest {
                 tax("1.00", null, 2));
 
         assertThat(OrderLines.taxes(lines)).containsExactly(row(null, "150.00", "15.00"), row(null, "100.00", "1.00"));
-        assertThat(IntStream.rangeClosed(1, 3).map(line -> OrderLines.taxRow(lines, line)))
-                .containsExactly(0, 1, 0);
+    }
+
+    @Test
+    void a_free_line_is_in_no_row() {
+        var lines = List.of(goods(1, "10.70", "0.07"), goods(1, "4.90", "0.19").less(usd("4.90")));
+
+        assertThat(OrderLines.taxes(lines)).containsExactly(row("0.07", "10.00", "0.70"));
     }
 
     @Test
@@ -122,9 +128,16 @@ class OrderLinesTest {
             List<TaxAmount> taxes = OrderLines.taxes(lines);
             var byRow = new ArrayList<>(Collections.nCopies(taxes.size() + 1, Money.zero(total.getCurrencyUnit())));
             for (int line = 1; line <= lines.size(); line++) {
-                int row = OrderLines.taxRow(lines, line);
+                int only = line;
                 int quantity = lines.get(line - 1).quantity();
-                byRow.set(row, byRow.get(row).plus(OrderLines.paid(lines, line, quantity)));
+                Money rest = OrderLines.paid(lines, line, quantity);
+                List<TaxAmount> own = OrderLines.taxes(lines, it -> it == only ? quantity : 0);
+                for (int row = 0; row < own.size(); row++) {
+                    byRow.set(row, byRow.get(row).plus(own.get(row).gross()));
+                    rest = rest.minus(own.get(row).gross());
+                }
+                assertThat(rest).isIn(Money.zero(total.getCurrencyUnit()), OrderLines.paid(lines, line, quantity));
+                byRow.set(own.size(), byRow.getLast().plus(rest));
             }
 
             assertThat(byRow.subList(0, taxes.size()))

@@ -14,8 +14,9 @@ import dev.warren.orders.saga.Purchase;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.joda.money.Money;
 
@@ -34,27 +35,37 @@ public final class TaxAnswers {
         return new OrderTaxes.Found(orders.stream().map(TaxAnswers::ofOrder).toList());
     }
 
-    private static OfOrder ofOrder(Order order) {
+    static OfOrder ofOrder(Order order) {
         Purchase purchase = order.purchase();
-        List<OrderLine> lines = purchase.lines();
-        List<TaxAmount> taxes = OrderLines.taxes(lines);
         return new OfOrder(
                 purchase.id().value(),
                 purchase.reference(),
                 purchase.placed().deliveryCountry(),
-                taxes,
-                order.history().returns().stream()
-                        .map(it -> ofReturn(it, lines, taxes.size()))
-                        .toList());
+                OrderLines.taxes(purchase.lines()),
+                ofReturns(order.history().returns(), purchase.lines()));
     }
 
-    private static OfReturn ofReturn(History.Return returned, List<OrderLine> lines, int taxRows) {
-        var gross = new ArrayList<>(
-                Collections.nCopies(taxRows + 1, Money.zero(returned.refund().getCurrencyUnit())));
-        for (ReturnedUnits units : returned.items()) {
-            int row = OrderLines.taxRow(lines, units.line());
-            gross.set(row, gross.get(row).plus(units.amount()));
+    /** Like its refund, the tax of a return is what it adds to the earlier returns, so that the parts add up exactly. */
+    private static List<OfReturn> ofReturns(List<History.Return> returns, List<OrderLine> lines) {
+        var answers = new ArrayList<OfReturn>();
+        int[] units = new int[lines.size()];
+        for (History.Return returned : returns) {
+            List<TaxAmount> before = OrderLines.taxes(lines, line -> units[line - 1]);
+            returned.items().forEach(it -> units[it.line() - 1] += it.quantity());
+            List<TaxAmount> after = OrderLines.taxes(lines, line -> units[line - 1]);
+
+            var gross = new ArrayList<>(growth(before, after, TaxAmount::gross));
+            Money worth = Money.total(
+                    returned.items().stream().map(ReturnedUnits::amount).toList());
+            gross.add(worth.minus(gross));
+            answers.add(new OfReturn(returned.number(), gross, growth(before, after, TaxAmount::tax)));
         }
-        return new OfReturn(returned.number(), gross);
+        return answers;
+    }
+
+    private static List<Money> growth(List<TaxAmount> before, List<TaxAmount> after, Function<TaxAmount, Money> part) {
+        return IntStream.range(0, after.size())
+                .mapToObj(row -> part.apply(after.get(row)).minus(part.apply(before.get(row))))
+                .toList();
     }
 }

@@ -56,8 +56,8 @@ class TaxAnswersIT {
                         "DE",
                         List.of(new TaxAmount(ExactRate.parse("0.19"), eur("24.37"), eur("4.63"), eur("29.00"))),
                         List.of(
-                                new OfReturn(1, List.of(eur("9.66"), eur("0"))),
-                                new OfReturn(2, List.of(eur("9.67"), eur("4.90"))))));
+                                new OfReturn(1, List.of(eur("9.66"), eur("0")), List.of(eur("1.54"))),
+                                new OfReturn(2, List.of(eur("9.67"), eur("4.90")), List.of(eur("1.55"))))));
     }
 
     private static Money eur(String amount) {

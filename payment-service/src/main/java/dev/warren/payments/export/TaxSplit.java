@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.BinaryOperator;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.joda.money.Money;
@@ -85,14 +86,18 @@ final class TaxSplit {
 
     private List<Part> take(Movement movement, List<Movement> reversals) {
         Money amount = movement.amount();
-        List<Money> returned = worthOf(returnsPaidBy(movement, reversals).toList());
+        List<Integer> numbers = returnsPaidBy(movement, reversals).toList();
+        List<Money> returned = sumOf(numbers, OfReturn::gross, grossLeft.size());
+        List<Money> returnedTax = sumOf(numbers, OfReturn::tax, taxLeft.size());
         List<Money> gross = combine(spreadUpTo(amount, returned), grossLeft, MoneyUtils::min);
         gross = combine(gross, spreadUpTo(amount.minus(gross), combine(grossLeft, gross, Money::minus)), Money::plus);
 
         var parts = new ArrayList<Part>();
         for (int row = 0; row < taxes.size(); row++) {
             if (gross.get(row).isPositive()) {
-                Money tax = taxOf(row, gross.get(row));
+                Money tax = gross.get(row).equals(returned.get(row))
+                        ? fitted(row, returnedTax.get(row), gross.get(row))
+                        : prorated(row, gross.get(row));
                 taxLeft.set(row, taxLeft.get(row).minus(tax));
                 parts.add(new Part(taxes.get(row).rate(), tax, gross.get(row)));
             }
@@ -106,14 +111,20 @@ final class TaxSplit {
         return parts;
     }
 
-    private List<Money> worthOf(List<Integer> returnNumbers) {
+    private List<Money> sumOf(List<Integer> returnNumbers, Function<OfReturn, List<Money>> amounts, int rows) {
         return returns.stream()
                 .filter(it -> returnNumbers.contains(it.number()))
-                .map(OfReturn::gross)
-                .reduce(Collections.nCopies(grossLeft.size(), zero), (sum, next) -> combine(sum, next, Money::plus));
+                .map(amounts)
+                .reduce(Collections.nCopies(rows, zero), (sum, next) -> combine(sum, next, Money::plus));
     }
 
-    private Money taxOf(int row, Money gross) {
+    /** After other refunds, less of the row's tax or of its net amount can remain than the returned units had. */
+    private Money fitted(int row, Money tax, Money gross) {
+        Money netLeft = grossLeft.get(row).minus(taxLeft.get(row));
+        return MoneyUtils.min(MoneyUtils.max(tax, gross.minus(netLeft)), taxLeft.get(row));
+    }
+
+    private Money prorated(int row, Money gross) {
         BigDecimal product = taxLeft.get(row).getAmount().multiply(gross.getAmount());
         return gross.withAmount(product.divide(grossLeft.get(row).getAmount(), gross.getScale(), RoundingMode.HALF_UP));
     }

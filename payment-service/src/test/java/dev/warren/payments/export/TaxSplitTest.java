@@ -33,7 +33,7 @@ class TaxSplitTest {
             null,
             "DE",
             List.of(row("0.07", eur("0.70"), eur("10.70")), row("0.19", eur("3.80"), eur("23.80"))),
-            List.of(new OfReturn(1, List.of(eur("0"), eur("11.90"), eur("0")))));
+            List.of(new OfReturn(1, List.of(eur("0"), eur("11.90"), eur("0")), List.of(eur("0"), eur("1.90")))));
     private final List<Movement> reversals = new ArrayList<>();
 
     @Test
@@ -61,6 +61,16 @@ class TaxSplitTest {
 
         assertThat(text(returned)).containsExactly("0.19 1.90 11.90");
         assertThat(text(cancelled)).containsExactly("0.07 0.70 10.70", "0.19 1.90 11.90", "null null 5.50");
+    }
+
+    @Test
+    void a_return_has_exactly_the_added_tax_that_it_refunded() {
+        paid = eur("326.63");
+        var oneOfThree = new OfReturn(1, List.of(eur("108.87"), eur("0")), List.of(eur("8.87")));
+        order = new OfOrder(ORDER, null, "US", List.of(row("0.08875", eur("26.63"), paid)), List.of(oneOfThree));
+
+        assertThat(text(refund("return-1-1", eur("108.87")))).containsExactly("0.08875 8.87 108.87");
+        assertThat(text(refund("2", eur("217.76")))).containsExactly("0.08875 17.76 217.76");
     }
 
     @Test
@@ -103,13 +113,16 @@ class TaxSplitTest {
         long most = random.nextBoolean() ? 20 : 100_000_000_000_000_000L;
         var taxes = new ArrayList<TaxAmount>();
         var returned = new ArrayList<Money>();
+        var returnedTax = new ArrayList<Money>();
         for (String rate : List.of("0", "0.07", "0.08875").subList(0, random.nextInt(4))) {
             long gross = random.nextLong(most);
             taxes.add(row(rate, Money.ofMinor(currency, random.nextLong(gross + 1)), Money.ofMinor(currency, gross)));
-            returned.add(Money.ofMinor(currency, random.nextLong(gross + 1)));
+            long worth = random.nextLong(gross + 1);
+            returned.add(Money.ofMinor(currency, worth));
+            returnedTax.add(Money.ofMinor(currency, random.nextLong(worth + 1)));
         }
         returned.add(Money.ofMinor(currency, 1));
-        order = new OfOrder(ORDER, null, "DE", taxes, List.of(new OfReturn(1, returned)));
+        order = new OfOrder(ORDER, null, "DE", taxes, List.of(new OfReturn(1, returned, returnedTax)));
         paid = Money.ofMinor(currency, 1 + random.nextLong(most))
                 .plus(taxes.stream().map(TaxAmount::gross).toList());
         for (long left = paid.getAmountMinorLong(); left > 0; ) {
