@@ -21,6 +21,8 @@ import io.micronaut.http.annotation.Post;
 import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
 import io.micronaut.security.annotation.Secured;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.enums.ParameterIn;
 import io.swagger.v3.oas.annotations.headers.Header;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.validation.Valid;
@@ -69,6 +71,7 @@ class ReturnsController {
      */
     @Post("/{id}/returns")
     @Idempotent
+    @Parameter(name = KEY, in = ParameterIn.HEADER, required = true)
     @Secured(Roles.OPERATOR)
     @ApiResponse(
             responseCode = "202",

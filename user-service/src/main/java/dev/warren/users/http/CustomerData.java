@@ -3,6 +3,8 @@ package dev.warren.users.http;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.warren.users.storage.Notes;
 import io.micronaut.core.annotation.Introspected;
+import io.swagger.v3.oas.annotations.media.ArraySchema;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,10 +20,19 @@ import org.jspecify.annotations.Nullable;
 @Introspected
 record CustomerData(
         UserView user,
+
+        @ArraySchema(schema = @Schema(ref = "#/components/schemas/Address"))
         List<Object> addresses,
+
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Notes.Note> notes,
+
+        @ArraySchema(schema = @Schema(ref = "#/components/schemas/OrderView"))
         List<Object> orders,
+
+        @ArraySchema(schema = @Schema(ref = "#/components/schemas/PaymentSummary"))
         List<Object> payments,
+
+        @ArraySchema(schema = @Schema(ref = "#/components/schemas/NotificationSummary"))
         List<Object> notifications) {
 
     /** Omits the personal data, because frameworks log response objects. */

@@ -75,6 +75,9 @@ final class Operations {
             if (parameter.at("/schema/$ref").asText().endsWith("/PageRequest")) {
                 own.addObject().put("$ref", PARAMETERS + "limit");
                 own.addObject().put("$ref", PARAMETERS + "cursor");
+            } else if (parameters.has(name) && isRequired(parameter) && !isRequired(parameters.get(name))) {
+                // A reference cannot override that.
+                own.add(parameters.get(name).<ObjectNode>deepCopy().put("required", true));
             } else if (parameters.has(name)) {
                 own.addObject().put("$ref", PARAMETERS + name);
             } else {
@@ -86,6 +89,10 @@ final class Operations {
         } else {
             operation.set("parameters", own);
         }
+    }
+
+    private static boolean isRequired(JsonNode parameter) {
+        return parameter.path("required").asBoolean();
     }
 
     /** What is left out of a query is not null, and what has a default may be left out. */

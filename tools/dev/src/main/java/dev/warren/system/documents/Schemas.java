@@ -35,6 +35,7 @@ final class Schemas {
                             "taxes",
                             "shipments",
                             "returns")),
+            Map.entry("Address", Set.of("company", "line2", "postalCode", "region", "phone")),
             Map.entry("ItemView", Set.of("name", "discount")),
             Map.entry("ChargeView", Set.of("name", "discount", "taxRate", "covers")),
             Map.entry("TaxAmount", Set.of("rate")),

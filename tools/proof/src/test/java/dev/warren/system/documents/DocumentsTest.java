@@ -44,6 +44,37 @@ class DocumentsTest {
     }
 
     @Test
+    void a_response_that_omits_its_null_fields_has_none_that_is_nullable() throws IOException {
+        var schemas = Yaml.read(OpenApi.text()).at("/components/schemas");
+        var omitting = new TreeSet<String>();
+        for (Path file : Sources.ofProduct()) {
+            omitting.addAll(found("Include\\.NON_NULL\\)\\s+(?:public )?record (\\w+)", Files.readString(file)));
+        }
+
+        assertThat(omitting)
+                .contains("Address")
+                .as("add the optional fields to Schemas.OMITTED_IF_NULL")
+                .noneMatch(it -> schemas.path(it).toString().contains("\"null\""));
+    }
+
+    @Test
+    void the_lists_of_a_customers_export_have_their_schemas() {
+        var fields = Yaml.read(OpenApi.text()).at("/components/schemas/CustomerData/properties");
+
+        assertThat(fields.findValues("items")).hasSize(5).allMatch(it -> it.has("$ref"));
+    }
+
+    @Test
+    void a_return_requires_its_idempotency_key() {
+        var parameters = Yaml.read(OpenApi.text()).at("/paths/~1orders~1{id}~1returns/post/parameters");
+
+        assertThat(parameters)
+                .filteredOn(it -> it.toString().contains("Idempotency-Key"))
+                .singleElement()
+                .matches(it -> it.path("required").asBoolean());
+    }
+
+    @Test
     void no_document_lists_the_constant_for_the_values_of_later_releases() {
         assertThat(OpenApi.text() + ShopMessages.asyncApi())
                 .contains("BY_STAFF")
