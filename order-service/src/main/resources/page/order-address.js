@@ -13,7 +13,7 @@ const FIELDS = [
   ["Postal code", "postalCode"], ["City", "city", true], ["State or region", "region"], ["Phone", "phone"],
 ];
 
-const mayChange = ({status, fulfilledAt, shipments}) => status !== "CANCELLED" && !fulfilledAt && !shipments;
+const mayChange = ({status, fulfilledAt, shipments, deliveryCountry}) => deliveryCountry !== "ZZ" && status !== "CANCELLED" && !fulfilledAt && !shipments;
 
 const lines = ({name, company, line1, line2, postalCode, city, region, country, phone}) =>
   [name, company, line1, line2, [postalCode, city].filter(Boolean).join(" "), region, country, phone].filter(Boolean).join("\n");
@@ -30,15 +30,14 @@ export function addressCard(read, order, hasCustomer) {
 }
 
 function askForAddress({id, deliveryCountry}, address) {
-  const isFixed = deliveryCountry !== "ZZ";
   ask({
     title: TITLE,
-    text: `The address can be changed until the first shipment.${isFixed ? " Its country cannot be changed." : ""}`,
+    text: "The address can be changed until the first shipment. Its country cannot be changed.",
     fields: [
       FIELDS.map(([label, name, required]) => field(required ? label : `${label} (optional)`, name, {value: address[name], required})),
-      field("Country code, such as DE", "country", {value: isFixed ? deliveryCountry : address.country, readonly: isFixed, required: true, pattern: "[A-Za-z]{2}"}),
+      field("Country code", "country", {value: deliveryCountry, readonly: true}),
     ],
     confirm: "Save address",
-    perform: (form) => api.put(`/orders/${id}/address`, filledIn({...form, country: form.country.toUpperCase()})),
+    perform: (form) => api.put(`/orders/${id}/address`, filledIn(form)),
   });
 }

@@ -86,11 +86,14 @@ class AddressController {
 
     /**
      * Replaces the delivery address of an order, or adds one, until the first shipment. The country must stay the
-     * order's {@code deliveryCountry}, unless that is {@code ZZ}. Repeating the request has no further effect.
+     * order's {@code deliveryCountry}, so an order with {@code ZZ} cannot get one. Repeating the request has no further
+     * effect.
      */
     @Put("/{id}/address")
     @ApiResponse(responseCode = "202", description = "The order has this address.", useReturnTypeSchema = true)
-    @ApiResponse(responseCode = "409", description = "The order has a shipment, or is fulfilled or cancelled.")
+    @ApiResponse(
+            responseCode = "409",
+            description = "The order has a shipment or no country, or is fulfilled or cancelled.")
     CompletionStage<HttpResponse<OrderView>> changeDeliveryAddress(
             String id, Caller caller, @Body @Valid AddressRequest request) throws SQLException {
         Order order = find(id, caller);
@@ -124,9 +127,17 @@ class AddressController {
     }
 
     /** The order's tax and shipping costs were calculated for its country. */
-    private static void requireSameCountry(Order order, Address address) {
+    static void requireSameCountry(Order order, Address address) {
         String country = order.purchase().placed().deliveryCountry();
-        if (!country.equals(OrderPlaced.UNKNOWN_COUNTRY) && !country.equals(address.country())) {
+        if (country.equals(OrderPlaced.UNKNOWN_COUNTRY)) {
+            throw new ProblemException(
+                    HttpStatus.CONFLICT,
+                    Codes.CONFLICT,
+                    ("order %s was placed without a country, so it cannot get an address. Place a new order with"
+                                    + " deliveryAddress or deliveryCountry")
+                            .formatted(order.id()));
+        }
+        if (!country.equals(address.country())) {
             throw ProblemException.invalid(
                     "country",
                     address.country(),

@@ -17,6 +17,7 @@ import dev.warren.system.rig.Site.Extras;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -123,10 +124,9 @@ class OwnErasureIT {
     }
 
     private String place(String card) throws IOException {
-        return orders.post("/orders", Orders.order(user, "book", 1, "20.00", card))
-                .expect(202)
-                .get("id")
-                .asText();
+        var order = new HashMap<>(Orders.order(user, "book", 1, "20.00", card));
+        order.put("deliveryCountry", "GB");
+        return orders.post("/orders", order).expect(202).get("id").asText();
     }
 
     private JsonNode awaitPayment(String order, String field, String value) {
