@@ -96,7 +96,7 @@ public record OrderRequest(
      *     A customer's token cannot set it
      * @param overridePrice whether {@code unitPrice} applies instead of the price list. It needs an operator's token,
      *     and is an unknown field unless {@code orders.price-overrides} is true
-     * @param name the name of the article, unless the price list has one. A customer's token cannot set it
+     * @param name the name of the article. If omitted, it is the price list's. A customer's token cannot set it
      */
     @Introspected
     public record Item(
@@ -115,7 +115,7 @@ public record OrderRequest(
             return Boolean.TRUE.equals(overridePrice);
         }
 
-        /** The item's own price and rate win. Its name does not, because a backend may forward a browser's items. */
+        /** The item's own values win. */
         Item completed(Money otherPrice, @Nullable ExactRate otherRate, @Nullable String otherName) {
             return new Item(
                     sku,
@@ -123,7 +123,7 @@ public record OrderRequest(
                     unitPrice == null ? otherPrice : unitPrice,
                     taxRate == null ? otherRate : taxRate,
                     overridePrice,
-                    otherName == null ? name : otherName);
+                    name == null ? otherName : name);
         }
 
         /** @throws ProblemException 400 if the item, which has this index, has no price */

@@ -100,7 +100,7 @@ class ReceiptsIT {
     }
 
     @Test
-    void the_name_of_the_list_and_the_rate_of_the_backend_win() {
+    void the_name_and_the_rate_of_the_backend_win_over_the_list() {
         list("\"name\":\"Green tea\",\"taxRate\":\"0.07\"");
 
         JsonNode listed = service.post("/orders", LISTED).json(202);
@@ -111,7 +111,7 @@ class ReceiptsIT {
         assertThat(taxes(exported)).containsExactly("0: 37.50 + 0.00 = 37.50");
         assertThat(List.of(listed, exported))
                 .map(it -> it.at("/items/0/name").asText())
-                .containsOnly("Green tea");
+                .containsExactly("Green tea", "Other");
     }
 
     @Test
