@@ -5,10 +5,12 @@ import dev.warren.edge.problem.ProblemException;
 import dev.warren.events.Catalogue;
 import dev.warren.events.EventContract;
 import dev.warren.events.OrderId;
+import dev.warren.events.OrderLine;
 import dev.warren.events.PaymentHolds;
 import dev.warren.messaging.UnavailableException;
 import dev.warren.messaging.requests.Request;
 import dev.warren.messaging.requests.Requests;
+import dev.warren.orders.saga.LineCount;
 import dev.warren.orders.saga.Order;
 import io.micronaut.http.HttpStatus;
 import jakarta.inject.Singleton;
@@ -22,6 +24,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -114,17 +117,35 @@ public final class ShippingHolds {
             return Map.of();
         }
         try {
-            var found = requests.ask(HOLDS, new PaymentHolds(ids), deadline).join();
-            var holds = new HashMap<OrderId, ShippingHold>();
-            found.refunded().forEach(id -> holds.put(new OrderId(id), ShippingHold.REFUNDED));
-            found.disputed().forEach(id -> holds.put(new OrderId(id), ShippingHold.DISPUTED));
-            return holds;
+            return holds(
+                    orders, requests.ask(HOLDS, new PaymentHolds(ids), deadline).join());
         } catch (CompletionException e) {
             throw new UnavailableException(
                     "payment-service did not reply, so refunds and disputes cannot be checked",
                     Duration.ofSeconds(2),
                     e.getCause());
         }
+    }
+
+    /** A refund does not hold free units, such as a gift that remains after the paid lines were cancelled. */
+    static Map<OrderId, ShippingHold> holds(List<Order> orders, PaymentHolds.Found found) {
+        var holds = new HashMap<OrderId, ShippingHold>();
+        found.refunded().forEach(id -> holds.put(new OrderId(id), ShippingHold.REFUNDED));
+        for (Order order : orders) {
+            if (holds.containsKey(order.id()) && !hasPaidUnitsOpen(order)) {
+                holds.remove(order.id());
+            }
+        }
+        found.disputed().forEach(id -> holds.put(new OrderId(id), ShippingHold.DISPUTED));
+        return holds;
+    }
+
+    private static boolean hasPaidUnitsOpen(Order order) {
+        List<OrderLine> lines = order.purchase().lines();
+        List<LineCount> counts = LineCount.of(order);
+        return IntStream.range(0, lines.size())
+                .filter(i -> lines.get(i).kind() == OrderLine.Kind.GOODS)
+                .anyMatch(i -> counts.get(i).open() > 0 && lines.get(i).amount().isPositive());
     }
 
     private static boolean canBeHeld(Order order) {

@@ -4,6 +4,8 @@ import dev.warren.system.check.Ledger.Order;
 import dev.warren.system.check.Traffic.Event;
 import dev.warren.system.check.Violation.Findings;
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
 
 /** Checks that goods never left for money that had gone back: I18. */
 final class Fulfillments {
@@ -34,13 +36,15 @@ final class Fulfillments {
                 .minus(limits.clocks());
         Instant until = fulfilled.at().plus(limits.clocks());
         var returned = new Returned(order.total().minor());
+        boolean hasPaidUnitsOpen = hasPaidUnitsOpen(order, fulfilled, facts);
         boolean wasHeld = false;
         for (Event event : facts.paymentOf(order.id())) {
             if (event.at().isAfter(until)) {
                 break;
             }
             returned.add(event);
-            wasHeld = returned.isHeld() && (wasHeld || event.at().isBefore(from));
+            wasHeld =
+                    returned.isHeld(hasPaidUnitsOpen) && (wasHeld || event.at().isBefore(from));
         }
         if (wasHeld) {
             found.add(
@@ -50,6 +54,22 @@ final class Fulfillments {
                     "accepted at %s, when its payment %s"
                             .formatted(fulfilled.at(), returned.isDisputed ? "was disputed" : "had gone back"));
         }
+    }
+
+    /** Free units may ship after a refund. The units of an order whose lines are unknown count as paid. */
+    private static boolean hasPaidUnitsOpen(Order order, Event before, Facts facts) {
+        List<Contents.Line> lines = facts.linesOf(order.id());
+        int[] open = lines.stream()
+                .mapToInt(it -> it.sku() != null && it.amount() > 0 ? it.quantity() : 0)
+                .toArray();
+        facts.historyOf(order.id()).stream()
+                .takeWhile(event -> !event.equals(before))
+                .flatMap(event -> event.contentsOrNone().units().stream()
+                        .filter(it -> event.kind().equals(SagaTable.SHIPPED)
+                                || (event.kind().equals(SagaTable.RETURNED) && !it.shipped())))
+                .filter(it -> it.line() <= open.length)
+                .forEach(it -> open[it.line() - 1] -= it.quantity());
+        return lines.isEmpty() || Arrays.stream(open).anyMatch(it -> it > 0);
     }
 
     /** What the events of a payment prove. They name no dispute and no pending refund, so it may be too little. */
@@ -77,8 +97,8 @@ final class Fulfillments {
             }
         }
 
-        boolean isHeld() {
-            return isDisputed || refunded + lost >= total;
+        boolean isHeld(boolean hasPaidUnitsOpen) {
+            return isDisputed || (hasPaidUnitsOpen && refunded + lost >= total);
         }
     }
 }

@@ -28,7 +28,7 @@ public enum Invariant {
     I16("the numbers of connections, channels, threads and idle transactions return to their initial values"),
     I17("every cancellation states its real reason, and a customer cancels a confirmed order only within the"
             + " cancellation window and before its first shipment"),
-    I18("no order is shipped or fulfilled while its whole payment has gone back or is disputed"),
+    I18("no order is shipped or fulfilled while its payment is disputed, or has all gone back and paid units are open"),
     I19("no event or email claims a refund or a chargeback that did not happen"),
     I20("a free order has no credit check and no payment"),
     I21("shipped and cancelled units never exceed the ordered ones, nor returned units the shipped ones; the last"
