@@ -14,13 +14,21 @@ final class Claims {
 
     private Claims() {}
 
-    /** Returns the refunds to ask for. If too little remains of the payment, the earlier return is paid first. */
+    /**
+     * Returns the refunds to ask for. If too little remains of the payment, the earlier return is paid first. A dispute
+     * names no units, so a chargeback counts as paid for the returns: an operator can refund more, but not take it back.
+     */
     static List<Refund> due(Captured payment) {
         var due = new ArrayList<Refund>();
         Money left = payment.left();
+        Money chargedBack = payment.returns().chargedBack(payment.bill().amount());
         for (var claim : new TreeMap<>(payment.claims()).entrySet()) {
             int number = claim.getKey();
-            Money amount = MoneyUtils.min(claim.getValue().minus(sent(payment, number)), left);
+            Money unsent = claim.getValue().minus(sent(payment, number));
+            Money offset =
+                    unsent.isPositive() ? MoneyUtils.min(unsent, chargedBack) : Money.zero(left.getCurrencyUnit());
+            chargedBack = chargedBack.minus(offset);
+            Money amount = MoneyUtils.min(unsent.minus(offset), left);
             if (amount.isPositive()) {
                 String key = new ReturnKey(number, ReturnKey.lastAttempt(payment.returns(), number) + 1)
                         .format(payment.orderId());

@@ -42,6 +42,11 @@ class ClaimsTest {
         return new RefundAnswered(ORDER, Returns.of(new Refund(PREFIX + key, amount, status, reference)));
     }
 
+    private static PaymentInput lost(Money amount) {
+        var dispute = new Dispute("dispute-reference", amount, LATER, PaymentStep.Outcome.LOST, null, LATER);
+        return new RefundAnswered(ORDER, new Returns(List.of(), List.of(dispute)));
+    }
+
     /** Returns the refunds that are being sent, each with the end of its key. */
     private static List<String> asked(Payment payment) {
         return ((Captured) payment)
@@ -96,17 +101,30 @@ class ClaimsTest {
     }
 
     @Test
-    void returns_wait_for_a_dispute_and_get_what_it_leaves_in_their_order() {
+    void returns_wait_for_a_dispute_and_get_what_it_has_not_paid_back() {
         var waiting = after(aDisputedPayment(), returned(2, TEN), FIRST);
-        var part =
-                new Dispute("dispute-reference", Money.parse("EUR 30"), LATER, PaymentStep.Outcome.LOST, null, LATER);
 
         assertThat(asked(waiting)).isEmpty();
         assertThat(asked(after(waiting, dispute(PaymentStep.Outcome.WON))))
                 .containsExactly("-return-1-1 EUR 10.00", "-return-2-1 EUR 10.00");
         assertThat(asked(after(waiting, dispute(PaymentStep.Outcome.LOST)))).isEmpty();
-        assertThat(asked(after(waiting, new RefundAnswered(ORDER, new Returns(List.of(), List.of(part))))))
-                .containsExactly("-return-1-1 EUR 10.00", "-return-2-1 EUR 2.50");
+        assertThat(asked(after(waiting, lost(Money.parse("EUR 14"))))).containsExactly("-return-2-1 EUR 6.00");
+    }
+
+    @Test
+    void a_chargeback_counts_once_also_against_later_returns_in_any_order() {
+        var chargedBack = after(aCapturedPayment(), lost(TEN));
+
+        assertThat(asked(after(chargedBack, FIRST))).isEmpty();
+        assertThat(asked(after(chargedBack, FIRST, returned(2, TEN)))).containsExactly("-return-2-1 EUR 10.00");
+        assertThat(asked(after(chargedBack, returned(2, TEN), FIRST))).containsExactly("-return-2-1 EUR 10.00");
+    }
+
+    @Test
+    void an_operator_can_refund_a_return_that_a_chargeback_did_not_concern() {
+        var refunded = after(aCapturedPayment(), lost(TEN), FIRST, new RefundAsked(ORDER, new UUID(0, 1), TEN));
+
+        assertThat(((Captured) refunded).left()).isEqualTo(Money.parse("EUR 22.50"));
     }
 
     @Test

@@ -34,7 +34,7 @@ final class ReturnRefunds {
             }
             Payment payment = payments.get(order.id());
             if (payment != null) {
-                compareWithPayment(order, payment, returns, found);
+                compareWithPayment(order, payment, returns, chargedBack(order, facts), found);
             }
         }
     }
@@ -102,8 +102,17 @@ final class ReturnRefunds {
                 .toList();
     }
 
+    /** A chargeback counts as paid for the returns. */
+    private static long chargedBack(Order order, Facts facts) {
+        return facts.paymentOf(order.id()).stream()
+                .filter(it -> it.kind().equals("payment.dispute-closed") && "LOST".equals(it.reason()))
+                .mapToLong(it -> Amount.orZero(it.amount()))
+                .sum();
+    }
+
     /** Only a payment with the status CAPTURED has money left, and no dispute or refund to wait for. */
-    private static void compareWithPayment(Order order, Payment payment, List<Contents> returns, Findings found) {
+    private static void compareWithPayment(
+            Order order, Payment payment, List<Contents> returns, long chargedBack, Findings found) {
         Map<Integer, Long> claimed = new HashMap<>();
         Map<Integer, Long> sent = new TreeMap<>();
         // An order that is placed again after a restore adopts the refunds of the lost one.
@@ -123,7 +132,7 @@ final class ReturnRefunds {
                 order.status().equals("CONFIRMED") && payment.status().equals("CAPTURED");
         sent.forEach((number, amount) -> {
             long claim = claimed.getOrDefault(number, 0L);
-            if (amount > claim || (isPayable && amount + adopted.getOrDefault(number, 0L) < claim)) {
+            if (amount > claim || (isPayable && amount + adopted.getOrDefault(number, 0L) + chargedBack < claim)) {
                 found.add("refunds for return %s of order".formatted(number), order.id(), claim, amount);
             }
         });

@@ -133,6 +133,17 @@ class AmendmentChecksTest {
     }
 
     @Test
+    void a_gift_may_ship_after_the_paid_units_were_cancelled_and_refunded() {
+        mugs.lines(new Contents.Line("MUG", false, 4, 2000), new Contents.Line("GIFT", false, 1, 0));
+        mugs.cancelUnits(4, 1, 0);
+        mugs.fulfill(0);
+        assertThat(violations()).doesNotContain(I18);
+
+        mugs.lines(new Contents.Line("MUG", false, 4, 1999), new Contents.Line("GIFT", false, 1, 1));
+        assertThat(violations()).contains(I18);
+    }
+
+    @Test
     void cancelling_the_last_open_units_may_fulfill_a_disputed_order() {
         mugs.ship(1, 3, 1);
         run.publish("payment.disputed.v1", mugs.order, mugs.order.total(), null);
@@ -214,6 +225,15 @@ class AmendmentChecksTest {
         mugs.payment(it -> with(it, "status", "REFUNDED"));
 
         assertThat(violations()).isEmpty();
+    }
+
+    @Test
+    void a_return_needs_no_refund_for_what_was_charged_back() {
+        mugs.publishReturn(new Contents.Units(1, 1, false, 500), 3, 0);
+        assertThat(violations()).contains(I22);
+
+        run.publish("payment.dispute-closed.v1", mugs.order, new Amount(500, "EUR"), "LOST");
+        assertThat(violations()).doesNotContain(I22);
     }
 
     @Test
