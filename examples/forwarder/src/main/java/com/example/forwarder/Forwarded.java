@@ -15,7 +15,22 @@ public sealed interface Forwarded {
     @Event("order.cancelled.v1")
     record Cancelled(@JsonValue JsonNode data) implements Forwarded {}
 
-    // The shop publishes the two types above for a free order too, but stored retries and the journal can hold these.
+    @Event("order.address-changed.v1")
+    record AddressChanged(@JsonValue JsonNode data) implements Forwarded {}
+
+    @Event("order.shipped.v1")
+    record Shipped(@JsonValue JsonNode data) implements Forwarded {}
+
+    @Event("order.shipment-corrected.v1")
+    record ShipmentCorrected(@JsonValue JsonNode data) implements Forwarded {}
+
+    @Event("order.fulfilled.v1")
+    record Fulfilled(@JsonValue JsonNode data) implements Forwarded {}
+
+    @Event("order.items-returned.v1")
+    record ItemsReturned(@JsonValue JsonNode data) implements Forwarded {}
+
+    // A free order has the same types as any other, but stored retries and the journal can hold these.
 
     @Event("order.free-confirmed.v1")
     record FreeConfirmed(@JsonValue JsonNode data) implements Forwarded {}

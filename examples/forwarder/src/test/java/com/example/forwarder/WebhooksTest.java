@@ -79,6 +79,20 @@ class WebhooksTest {
     }
 
     @Test
+    void every_change_of_a_confirmed_order_is_posted(TestDatabase database, TestVhost broker) throws Exception {
+        try (var service = start(database, broker)) {
+            for (String name : List.of("address-changed", "shipped-in-parts", "returned")) {
+                Flow.named(name).replay("forwarder", broker, service.warren()::awaitIdle);
+            }
+
+            String bodies = requests.stream().map(Request::body).toList().toString();
+            for (String type : List.of("address-changed", "shipped", "shipment-corrected", "fulfilled", "items-returned")) {
+                assertTrue(bodies.contains("\"type\":\"order." + type + ".v1\""), type);
+            }
+        }
+    }
+
+    @Test
     void the_console_shows_and_redrives_a_refused_event(TestDatabase database, TestVhost broker) throws Exception {
         failures.add(422);
         try (var service = start(database, broker)) {
