@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The units of each article. Only an unsecured shop has the sample articles. Every method needs a transaction. */
 @Singleton
@@ -56,11 +57,13 @@ class Articles {
         return Sql.select(transaction, sql, Articles::read, after, hasSamples);
     }
 
-    Article set(String sku, long onHand, boolean tracked) throws SQLException {
+    /** @param onHand null to keep the article's units */
+    Article set(String sku, @Nullable Long onHand, boolean tracked) throws SQLException {
         String sql = """
-                insert into articles (sku, on_hand, tracked) values (?, ?, ?) on conflict (sku)
-                do update set on_hand = excluded.on_hand, tracked = excluded.tracked, sample = false returning *""";
-        return Sql.select(transaction, sql, Articles::read, sku, onHand, tracked).getFirst();
+                insert into articles (sku, on_hand, tracked) values (?, coalesce(?::bigint, 0), ?) on conflict (sku)
+                do update set on_hand = coalesce(?::bigint, articles.on_hand), tracked = excluded.tracked, sample = false
+                returning *""";
+        return Sql.select(transaction, sql, Articles::read, sku, onHand, tracked, onHand).getFirst();
     }
 
     /** Changes the counts by the difference between an order's shares before and after an event. */

@@ -63,7 +63,7 @@ class Routes {
         if (count.onHand() == null ? tracked : count.onHand() < 0) {
             throw new HttpStatusException(HttpStatus.BAD_REQUEST, "onHand must be 0 or more but was " + count.onHand());
         }
-        return articles.set(checked(sku), count.onHand() == null ? 0 : count.onHand(), tracked);
+        return articles.set(checked(sku), count.onHand(), tracked);
     }
 
     @Post("/articles/{sku}/deliveries")

@@ -198,10 +198,12 @@ class ApproverTest {
 
     @Test
     void an_untracked_article_is_always_available_until_its_units_are_set() throws Exception {
+        service.set(tea, 1).json(200);
         assertFalse(service.untrack(tea).json(200).get("tracked").asBoolean());
+        assertEquals(0, service.untrack("new-" + tea).json(200).get("onHand").asInt());
 
         assertEquals(List.of("granted"), replay(asNewOrder(read("returned-twice"))));
-        assertEquals("0 of 0 available", service.units(tea));
+        assertEquals("1 of 1 available", service.units(tea));
         assertEquals("4 of 4 available", service.units(pot));
         assertEquals(409, service.deliver(tea, "note-1", 1));
 
