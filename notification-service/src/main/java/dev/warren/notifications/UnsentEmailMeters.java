@@ -1,5 +1,6 @@
 package dev.warren.notifications;
 
+import dev.warren.edge.beans.DatabaseJobs;
 import dev.warren.events.NotificationFailure;
 import dev.warren.notifications.storage.UnsentEmails;
 import dev.warren.notifications.storage.UnsentEmails.Overdue;
@@ -55,7 +56,7 @@ final class UnsentEmailMeters {
                 .register(meters);
     }
 
-    @Scheduled(initialDelay = "10s", fixedDelay = "10s")
+    @Scheduled(initialDelay = "10s", fixedDelay = "10s", scheduler = DatabaseJobs.SCHEDULER)
     void count() {
         Instant anHourAgo = clock.instant().minus(Duration.ofHours(1));
         try {

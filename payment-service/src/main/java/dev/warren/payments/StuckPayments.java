@@ -1,5 +1,6 @@
 package dev.warren.payments;
 
+import dev.warren.edge.beans.DatabaseJobs;
 import dev.warren.payments.storage.PaymentSummary;
 import dev.warren.payments.storage.Payments;
 import io.micrometer.core.instrument.Gauge;
@@ -36,7 +37,7 @@ final class StuckPayments {
                 .register(meters);
     }
 
-    @Scheduled(initialDelay = "10s", fixedDelay = "10s")
+    @Scheduled(initialDelay = "10s", fixedDelay = "10s", scheduler = DatabaseJobs.SCHEDULER)
     void look() {
         try {
             var found = payments.stuck(MOST);

@@ -1,5 +1,6 @@
 package dev.warren.payments.adoption;
 
+import dev.warren.edge.beans.DatabaseJobs;
 import dev.warren.events.OrderId;
 import dev.warren.payments.provider.Charge;
 import dev.warren.payments.provider.OrderTimes;
@@ -63,7 +64,7 @@ public final class LostPeriods {
     }
 
     /** Lists at the start, so that the first charge need not wait for it. */
-    @Scheduled(fixedDelay = "1h")
+    @Scheduled(fixedDelay = "1h", scheduler = DatabaseJobs.SCHEDULER)
     void listEarly() {
         try {
             listed();

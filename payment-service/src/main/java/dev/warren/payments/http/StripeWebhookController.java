@@ -1,5 +1,6 @@
 package dev.warren.payments.http;
 
+import dev.warren.edge.beans.DatabaseJobs;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.events.OrderId;
 import dev.warren.messaging.Commands;
@@ -88,7 +89,7 @@ final class StripeWebhookController {
         });
     }
 
-    @Scheduled(fixedDelay = "${payments.stripe.sweep-interval:5m}")
+    @Scheduled(fixedDelay = "${payments.stripe.sweep-interval:5m}", scheduler = DatabaseJobs.SCHEDULER)
     void sweep() {
         Instant begun = events.clock().instant();
         try {

@@ -274,6 +274,11 @@ public final class RunningService {
         retry.run(instances::refresh);
     }
 
+    /** Blocks until the tables are up to date. For a background thread, which is interrupted to end the wait. */
+    public void awaitTables() throws InterruptedException {
+        tables.await();
+    }
+
     /** Blocks until the tables are up to date. The timeout does not end the wait while a migration is running. */
     void awaitTables(Duration timeout) throws InterruptedException {
         path.databaseRefused().thenRun(tables::countDown);

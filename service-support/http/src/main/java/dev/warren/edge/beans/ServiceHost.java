@@ -106,6 +106,11 @@ public final class ServiceHost {
         return started != null && started.path.isAtRest();
     }
 
+    /** Blocks until the tables are up to date, however long the database is unavailable. */
+    void awaitTables() throws InterruptedException {
+        service().awaitTables();
+    }
+
     /** Returns a reader for the journal with its own connection. The caller starts and closes it. */
     public JournalReader journal(StartPosition start, int prefetch, JournalListener receiver) {
         return service().journal(start, prefetch, receiver);

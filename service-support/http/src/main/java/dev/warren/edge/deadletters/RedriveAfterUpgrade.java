@@ -1,6 +1,7 @@
 package dev.warren.edge.deadletters;
 
 import dev.warren.Warren;
+import dev.warren.edge.beans.DatabaseJobs;
 import dev.warren.edge.beans.ServiceHost;
 import dev.warren.internal.codec.Encodings;
 import dev.warren.messaging.deadletters.DeadLetter;
@@ -40,7 +41,7 @@ final class RedriveAfterUpgrade {
         this.host = host;
     }
 
-    @Scheduled(initialDelay = "5s", fixedDelay = "5s")
+    @Scheduled(initialDelay = "5s", fixedDelay = "5s", scheduler = DatabaseJobs.SCHEDULER)
     void search() {
         if (letters.parked() == parkedAtLastSearch) {
             return;
