@@ -6,6 +6,11 @@ import org.joda.money.Money;
 /**
  * One line of an order. The unit price may be zero.
  *
+ * <p>The items of an event add up to its total, so the unit price is after discounts. A line whose amount does not
+ * divide by its quantity becomes two items. Shipping, a fee or added tax is an item with the SKU {@code SHIPPING},
+ * {@code FEE} or {@code TAX}, except in a request for approval. The rate is zero if it is unknown or needs more than
+ * four decimals, and for added tax. {@link OrderLine} has the exact values.
+ *
  * @param sku the shop's identifier of the product, 1 to 64 characters
  * @param quantity the number of units, from 1 to 10,000
  * @param taxRate for information only; it is not used to calculate prices or totals

@@ -8,7 +8,15 @@ import dev.warren.notifications.domain.NotificationInput.MailRefused;
 import dev.warren.notifications.domain.NotificationInput.MailUnknown;
 import dev.warren.notifications.domain.NotificationInput.UserNotFound;
 
-/** A way on which notifications leave. Each passes the tests of {@code ChannelContract}. */
+/**
+ * A way on which notifications leave. Each passes the tests of {@code ChannelContract}.
+ *
+ * <p>To add a channel, implement this interface in a class with {@code @Singleton} and {@code @Primary}, and leave
+ * {@code notifications.webhook.url} unset. Give it a test that extends {@code ChannelContract}.
+ *
+ * <p>An instance suspends sending once it has made 10 calls, and at least 80% of its last 20 were outages. The
+ * notifications stay queued until a probe succeeds. The rejection of a single notification is no outage.
+ */
 public interface NotificationChannel extends Effects<NotificationInput, SendMail> {
 
     /** Whether the last attempt found the other side as good as down. */

@@ -42,7 +42,8 @@ public record NotificationSettings(
     /**
      * The mail server, under {@code notifications.smtp}.
      *
-     * @param host the host name or IP address of the mail server
+     * @param host the host name or IP address of the mail server. The SMTP greeting has this machine's host name, so
+     *     set the container's {@code hostname} if the server requires a fully qualified one
      * @param port the port of the mail server, 1 to 65,535
      * @param timeout the timeout for connecting, for each reply and for each write, 100 ms to 15 min; if unset, these
      *     are 30 s, 10 min and 3 min. A short timeout can cause duplicates, because the server may already have
@@ -58,7 +59,7 @@ public record NotificationSettings(
      * @param password the SMTP password, or the access token for {@code xoauth2}
      * @param passwordFile a file that contains the password or token, as an alternative to {@code password}; it is read
      *     for every new connection, so it can change without a restart
-     * @param login the authentication method, {@code password} or {@code xoauth2}
+     * @param login the authentication method: {@code password}, which uses PLAIN or LOGIN, or {@code xoauth2}
      */
     @ConfigurationProperties("smtp")
     public record SmtpSettings(

@@ -68,7 +68,17 @@ final class NotificationController {
         this.notifications = notifications;
     }
 
-    /** Lists the notifications that the caller may see, optionally only those for one order or user. */
+    /**
+     * Lists the notifications that the caller may see, optionally only those for one order or user.
+     *
+     * <p>A notification is {@code SENDING} while it is retried. It is {@code WAITING_FOR_ADDRESS} if user-service does
+     * not know the user, and then fails with {@code ERASED_USER}, or with {@code NO_ADDRESS} after
+     * {@code notifications.address-deadline}. It is {@code SKIPPED} if a later event has made it untrue. A refund that
+     * was cancelled at the provider is listed as a skipped {@code refund-failed}.
+     *
+     * <p>With a webhook, the channel is still {@code email}, and a refusal has the reason
+     * {@code REFUSED_BY_MAIL_SERVER}.
+     */
     @Get
     Page<NotificationSummary> notifications(
             @Nullable @QueryValue String orderId, @Nullable @QueryValue String userId, PageRequest page, Caller caller)
@@ -98,6 +108,9 @@ final class NotificationController {
     /**
      * Resends an email to the user's current address. The copy is recorded as a new notification. If the caller has
      * already resent this email with the same {@code Idempotency-Key}, nothing is sent.
+     *
+     * <p>The original must be sent or have failed. Each request queues another copy, even while an earlier copy is
+     * being sent. A copy of a confirmation shows the delivery address at the time of the confirmation.
      */
     @Post("/{id}/resend")
     @Consumes(MediaType.ALL)

@@ -6,7 +6,12 @@ import jakarta.inject.Singleton;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 
-/** The notifications that the command {@code after-restore} has found sent in the journal. Thread-safe. */
+/**
+ * The notifications that the command {@code after-restore} has found sent in the journal. Thread-safe.
+ *
+ * <p>They become sent without a second email. Only a confirmation or a cancellation publishes that it was sent, so the
+ * other emails of a lost period are sent again, with the same Message-ID.
+ */
 @Singleton
 public final class SentBeforeRestore {
 

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A webhook that receives all notifications instead of the mail server, under {@code notifications.webhook}.
  *
- * @param url the URL to which notifications are posted; if unset, they are sent by email
+ * @param url the URL to which notifications are posted; if unset, they are sent by email. Pending notifications go
+ *     there too. Its certificate is verified with the JVM's trust store
  * @param secret the signing secret: {@code whsec_} followed by 24 to 64 bytes in Base64. To rotate it, list several
  *     secrets separated by spaces
  * @param timeout the timeout for one delivery attempt, 100 ms to 5 min

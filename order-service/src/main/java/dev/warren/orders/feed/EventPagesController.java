@@ -31,8 +31,11 @@ class EventPagesController {
      * Lists the events of all services that follow a position, oldest first. It returns what the live feed would send
      * to the caller. Repeat the request with the returned position while {@code more} is true, even if a page is empty.
      *
-     * @param after the position of the previous page, or the id of an event of the live feed. Omit it to begin with
-     *     the oldest retained event
+     * <p>A page ends before its limit after 1 MB of events, or once up to 2,000 entries of the journal are read. It is
+     * empty if none of those entries matches.
+     *
+     * @param after the position of the previous page, or the id of a server-sent event of the live feed, which is not
+     *     the id of its CloudEvent. Omit it to begin with the oldest retained event
      * @param types a comma-separated list of event types: {@code order.placed.v2} for one version, {@code order.placed}
      *     for all versions, or a wildcard such as {@code order.*}. An entry that can match no new event is refused
      * @param subject only events whose subject is this id

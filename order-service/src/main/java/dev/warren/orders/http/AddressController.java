@@ -67,7 +67,12 @@ class AddressController {
         this.clock = clock;
     }
 
-    /** Returns the delivery address of an order. The warehouse's role gets only that of a confirmed order. */
+    /**
+     * Returns the delivery address of an order. The warehouse's role gets only that of a confirmed order.
+     *
+     * <p>The response is 503 while user-service, which stores the addresses, is unavailable. If a restore has lost the
+     * address, the response is 410 as after an erasure, and the address can be entered again.
+     */
     @Get("/{id}/address")
     @Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR, Roles.WAREHOUSE})
     @ApiResponse(responseCode = "200", description = "The current address.", useReturnTypeSchema = true)
@@ -88,6 +93,8 @@ class AddressController {
      * Replaces the delivery address of an order, or adds one, until the first shipment. The country must stay the
      * order's {@code deliveryCountry}, so an order with {@code ZZ} cannot get one. Repeating the request has no further
      * effect.
+     *
+     * <p>A change publishes {@code order.address-changed.v1}, raises the order's {@code version} and sends no email.
      */
     @Put("/{id}/address")
     @ApiResponse(responseCode = "202", description = "The order has this address.", useReturnTypeSchema = true)

@@ -96,6 +96,13 @@ class OrderController {
      * Places an order, which is then processed asynchronously. Requests with the same idempotency key place at most one
      * order. The example's {@code userId} is made up: first register a user with {@code POST /users}, and use that id.
      * Otherwise the order is cancelled with the reason {@code UNKNOWN_USER}.
+     *
+     * <p>An order with a delivery address or a total of zero needs user-service at once. It returns 400 if the user is
+     * unknown or erased, and 503 while user-service is unavailable.
+     *
+     * <p>A request with a known key returns the first order, even if the price list or the order's address has changed
+     * since. Send it as you first did: another price, rate, charge, discount, locale or address returns 422. Names are
+     * not compared.
      */
     @Post
     @Idempotent
@@ -141,6 +148,9 @@ class OrderController {
     /**
      * Cancels a whole order. Repeating the request has no further effect. A customer can cancel a confirmed order only
      * until its {@code cancellableUntil}, and support and operators at any time.
+     *
+     * <p>The cancellation refunds all that remains of the payment, also for shipped units. The order keeps its
+     * shipments, its returns and its {@code fulfilledAt}, and shipped units do not go back into stock.
      */
     @Post("/{id}/cancel")
     @Consumes(MediaType.ALL)

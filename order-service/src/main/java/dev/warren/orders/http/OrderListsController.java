@@ -77,8 +77,18 @@ class OrderListsController {
     }
 
     /**
-     * Lists the orders that the caller may see, optionally filtered by user, status, days, fulfillment or
-     * reference. The warehouse's role can list only the orders that are still to be shipped.
+     * Lists the orders that the caller may see, optionally filtered by user, status, days, fulfillment or reference.
+     * The warehouse's role can list only the orders that are still to be shipped.
+     *
+     * <p>A search with {@code q} takes the beginning of an email address, or the beginning of each word of a name.
+     * Punctuation can be left out, and so can accents if the database uses UTF-8. A name with more than 200 matching
+     * users finds only those with exactly that name, and returns 400 if they are none or still too many. A part of an
+     * order id needs four characters, or six if all are digits. Amounts and dates look like {@code 64.40}, {@code 64,40
+     * EUR}, {@code 2026-12-24}, {@code 24.12.2026} or {@code Dec 24, 2026}. A reference may follow a {@code #}. Its
+     * matches come last, and only if the first page has room, so use the parameter {@code reference} to get them all.
+     *
+     * <p>A search by name or email address needs user-service, and one by a payment's id or reference needs
+     * payment-service. The list of orders to ship needs payment-service too.
      *
      * @param q a search text, for the support and operator roles only: an email address, a name, an amount, a date, a
      *     payment reference, the id of an order, user, payment or notification, the start or end of an order id, or an
@@ -157,14 +167,23 @@ class OrderListsController {
         return isToShip ? page.map(it -> views.withoutHold(it, caller)) : views.of(page, caller);
     }
 
-    /** Lists the audit log of searches: who searched, and which orders were returned. */
+    /**
+     * Lists the audit log of searches: who searched, and which orders were returned.
+     *
+     * <p>The log does not have the search text. Its entries are deleted after {@code orders.search-retention}.
+     */
     @Get("/searches")
     @Secured(Roles.OPERATOR)
     Page<Searches.Searched> searches(PageRequest page) throws SQLException {
         return searches.page(page);
     }
 
-    /** Lists the orders that have been waiting longer than usual, grouped by cause, longest wait first. */
+    /**
+     * Lists the orders that have been waiting longer than usual, grouped by cause, longest wait first.
+     *
+     * <p>An open order is listed once it is older than {@code orders.usual-wait}. A cancelled order is listed if it
+     * waits for its credit release or refund, and has not changed for that long.
+     */
     @Get("/waiting")
     Page<WaitingOrders.Group> waitingOrders() throws SQLException {
         return Page.all(waitingOrders.groups());

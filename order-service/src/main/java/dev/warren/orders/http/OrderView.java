@@ -45,8 +45,8 @@ import org.jspecify.annotations.Nullable;
  *     approved in time; otherwise omitted
  * @param confirmedAt when the order was confirmed, also if it was cancelled later; omitted if it was not, or if the
  *     time was not recorded
- * @param cancellableUntil the time until which the customer can cancel the confirmed order; omitted if the order is
- *     not confirmed, has a shipment or is fulfilled, or if the shop has no cancellation window
+ * @param cancellableUntil the time until which the customer can cancel the confirmed order; omitted if the order is not
+ *     confirmed, has a shipment or is fulfilled, or if the shop has no cancellation window
  * @param shippingHold why the confirmed order cannot be fulfilled now; otherwise omitted. Only GET returns it
  * @param cancelledBy the member of staff who cancelled the order; returned only to support and operators
  * @param version rises with each event of the order. Send it as {@code expectedVersion} with a shipment or a return
@@ -54,7 +54,9 @@ import org.jspecify.annotations.Nullable;
  * @param hasAddress true if the order was given a delivery address; otherwise omitted
  * @param refusedSku the article that an approver named in its refusal; otherwise omitted
  * @param charges shipping, fees and added tax; omitted if there are none
- * @param taxes net, tax and gross for each rate; omitted if no rate is known and no tax is added
+ * @param taxes net, tax and gross for each rate; omitted if no rate is known and no tax is added. Lines whose amount is
+ *     zero are in no row. Several added taxes on one line have the sum of their rates, or no rate if one of them has
+ *     none
  * @param shipments omitted if there are none
  * @param returns omitted if there are none
  */

@@ -90,7 +90,16 @@ class PriceController {
         return prices.page(sku, caller.only().isPresent(), page);
     }
 
-    /** Replaces all prices of the SKUs in the request. Other SKUs and existing orders do not change. */
+    /**
+     * Replaces all prices of the SKUs in the request. Other SKUs and existing orders do not change.
+     *
+     * <p>A price without a name or a tax rate inherits it from the SKU's stored prices in the same currency, preferring
+     * those of the same period. In a new currency, it inherits only the name. To remove a name or a rate, delete the
+     * SKU and add it again.
+     *
+     * <p>Changes apply to new orders at once. Only when the list gets its first price or loses its last can other
+     * instances take a second to notice.
+     */
     @Post
     @ApiResponse(responseCode = "204", description = "The prices are saved.")
     @ApiResponse(

@@ -68,6 +68,13 @@ class ReturnsController {
      * Returns shipped units of a confirmed order, or cancels open ones. What was paid for them is refunded
      * asynchronously, as far as it remains of the payment. The request needs an idempotency key, and repeating it has
      * no further effect.
+     *
+     * <p>Shipping and fees are refunded only if their lines are named, and then in full and once. A tax line cannot be
+     * named, because it is refunded with the lines that it covers. An amount that the provider cannot represent is
+     * carried over to the next return, so returning every line refunds exactly the total.
+     *
+     * <p>A key belongs to one order, and never expires. An order can have 50 returns. If nothing was shipped, its last
+     * open unit cannot be cancelled in this way: cancel the order instead.
      */
     @Post("/{id}/returns")
     @Idempotent

@@ -101,6 +101,11 @@ class ShipmentsController {
      * only after this request has succeeded. With any field, it records a shipment, and the customer gets an email.
      * Without a body, or with an empty object, it ships all open units and sends no email. A request with items needs
      * an idempotency key. Repeating a request has no further effect.
+     *
+     * <p>A key belongs to one order, and never expires. A request with another key is never a repetition. Without a
+     * key, a request that equals the last one returns 202 as long as the order is confirmed. An order can have 50
+     * shipments, and a request without a body still ships the rest after that. While payment-service is unavailable, a
+     * paid order cannot be shipped, and the response is 503.
      */
     @Post("/{id}/fulfill")
     @Idempotent
@@ -151,6 +156,8 @@ class ShipmentsController {
     /**
      * Replaces the carrier, the tracking number and the tracking URL of a shipment. The customer gets another email,
      * unless the values are the same.
+     *
+     * <p>A change publishes {@code order.shipment-corrected.v1}. The units of a shipment cannot be changed.
      */
     @Put("/{id}/shipments/{number}")
     @Secured({Roles.OPERATOR, Roles.WAREHOUSE})

@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * What customers may do with their orders, under {@code orders}.
  *
- * @param cancellationWindow how long after its confirmation a customer may cancel an order, 0 s to 3650 d. With
- *     0 s, only staff can cancel a confirmed order
- * @param returnUrls the URLs that an order may name as its {@code returnUrl}, separated by commas. Each also allows
- *     the paths below it, and any query
+ * @param cancellationWindow how long after its confirmation a customer may cancel an order, 0 s to 3650 d. With 0 s,
+ *     only staff can cancel a confirmed order. A change also applies to existing orders
+ * @param returnUrls the URLs that an order may name as its {@code returnUrl}, separated by commas. Each also allows the
+ *     paths below it, and any query
  * @param backendOnly whether only an operator's token may place orders. Set it if your backend adds shipping or tax,
  *     which a customer could otherwise avoid by ordering directly
  */

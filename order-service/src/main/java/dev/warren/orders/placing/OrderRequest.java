@@ -90,12 +90,13 @@ public record OrderRequest(
     static final int MOST_DISCOUNTS = MOST_DISCOUNTED_LINES + 1;
 
     /**
-     * @param unitPrice the price of one unit, which may be zero. If there is a price list, and always with a
-     *     customer's token, this is only the price that the customer expects, and it may be omitted
+     * @param unitPrice the price of one unit, which may be zero. If there is a price list, and always with a customer's
+     *     token, this is only the price that the customer expects, and it may be omitted
      * @param taxRate the rate of the tax that the price includes. If omitted, it is the price list's, or else unknown.
      *     A customer's token cannot set it
      * @param overridePrice whether {@code unitPrice} applies instead of the price list. It needs an operator's token,
-     *     and is an unknown field unless {@code orders.price-overrides} is true
+     *     and is an unknown field unless {@code orders.price-overrides} is true. The item then needs no price in the
+     *     list, but gets the list's name and rate if it has one
      * @param name the name of the article. If omitted, it is the price list's. A customer's token cannot set it
      */
     @Introspected
@@ -141,7 +142,9 @@ public record OrderRequest(
      * @param kind {@code TAX} is a tax that is added to the prices, such as a sales tax
      * @param amount what the line adds to the total, which may be zero
      * @param taxRate the rate that the amount includes, or that a tax adds; unknown if omitted
-     * @param covers only for a tax: the numbers of the lines on which it is levied, from 1; all items if omitted
+     * @param covers only for a tax: the numbers of the lines on which it is levied, from 1; all items if omitted. The
+     *     tax is spread over these lines by their amounts. They must not include tax, and the rates that are added to
+     *     one line must sum to less than 1
      */
     @Introspected
     public record Charge(
@@ -164,7 +167,9 @@ public record OrderRequest(
      * A discount for one line or for the whole order.
      *
      * @param amount more than zero; for a line, it is for all its units together
-     * @param line the number of the line, from 1. If omitted, the discount is spread over all items
+     * @param line the number of the line, from 1. If omitted, the discount is spread over all items. That happens after
+     *     the discounts for lines, in proportion to what remains of each item. Each share is rounded down, and the
+     *     remaining cents go to the largest remainders
      */
     @Introspected
     public record Discount(

@@ -15,6 +15,10 @@ import java.util.List;
 /**
  * Refuses an event that a service would miss because it is too old to consume it. An approver would then miscount its
  * stock, and the customer would get no refund or no email. Never blocks. Thread-safe.
+ *
+ * <p>An approver that consumes {@code order.fulfilled.v1} must consume {@code order.shipped.v1} for a shipment that
+ * leaves units open, and {@code order.items-returned.v1} for a cancelled unit or a restock. notification-service must
+ * consume the first for any shipment or correction, and payment-service the second for a return with a refund.
  */
 @Singleton
 public final class ConsumerCheck {

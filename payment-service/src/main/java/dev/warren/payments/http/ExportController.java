@@ -34,6 +34,26 @@ class ExportController {
      * Exports the sales, refunds and chargebacks of a period as CSV, with one line for each tax rate. The file is
      * streamed. If the export fails after it has begun, the connection is closed before the response is complete.
      *
+     * <p>The columns are {@code type}, {@code time}, {@code order_id}, {@code reference}, {@code country},
+     * {@code payment_id}, {@code provider_reference}, {@code status}, {@code currency}, {@code tax_rate}, {@code net},
+     * {@code tax} and {@code gross}. {@code provider_reference} is the provider's id of the payment, refund or dispute.
+     * An order that a restore has lost has no reference, country or tax. The export needs order-service.
+     *
+     * <p>Sales come first, then refunds and repayments, and then chargebacks, each oldest first. A {@code sale} is
+     * {@code CAPTURED}, even if its order was cancelled, and has the time at which the shop learned of the payment. A
+     * {@code refund} is {@code PENDING} or {@code SUCCEEDED}, and has the time at which the shop requested it or
+     * learned of it. A {@code repayment} is {@code REPAID}, and has the time at which the shop first requested the
+     * refund, or recorded it. A {@code chargeback} is {@code LOST}, and has the time at which the shop learned that. It
+     * leaves the file if the bank reverses its decision.
+     *
+     * <p>Refunds without a date are left out. Times are approximate for payments that were adopted after a restore, and
+     * for payments and chargebacks from before the shop recorded such times. Near midnight, the provider can show
+     * another day.
+     *
+     * <p>A reference that a spreadsheet would turn into a formula, a date or another number gets an apostrophe in
+     * front, as does one that begins with an apostrophe. So does a formula after a semicolon or a vertical bar. Amounts
+     * have a decimal point, so import the file with English number formats.
+     *
      * @param from the first day
      * @param to the last day
      * @param zone the time zone of the days and of the file's times, such as {@code Europe/Berlin}; UTC if omitted

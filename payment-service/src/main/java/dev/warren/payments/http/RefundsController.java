@@ -34,6 +34,13 @@ class RefundsController {
      * Lists refunds, including those of cancellations and those that were made at the provider. Refunds without a date
      * come last, and belong to no range of days.
      *
+     * <p>To add up the money that went back through the provider, count {@code PENDING} and {@code SUCCEEDED}.
+     * {@code ASKED} is not confirmed by the provider yet, but may exist there. {@code REPAID} was paid outside the
+     * provider. {@code FAILED}, {@code REPLACED}, {@code WITHDRAWN} and {@code CANCELLED} moved no money. A status can
+     * change after weeks. A lost dispute is not a refund.
+     *
+     * <p>The provider can show another day for a refund, so match its reports by {@code reference}.
+     *
      * @param from only refunds that were created on this day or later
      * @param to only refunds that were created on this day or earlier
      * @param zone the time zone of {@code from} and {@code to}, such as {@code Europe/Berlin}; UTC if omitted

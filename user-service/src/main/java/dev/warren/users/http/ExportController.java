@@ -50,7 +50,11 @@ class ExportController {
         this.lists = lists;
     }
 
-    /** Returns the shop's data about a customer. If a service is unavailable, the response is 503 and never a part. */
+    /**
+     * Returns the shop's data about a customer. If a service is unavailable, the response is 503 and never a part.
+     *
+     * <p>An instance builds one export at a time. Another request waits for up to 10 seconds, and then gets 503.
+     */
     @Get
     @ApiResponse(responseCode = "200", description = "The customer's data.", useReturnTypeSchema = true)
     @ApiResponse(responseCode = "409", description = "One of the lists exceeds 8 MB. Read the lists in pages instead.")

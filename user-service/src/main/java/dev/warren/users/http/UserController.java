@@ -123,6 +123,9 @@ class UserController {
     /**
      * Sets a user's credit limit. A limit below the reserved amount leaves existing reservations in place but allows no
      * new ones. Orders that were placed without a limit do not count against it.
+     *
+     * <p>A limit of zero allows only free orders. The currency can change only while nothing is reserved, and the user
+     * has no limit or one of zero.
      */
     @Put("/{id}/credit-limit")
     @Secured(Roles.OPERATOR)

@@ -32,7 +32,8 @@ public final class PricesCommand extends CommandGroup {
 
     @Command(
             name = "import",
-            description = "Import prices from a CSV or .xlsx file. If the file contains an error, nothing is imported.")
+            description = "Import prices from a CSV or .xlsx file. If the file contains an error, nothing is imported.",
+            footer = PricesHelp.IMPORT)
     int load(
             @Mixin Which which,
             @Parameters(
@@ -121,7 +122,7 @@ public final class PricesCommand extends CommandGroup {
         return 0;
     }
 
-    @Command(name = "export", description = "Print the price list as CSV in UTF-8.")
+    @Command(name = "export", description = "Print the price list as CSV in UTF-8.", footer = PricesHelp.EXPORT)
     int export(@Mixin Which which) throws IOException {
         var all = prices(which).all();
         // Without the mark spreadsheets guess another encoding.
