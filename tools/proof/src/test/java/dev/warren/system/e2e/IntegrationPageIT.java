@@ -29,6 +29,18 @@ class IntegrationPageIT {
                     assert time.monotonic() < deadline, "timed out"
                     time.sleep(0.2)
 
+            def refunded_on(day, zone="Europe/Berlin"):
+                totals, query = {}, {"from": day, "to": day, "zone": zone, "limit": 200}
+                while True:
+                    page = call("/payments/refunds?" + urlencode(query))
+                    for refund in page["items"]:
+                        if refund["status"] in ("PENDING", "SUCCEEDED"):
+                            money = refund["amount"]
+                            totals[money["currency"]] = totals.get(money["currency"], 0) + Decimal(money["amount"])
+                    if page["nextCursor"] is None:
+                        return totals
+                    query["cursor"] = page["nextCursor"]
+
             nothing = "/orders/events?subject=" + str(uuid.uuid4())
             page = call(nothing)
             while page["more"]:
