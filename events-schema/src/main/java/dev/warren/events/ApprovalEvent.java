@@ -8,6 +8,11 @@ import org.jspecify.annotations.Nullable;
  * The request to approve an order before it is paid, and the answers of the approvers. They do not extend
  * {@link Event}, because applications switch over that sealed type. An approver declares its own records.
  *
+ * <p>A cancellation has the AMQP headers {@link #FULFILLED_HEADER} and {@link #REFUSAL_CODE_HEADER}, which a handler
+ * reads with {@code MessageMetadata.headers()}. The live feed omits them, and a fixture stores them as the attributes
+ * {@code orderfulfilled} and {@code orderrefusalcode}. If the cancellation has {@code units}, those count instead of
+ * the first header.
+ *
  * @since 0.1.0
  */
 public interface ApprovalEvent {

@@ -76,6 +76,9 @@ public sealed interface OrderEvent extends Event {
     /**
      * Credit was reserved for the order, and payment-service should now capture the amount.
      *
+     * <p>A request that support resends can follow the order's cancellation. It then causes no charge if the
+     * cancellation was handled first, and is refunded otherwise.
+     *
      * @param paymentMethod the payment provider's token for the payment method, in lowercase
      * @param exactToken the token in its original case, or null if it has no uppercase letters
      * @param returnUrl the page to which the customer returns after authenticating, or null for the shop's default
@@ -138,6 +141,9 @@ public sealed interface OrderEvent extends Event {
 
     /**
      * The order was confirmed because its payment was captured, or because its total is zero.
+     *
+     * <p>An item's price is after its discount. A line whose amount does not divide by its quantity becomes two items,
+     * whose prices differ by one minor unit. An item's rate is 0 if it is unknown or has more than four decimals.
      *
      * @param items the ordered items, whose sum is the total; null in events of earlier releases
      * @param deliveryCountry as in {@link OrderPlaced}; null in events of earlier releases

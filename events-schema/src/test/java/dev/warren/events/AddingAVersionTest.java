@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The steps of docs/shop/events.md#event-versions, taken with an event that there is not. */
+/** Follows the package documentation's steps for adding a version, with a made-up event. */
 class AddingAVersionTest {
 
     /** The schema that was released, and step 1: the one beside it. */

@@ -88,12 +88,12 @@ class ReleasedSchemasTest {
                 .containsExactly(
                         "order.placed.v1 $.items[].quantity changed its maximum from 10000 to 100: user-service, once"
                                 + " upgraded, cannot read earlier events in queues, dead letters and the journal."
-                                + " Add a new version instead (docs/shop/events.md#event-versions)",
+                                + " Add a new version instead (see the package dev.warren.events)",
                         "order.placed.v1 $.paymentMethod was removed: user-service, until upgraded, cannot read new"
-                                + " events. Add a new version instead (docs/shop/events.md#event-versions)",
+                                + " events. Add a new version instead (see the package dev.warren.events)",
                         "order.placed.v1 $.coupon became required: user-service, once upgraded, cannot read earlier"
                                 + " events in queues, dead letters and the journal."
-                                + " Add a new version instead (docs/shop/events.md#event-versions)");
+                                + " Add a new version instead (see the package dev.warren.events)");
     }
 
     @Test
@@ -124,7 +124,7 @@ class ReleasedSchemasTest {
         return SchemaChanges.between(released.schema(), released::definition, changed, Released::currentDefinition)
                 .stream()
                 .filter(change -> !isAnnounced(released, change))
-                .map(change -> "%s %s %s: %s. Add a new version instead (docs/shop/events.md#event-versions)"
+                .map(change -> "%s %s %s: %s. Add a new version instead (see the package dev.warren.events)"
                         .formatted(type, change.path(), change.what(), whom(change, Hearers.of(type))))
                 .toList();
     }

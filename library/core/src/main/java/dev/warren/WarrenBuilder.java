@@ -461,6 +461,12 @@ public final class WarrenBuilder {
      * mixed, unless they are ordered. Another instance with further handlers catches up only within ten minutes of the
      * first, and only beside a running instance that has a handler which it lacks. To repeat the catch-up, delete the
      * row in {@code caught_up} and restart.
+     *
+     * <p>An instance that crashes during the catch-up, or starts before it has finished, reads the journal from its
+     * beginning, and the inbox skips what was handled. The broker user must be allowed to read the journal and to
+     * publish to the exchange {@code SERVICE.own}, through which a bookmark marks the end of the past events. If the
+     * service may not bind the journal, an administrator must bind the queue {@code events.journal} to that exchange
+     * with the routing key {@code events.journal}.
      */
     public WarrenBuilder catchesUp() {
         service.catchesUp = true;

@@ -45,10 +45,13 @@ final class EventsController {
      * the event type, and {@code data} is the CloudEvent in structured JSON. Customers receive only the shop's own
      * events about them. A client that reconnects with {@code Last-Event-ID} receives the events it missed. The feed also
      * sends the control events {@code reset}, {@code closing} and {@code live}, which have no id, and
-     * {@code position}.
+     * {@code position}. After {@code reset}, it continues with the oldest event in the journal. The server closes the
+     * connection after {@code edge.feed.lifetime}, when the token expires, or if the client is too slow. An event must
+     * match all filters.
      *
-     * @param types a comma-separated list of event types: {@code order.placed.v2} for one version, {@code order.placed}
-     *     for all versions, or a wildcard such as {@code order.*}. An entry that can match no new event is refused
+     * @param types a comma-separated list of at most 50 event types: {@code order.placed.v2} for one version,
+     *     {@code order.placed} for all versions, or a wildcard such as {@code order.*}, which does not include
+     *     {@code order-approval.*}. An entry that can match no new event is refused
      * @param subject only events whose subject is this id
      * @param order only events that belong to the order with this id
      * @param recent how many of the latest events to send first, 0 to 1,000. They come from the memory of the

@@ -12,9 +12,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The approval of orders before their payment, under {@code orders}.
  *
- * @param approvals the services that must approve each order, separated by commas. If it is set, subscribers to
- *     {@code order.*} also receive the request, which {@code Catalogue.read} rejects
- * @param approvalDeadline how long an order waits for its approvers before it is cancelled, 1 ms to 24 h
+ * @param approvals the services that must approve each order, separated by commas. An order keeps the list with which
+ *     it began to wait, and ignores other answers. If it is set, subscribers to {@code order.*} also receive the
+ *     request, which {@code ShopEvents.read} accepts and {@code Catalogue.read} rejects
+ * @param approvalDeadline how long an order waits for its approvers before it is cancelled, 1 ms to 24 h. Pausing an
+ *     approver does not extend it, but a broker outage can
  */
 @ConfigurationProperties("orders")
 public record Approvals(

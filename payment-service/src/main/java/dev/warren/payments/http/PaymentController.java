@@ -164,9 +164,12 @@ class PaymentController {
     /**
      * Retries a payment that is UNRESOLVED or REFUND_FAILED. For an UNRESOLVED payment, the call to the provider is
      * repeated with the same idempotency key. First check in the provider's records that the key has not expired or
-     * that the call was never carried out; otherwise the customer may be charged or refunded twice. If the reason is
-     * EARLIER_PAYMENT_RETURNED or EARLIER_PAYMENT_MISMATCH, the retry accepts the earlier payment with its refunds, or
-     * charges a repeated checkout if nothing remains of that payment. For a failed refund, a new refund is created.
+     * that the call was never carried out; otherwise the customer may be charged or refunded twice. With Stripe, a
+     * refund is sent only if Stripe does not have it. Stripe replays a 500 for 24 hours, so wait that long after the
+     * first one, which the log shows as {@code outcome unknown}. If the reason is EARLIER_PAYMENT_RETURNED or
+     * EARLIER_PAYMENT_MISMATCH, the retry accepts the earlier payment with its refunds, or charges a repeated checkout
+     * if nothing remains of that payment. For REFUND_FAILED, one new refund replaces all failed ones. If a dispute
+     * prevents it, it fails too, so retry once the dispute is won.
      */
     @Post("/{id}/retry")
     @Consumes(MediaType.ALL)
@@ -216,7 +219,10 @@ class PaymentController {
 
     /**
      * Tries another payment method after one failed, or instead of completing an authentication. A payment allows five
-     * attempts in total.
+     * attempts in total, including the one with the order's method, and a declined method that is sent again counts as
+     * one. If the new method is unusable, the customer can still complete the earlier authentication. The order shows
+     * the method that paid. Link and bank debits need a mandate, so send them in a ConfirmationToken, or save them with
+     * a SetupIntent first.
      */
     @Put("/{id}/method")
     @Secured({Roles.CUSTOMER, Roles.OPERATOR})
@@ -241,7 +247,9 @@ class PaymentController {
 
     /**
      * Refunds all or part of a payment. Requests with the same idempotency key create at most one refund. The order is
-     * not cancelled, but it cannot be fulfilled while nothing remains of its payment.
+     * not cancelled, but it cannot be fulfilled while nothing remains of its payment. The key of a partial refund
+     * cannot be used again without its amount. While the payment is UNRESOLVED, even a repeated request returns 409.
+     * Once a payment has 50 refunds of any status, only returns and the order's cancellation refund more.
      */
     @Post("/{id}/refunds")
     @Secured(Roles.OPERATOR)

@@ -9,6 +9,21 @@ import org.joda.money.Money;
  *
  * <p>However often and from wherever the same is asked, money moves at most once, and the answer tells how things stand by then. {@code
  * ProviderContract} holds an adapter to that.
+ *
+ * <p>To add a provider {@code acme}:
+ *
+ * <ol>
+ *   <li>Add {@code ACME} to {@link dev.warren.events.Provider}. Add its rules to {@code refuses}, {@code refusesCharge}
+ *       and {@code step}, because Stripe's currencies and steps apply otherwise.
+ *   <li>Implement this interface in a class with {@code @Singleton}, {@code @Primary} and {@code @Requires(property =
+ *       "payments.provider", pattern = "(?i)acme")}.
+ *   <li>Implement {@link #records}, and store the order's ID and the charge's {@code checkoutHash} with each payment.
+ *       Otherwise a checkout that is repeated after a restore is charged again.
+ *   <li>Extend the test {@code ProviderContract}, against a fake server with partial refunds. The fake must charge
+ *       {@code pm_card_visa}, {@code pm_card_flaky}, {@code pm_card_lost_reply} and {@code pm_card_slow}, and refuse
+ *       {@code pm_card_declined} and unknown methods.
+ *   <li>Set {@code PAYMENTS_PROVIDER=acme} for payment-service and order-service.
+ * </ol>
  */
 public interface PaymentProvider {
 

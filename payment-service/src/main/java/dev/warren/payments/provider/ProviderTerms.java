@@ -16,8 +16,10 @@ import java.time.Duration;
  * @param longestBackOff the maximum delay between such retries
  * @param keysValidFor how long after the first call an idempotency key may be reused. Keep it safely below the time for
  *     which the provider stores keys, which is 24 hours for most providers
- * @param customerWait how long a customer may take to authenticate or to choose another payment method, 1 s to 24 h
- * @param bankWait how long a bank may take to settle a payment, 1 s to 60 d
+ * @param customerWait how long a customer may take to authenticate or to choose another payment method, 1 s to 24 h. It
+ *     begins again with each new action, and extends the order's deadline
+ * @param bankWait how long a bank may take to settle a payment, and a customer to pay a voucher or to verify
+ *     microdeposits, 1 s to 60 d. About a minute later, an order that still waits for the bank is cancelled
  */
 @ConfigurationProperties("payments.provider")
 public record ProviderTerms(

@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A refund of all or part of a payment.
  *
- * @param key the idempotency key of the refund, or its reference if it was created directly at the provider
+ * @param key the idempotency key of the refund, or its reference if it was created directly at the provider. The refund
+ *     of a return has the key {@code refund-ORDER-return-NUMBER-ATTEMPT}. If that refund is withdrawn, or gets only a
+ *     part because too little remains, the next attempt pays the rest as far as money remains or returns
  * @param reference the provider's id for the refund; null until the provider has assigned one
  * @param requestedBy the operator who requested the refund, if that is known; returned only to support and operators
  */

@@ -39,7 +39,7 @@ public final class SimulatedPayments {
             throw new ConfigurationException(
                     ("PROVIDER_MISSING: payments.provider is %s, but the PaymentProvider bean in use is the simulated"
                                     + " one, which takes no money. Add a @Primary bean for that provider; see"
-                                    + " docs/shop/payments.md#add-another-provider")
+                                    + " the Javadoc of PaymentProvider")
                             .formatted(chosen.name().toLowerCase(Locale.ROOT)));
         }
         if (areInUse && chosen == null && (isSecured || hasStripeKey)) {

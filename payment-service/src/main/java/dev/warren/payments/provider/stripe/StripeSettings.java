@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The Stripe account, under {@code payments.stripe}. These settings apply only if the provider is Stripe.
  *
- * @param key the API key, preferably a restricted key
+ * @param key the API key, preferably a restricted key. The service checks its permissions at each start, which leaves
+ *     three harmless 404 responses in Stripe's log. If Stripe is unavailable, it starts anyway
  * @param webhookSecret the signing secret of the webhook endpoint; if unset, webhooks are refused and the service polls
  *     Stripe for changes
  * @param live whether to use live mode, which moves real money; the key must belong to the same mode
@@ -18,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param url the base URL of the Stripe API
  * @param requestsPerSecond the maximum request rate of one instance, 1 to 10,000. The default is Stripe's limit for
  *     one endpoint, so divide it by the number of instances
- * @param sweepInterval how often the service polls Stripe for events in case a webhook was lost, 1 s to 1 h
+ * @param sweepInterval how often the service polls Stripe for events in case a webhook was lost, 1 s to 1 h. After a
+ *     start, it reads those of the last 30 days. A payment that waits is also read at least once an hour
  */
 @ConfigurationProperties("payments.stripe")
 public record StripeSettings(

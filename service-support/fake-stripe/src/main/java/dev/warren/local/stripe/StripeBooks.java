@@ -30,6 +30,11 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code pm_card_chargeDeclinedInsufficientFunds} and {@code pm_card_chargeDeclinedStolenCard} are declined with those codes
  *   <li>{@code pm_ideal} redirects the customer, {@code pm_multibanco} shows a voucher, and {@code pm_link} lacks its mandate
  *   <li>{@code ctoken_NAME_SUFFIX} is a ConfirmationToken for {@code pm_NAME}. It works once and carries a mandate
+ *   <li>{@code pm_sepa_debit_USER}, with {@code _} for each hyphen of the user's ID, is that user's saved debit.
+ *       {@code ctoken_sepa_debit_1} is an unsaved one
+ *   <li>{@code pm_card_flaky} gets one 500 without a charge, and {@code pm_card_lost_reply} one with a charge.
+ *       {@code pm_card_slow} drops the connection, and gets 409 until the request is processed. In a
+ *       ConfirmationToken, these three simply succeed
  * </ul>
  *
  * Whatever waits goes on by {@link #decide}. Thread-safe.

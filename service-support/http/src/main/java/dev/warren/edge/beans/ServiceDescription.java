@@ -22,6 +22,32 @@ import java.util.function.Supplier;
  * <p>A class stands for all versions of its event in the {@link Catalogue}, and a sealed type for all its events. The
  * service's event prefix is that of the events that it publishes, or else its name without {@code -service}. It must
  * answer the catalogue's requests that have this prefix.
+ *
+ * <p>Declare all events here, because the start refuses events, handlers and recurring events that are added later.
+ * Call {@code erasesSubjectOn(UserErased.class)} only if the service handles personal data. The service is a decider
+ * with its own table, and needs the bean {@code Saga} that {@link ServiceHost#configure} leads to. A decider that
+ * publishes must keep the last sequence number in its state. {@code UserService} is a complete example.
+ *
+ * <p>To add a module {@code points-service} to the repository:
+ *
+ * <ol>
+ *   <li>Copy the POM of user-service, and change {@code artifactId}, {@code name} and {@code mainClass}. List the
+ *       module after the other services in the root POM's profile {@code shop}, and as a dependency of
+ *       {@code tools/dev}.
+ *   <li>Create the package {@code dev.warren.points}. {@code ArchitectureTest} expects its last part to be the name of
+ *       the database, which is the event prefix with a final {@code s}.
+ *   <li>Write the main class, the decider, its {@code States} and a Flyway migration in {@code db/migration}.
+ *   <li>Set {@code micronaut.application.name} and the next free {@code micronaut.server.port} in
+ *       {@code application.yml}.
+ *   <li>Run {@code ./warren documents}, which copies the entries of order-service in the deployment files. Add the
+ *       service's public paths to {@code deploy/production/Caddyfile} yourself.
+ * </ol>
+ *
+ * <p>Such a service can also stay outside the repository, for {@code ./warren up --with}. Its POM must name the main
+ * class, and {@code mvn package} must have produced an executable jar in {@code target}, with its dependencies in
+ * {@code target/lib}. Of several jars, the one that is named after the folder runs. The service always gets a database,
+ * and must serve {@code GET /services}. A {@code service.yml} can add {@code publishes} and {@code build}. If that file
+ * has {@code run}, this description is ignored.
  */
 public final class ServiceDescription {
 

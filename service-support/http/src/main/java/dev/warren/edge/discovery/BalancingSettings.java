@@ -9,8 +9,9 @@ import java.time.Duration;
 /**
  * Load balancing across the instances of a service, under {@code warren.gateway.balancing}.
  *
- * @param strategy How an instance is chosen: {@code round-robin}, {@code random}, {@code least-busy} or
- *     {@code same-caller}.
+ * @param strategy How an instance is chosen: {@code round-robin}, {@code random}, {@code least-busy} (the fewest
+ *     unanswered requests from this gateway) or {@code same-caller} (by the header {@code X-Warren-Caller}, or else the
+ *     caller's token or address).
  * @param ejection How long the gateway avoids an instance after its first failure, 10 ms to 1 min. The time doubles
  *     with each consecutive failure.
  * @param longestEjection The upper limit of the ejection time, up to 10 min.

@@ -37,7 +37,15 @@ public final class ListenerCommand extends CommandGroup {
             name = "add",
             description = "Create a listener's broker user, permissions and queues, or change its event"
                     + " types. Prints a sample consumer to standard output and the credentials to"
-                    + " standard error.")
+                    + " standard error.",
+            footer = {
+                "%nRunning the command again keeps the listener's credentials and messages. An event that"
+                        + " your own consumer rejects without requeueing goes to the queue NAME.listener.dead. An"
+                        + " event that it publishes to NAME.listener.retry returns after 10 seconds.",
+                "%nThe broker user can open 20 connections, and read the main queue and the dead-letter"
+                        + " queue. It can publish only to its three queues, through the exchange NAME.listener with"
+                        + " the queue's name as the routing key. It cannot declare or bind anything."
+            })
     int add(
             @Mixin Which which,
             @Parameters(paramLabel = "NAME", description = "The listener name, for example points-team.") String name,

@@ -20,7 +20,31 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Writes one of the examples into a folder of somebody's, under the name of that folder. */
-@Command(name = "new", description = "Create a new service in an empty folder, based on one of the examples.")
+@Command(
+        name = "new",
+        description = "Create a new service in an empty folder, based on one of the examples.",
+        footer = {
+            "%nBesides the variables in docs/shop/new-service.md, ./warren up gives the service BROKER_URI"
+                    + " (the first broker node as one URI), MESSAGING_MANAGEMENT_URI (the management API, with the"
+                    + " same credentials), NOTIFICATIONS_SMTP_HOST and NOTIFICATIONS_SMTP_PORT (the test mail server),"
+                    + " and, with another --port, EDGE (the URL of order-service).",
+            "%nWith --secure, it adds EDGE_SECURITY_SECRET_FILE (the secret that signs tokens) and TOKEN"
+                    + " (for registering over HTTP). Without --secure, it adds WARREN_DEV_CONSOLE_TOKEN (the console's"
+                    + " login, which is also in .warren/secrets/console.token). To sign in by hand, open"
+                    + " /warren/?token=TOKEN on the service's port.",
+            "%nWith --tls, it adds RABBITMQ_URI, MICRONAUT_SERVER_SSL_ENABLED and"
+                    + " MICRONAUT_CERTIFICATE_FILE_SERVER_PATH (the key and certificate for HTTPS). The mail server"
+                    + " then needs implicit TLS.",
+            "%nIn service.yml, java is the JDK that runs Warren, and mvn is Warren's mvnw if Maven is"
+                    + " missing. The database is named after the noun, with a final s. A build installs Warren's"
+                    + " library into your Maven repository if that version is missing. To update it, run ./mvnw"
+                    + " install -Dlibrary.",
+            "%nFor an order's page to show the service's retries and dead letters, it needs"
+                    + " warren.console.enabled=true, and must announce the path /warren under the key console. Its"
+                    + " traces also need warren.console.spans=true and opentelemetry-sdk-trace, and no OpenTelemetry"
+                    + " bean. A console behind your own login cannot be read. For logs --order, put the MDC key"
+                    + " correlation_id into the log pattern. The example loyalty has all this."
+        })
 public final class NewCommand extends WritingCommand {
 
     /** What is written when the example is built, and not by anybody. */

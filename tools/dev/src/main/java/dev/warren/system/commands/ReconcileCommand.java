@@ -37,6 +37,27 @@ import picocli.CommandLine.Option;
             "0:nothing differs, or payments are simulated",
             "1:something differs (it is listed on standard output)",
             "2:the comparison or a refund could not be completed (an error is printed to standard error)"
+        },
+        footer = {
+            "%nPayment without an order: deliver by hand, or refund it with --refund or in the Stripe"
+                    + " Dashboard. Cancel an unfinished one there. The payments of another Warren shop on the same"
+                    + " account are listed in this way too.",
+            "%nPayment not recorded: retry the order's payment if it is UNRESOLVED, and otherwise refund"
+                    + " this one.",
+            "%nPayment held: it was completed and then refunded or disputed after the backup. Review it,"
+                    + " and retry it.",
+            "%nOrder not refunded: Stripe holds money for a cancelled order. Retry its failed refund, or"
+                    + " issue a new one.",
+            "%nOrder not paid: the order is confirmed without a successful payment. Do not ship it.",
+            "%nPayment not at Stripe: check the API key. The payment may belong to a sandbox.",
+            "%nDifferent status, amount, refund or dispute: look at the payment in the Dashboard. A restart"
+                    + " of payment-service reads the refunds and disputes of the last 30 days.",
+            "%nPayments in progress and those of other systems are only counted. A change at Stripe is in"
+                    + " progress for payments.stripe.sweep-interval plus one minute. The command uses a fifth of"
+                    + " payments.stripe.requests-per-second, and changes nothing without --refund. Such a refund sends"
+                    + " no email, and a checkout that is repeated after it waits for an operator.",
+            "%nThe command check makes the same comparison for the newest 10,000 orders of the last 30"
+                    + " days."
         })
 public final class ReconcileCommand extends WritingCommand {
     private static final int INCOMPLETE = 2;

@@ -46,6 +46,23 @@ import picocli.CommandLine.Parameters;
             "0:the service took all events from its queue, or --dry-run found no problem",
             "1:the replay was refused as unsafe, or it failed",
             "2:invalid arguments"
+        },
+        footer = {
+            "%nAll events are read, and those of a file validated, before the first is sent. At most about"
+                    + " 2,000 wait in the queue at a time, and the command fails if the service does not take them"
+                    + " within two minutes. Repeating a replay is safe, because the service skips the events that it"
+                    + " has handled.",
+            "%nWith --missed, the events reach all handlers and sagas of the service, but none with its own"
+                    + " queue gets events from before it was added. Events that became dead letters, and those of a"
+                    + " dismissed gap, are sent again too. A service logs 'was missing the bindings' with a time that"
+                    + " you can pass as --from. The journal has no events with personal data.",
+            "%nWithout --missed, a saga ignores the events. In a service that catches up, a handler cannot"
+                    + " tell them from new ones, and performs its side effects. An ignored event is still handled if"
+                    + " it later arrives live.",
+            "%nThe command refuses events that are over 8 days old, whatever messaging.retention.inbox is."
+                    + " Without --missed, it checks that only for a ServiceDescription that catches up.",
+            "%nIn a file, each event needs id, type, source, time, and data or data_base64. The file can"
+                    + " also be a JSON array, be indented, or be UTF-16 with a byte order mark."
         })
 public final class ReplayCommand extends WritingCommand {
 

@@ -33,7 +33,29 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "restart",
         description = "Build the services, and restart them with the settings that they have. A custom service is"
-                + " built only if its service.yml has the key build.")
+                + " built only if its service.yml has the key build.",
+        footer = {
+            "%nIf a service does not start, the command prints the cause and exits with 1. Ctrl-C stops the"
+                    + " services that are not ready yet. Resume a service at a breakpoint before you restart it, or it"
+                    + " is killed after 25 seconds.",
+            "%nWith --debug, order-service listens on port 5005, and the other services follow in the order"
+                    + " of their HTTP ports. Attach with Remote JVM Debug in IntelliJ IDEA, an attach request in VS"
+                    + " Code, or jdb -attach. A restart without the option ends debugging. To debug the start, put"
+                    + " your own -agentlib:jdwp option with suspend=y into JAVA_TOOL_OPTIONS, and name the service. To"
+                    + " step through the order saga, stop in OrderSaga.decide.",
+            "%nWith --ide, run the main class with the printed VM option, or with the printed vmArgs in VS"
+                    + " Code. Micronaut needs annotation processing. The option overrides variables of your run"
+                    + " configuration with those in .warren/ide, which include the service's passwords. The command"
+                    + " status shows the service as OUTSIDE, and prints the lines that its service.yml lacks. Its log"
+                    + " appears only in the IDE.",
+            "%nA service can stay at a breakpoint for 30 minutes without losing its connections or"
+                    + " transactions. It keeps its database locks, so run only one instance. It leaves the registry"
+                    + " until you resume it, and may then log warnings about stalled work. The steps of your own sagas"
+                    + " can time out. To keep waiting orders from being cancelled, first run ./warren up with"
+                    + " ORDERS_CREDIT_DEADLINE=1h, ORDERS_APPROVAL_DEADLINE=1h and ORDERS_PAYMENT_DEADLINE=1h.",
+            "%nAfter a code change or with --debug, the JVM options favor a fast start. Restart once more"
+                    + " before you measure throughput."
+        })
 public final class Restart implements Callable<Integer> {
 
     @Parameters(

@@ -214,7 +214,7 @@ public record DescribedService(
                     throw new LocalException(
                             "BAD_DESCRIPTION",
                             ("%s in %s describes its service by a Participant. Replace the field %s with a"
-                                            + " ServiceDescription, as in docs/shop/new-service.md")
+                                            + " ServiceDescription, as its Javadoc describes")
                                     .formatted(mainClass, place, field.getName()));
                 }
             }

@@ -55,7 +55,12 @@ class RegistryController {
 
     /**
      * Registers an instance, or renews its lease. The gateway then forwards requests for the service's name as a path,
-     * and for every path below it, to the service.
+     * and for every path below it, to the service. The lease expires after three missed renewals or after
+     * {@code messaging.registry.expiry}, whichever is longer. While the broker is unavailable, renewals return 503 and
+     * no lease expires. A proxy that passes the registration on must be trusted. If the gateways serve HTTPS, the
+     * instance must too, with a trusted certificate for the service's name or its address. The instance gets the
+     * {@code Authorization} header only on its own paths, and not below {@code /services}. Browsers run its scripts
+     * only if a routing rule forwards the request and the response has its own {@code Content-Security-Policy}.
      *
      * @param name The service name. A token with the registrant role must have this name as its subject.
      */
