@@ -26,7 +26,6 @@ import io.micronaut.context.annotation.Factory;
 import io.micronaut.runtime.Micronaut;
 import jakarta.inject.Singleton;
 
-// manual:begin
 /** Keeps accounts and their credit limits. {@link CreditDecider} decides on the consumed events. */
 @Factory
 public final class UserService {
@@ -68,4 +67,3 @@ public final class UserService {
         return ContractModule.forHttp();
     }
 }
-// manual:end

@@ -17,12 +17,11 @@ class ReadmeTest {
     @CsvSource({
         "README.md, library/core/src/test/java/dev/warren/ReadmeExampleIT.java",
         "docs/getting-started/replay-a-fixture.md, examples/loyalty/src/test/java/com/example/loyalty/PointsTest.java",
-        "docs/shop/new-service.md, user-service/src/main/java/dev/warren/users/UserService.java",
         "docs/shop/events.md, order-service/src/test/java/dev/warren/orders/RabbitListenerIT.java",
         "docs/library/quickstart.md, examples/plain-java/src/main/java/com/example/shop/Shop.java",
         "docs/library/production.md, library/core/src/test/java/dev/warren/BrokerCheckIT.java",
         "docs/library/recovery.md, library/core/src/test/java/dev/warren/Restore.java",
-        "docs/library/requests.md, library/streams/src/test/java/dev/warren/extras/streams/Stock.java",
+        "docs/shop/registry.md, library/streams/src/test/java/dev/warren/extras/streams/Stock.java",
         "docs/library/frameworks.md, examples/micronaut/src/main/java/com/example/shop/Orders.java",
         "docs/library/sagas.md, library/core/src/test/java/dev/warren/internal/saga/MatchByCommandTest.java",
         "docs/library/frameworks.md, library/spring-boot/src/test/java/dev/warren/spring/trips/Trips.java",
