@@ -3,11 +3,11 @@ package dev.warren.orders.placing;
 import com.fasterxml.uuid.NoArgGenerator;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.events.OrderId;
+import dev.warren.messaging.UnavailableException;
 import dev.warren.orders.customers.Customers;
 import dev.warren.orders.customers.DeliveryAddresses;
 import dev.warren.orders.placing.IdempotentOrders.Placed;
 import dev.warren.orders.placing.OrderRequest.Item;
-import dev.warren.orders.saga.Order;
 import dev.warren.orders.saga.Purchase;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -73,15 +73,9 @@ public final class Placing {
         String key = idempotencyKey.get();
         request.requireWithinLimits();
 
-        boolean usesList = pricing.usesList(isCustomer);
-        Optional<Order> earlier = key == null || isSelfContained(request, usesList)
-                ? Optional.empty()
-                : repeated.find(request.userId(), key);
-        if (isCustomer && earlier.isEmpty()) {
-            rules.requireAllowedForCustomer(request);
-        }
-        // A repeated request is not submitted, because its prices are unchecked, and its key could expire in between.
-        Placed placed = earlier.map(it -> new Placed(it, true)).orElseGet(() -> submit(request, key, usesList));
+        // The submission finds a used key without a query of its own, but only after an address has been stored.
+        Optional<Placed> earlier = request.deliveryAddress() == null ? Optional.empty() : replay(request, key);
+        Placed placed = earlier.orElseGet(() -> submit(request, key, isCustomer));
         if (placed.isReplay()) {
             repeated.requireSame(request, placed.order().purchase());
         }
@@ -89,15 +83,30 @@ public final class Placing {
         return placed;
     }
 
-    /** Such a request depends on no list or stored address, so the submission can find its key without a query. */
-    private static boolean isSelfContained(OrderRequest request, boolean usesList) {
-        return !usesList
-                && request.deliveryAddress() == null
-                && request.items().stream().allMatch(it -> it.unitPrice() != null);
+    private Placed submit(OrderRequest request, @Nullable String key, boolean isCustomer) {
+        Purchase purchase;
+        try {
+            purchase = purchase(request, key, isCustomer);
+        } catch (UnavailableException databaseOutage) {
+            throw databaseOutage;
+        } catch (RuntimeException refused) {
+            // A repeated request returns its first result, even if today's prices or rules would refuse it.
+            return replay(request, key).orElseThrow(() -> refused);
+        }
+        return orders.place(purchase).join();
     }
 
-    private Placed submit(OrderRequest request, @Nullable String key, boolean usesList) {
-        List<Item> items = usesList ? pricing.listed(request.items()) : request.items();
+    private Optional<Placed> replay(OrderRequest request, @Nullable String key) {
+        return key == null
+                ? Optional.empty()
+                : repeated.find(request.userId(), key).map(it -> new Placed(it, true));
+    }
+
+    private Purchase purchase(OrderRequest request, @Nullable String key, boolean isCustomer) {
+        if (isCustomer) {
+            rules.requireAllowedForCustomer(request);
+        }
+        List<Item> items = pricing.usesList(isCustomer) ? pricing.listed(request.items()) : request.items();
         Purchase purchase = request.toPurchase(new OrderId(ids.generate()), key, items);
         pricing.requirePayable(purchase.total());
         if (request.deliveryAddress() != null) {
@@ -107,7 +116,7 @@ public final class Placing {
             // The credit step rejects unknown users, but a free order skips it.
             customers.requireKnown(request.userId()).join();
         }
-        return orders.place(purchase).join();
+        return purchase;
     }
 
     private Purchase withAddress(Purchase it, AddressRequest address) {

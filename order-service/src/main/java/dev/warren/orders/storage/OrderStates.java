@@ -46,9 +46,11 @@ public final class OrderStates implements States<OrderId, Order, OrderInput> {
             update orders set deadline = deadline + ? * interval '1 millisecond' from open where orders.id = open.id""";
 
     private final OrderMeters meters;
+    private final Outcomes outcomes;
 
-    OrderStates(OrderMeters meters) {
+    OrderStates(OrderMeters meters, Outcomes outcomes) {
         this.meters = meters;
+        this.outcomes = outcomes;
     }
 
     /**
@@ -143,5 +145,6 @@ public final class OrderStates implements States<OrderId, Order, OrderInput> {
     @Override
     public void committed(Collection<Change<Order>> changes) {
         meters.count(changes);
+        changes.forEach(it -> outcomes.committed(it.after()));
     }
 }

@@ -14,9 +14,9 @@ import dev.warren.local.TestClient;
 import dev.warren.local.TestClient.Answer;
 import dev.warren.local.internal.service.RunningService;
 import dev.warren.orders.RunningOrderService;
-import dev.warren.orders.placing.Outcomes;
 import dev.warren.orders.saga.Order;
 import dev.warren.orders.storage.Orders;
+import dev.warren.orders.storage.Outcomes;
 import io.micronaut.http.HttpRequest;
 import java.time.Duration;
 import java.time.Instant;
@@ -98,6 +98,22 @@ class WaitPreferenceIT {
     }
 
     @Test
+    void an_outcome_of_this_instance_ends_the_wait_without_a_query() throws Exception {
+        OrderId order = new OrderId(
+                UUID.fromString(service.post("/orders", Bodies.anOrder()).id()));
+        Order open = stored(order);
+        service.cancel(order.toString());
+        Order cancelled = stored(order);
+        var outcomes = new Outcomes(second.bean(Orders.class), List::of);
+        var first = outcomes.await(open, Duration.ofDays(1));
+        var repeated = outcomes.await(open, Duration.ofDays(1));
+
+        outcomes.committed(cancelled);
+
+        assertThat(List.of(first, repeated)).allSatisfy(it -> assertThat(it).isCompletedWithValue(cancelled));
+    }
+
+    @Test
     void an_order_without_an_outcome_is_returned_after_the_time() {
         Answer answer = place(service.client(), "open", "wait=1").join();
 
@@ -108,7 +124,7 @@ class WaitPreferenceIT {
     void past_the_limit_of_waiters_and_at_shutdown_the_answer_comes_at_once() throws Exception {
         Order open = stored(new OrderId(
                 UUID.fromString(service.post("/orders", Bodies.anOrder()).id())));
-        var outcomes = new Outcomes(second.bean(Orders.class));
+        var outcomes = new Outcomes(second.bean(Orders.class), List::of);
         List<CompletableFuture<Order>> waiting = Stream.generate(() -> outcomes.await(open, Duration.ofDays(1)))
                 .limit(2_000)
                 .toList();

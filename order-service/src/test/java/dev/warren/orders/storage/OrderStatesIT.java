@@ -70,7 +70,8 @@ class OrderStatesIT {
 
     private static final UserId SOMEBODY_ELSE = new UserId(new UUID(0x7000, Long.MIN_VALUE));
 
-    private final OrderStates states = new OrderStates(new OrderMeters(new SimpleMeterRegistry()));
+    private final OrderStates states =
+            new OrderStates(new OrderMeters(new SimpleMeterRegistry()), new Outcomes(new Orders(DATABASE), List::of));
 
     @AutoClose
     private final Connection connection = DATABASE.getConnection();

@@ -1,28 +1,29 @@
-package dev.warren.orders.placing;
+package dev.warren.orders.storage;
 
+import dev.warren.edge.discovery.LiveInstances;
+import dev.warren.events.OrderId;
 import dev.warren.orders.saga.Order;
-import dev.warren.orders.storage.Orders;
 import io.micronaut.runtime.graceful.GracefulShutdownCapable;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets requests wait for the outcomes of orders. Any instance may commit an outcome, so one thread polls the database
- * for all waiting requests. It runs only while there are some. Thread-safe.
+ * Lets requests wait for the outcomes of orders. An outcome that this instance commits ends the wait at once. For those
+ * of other instances, one thread polls the database while any request waits. Thread-safe.
  */
 @Singleton
 public final class Outcomes implements GracefulShutdownCapable {
@@ -36,21 +37,33 @@ public final class Outcomes implements GracefulShutdownCapable {
     private static final int PAUSE_FACTOR = 5;
 
     private static final class Waiter {
-        final CompletableFuture<Void> end = new CompletableFuture<>();
+        /** Completes with the outcome, or with null if the wait ends without one. */
+        final CompletableFuture<@Nullable Order> end = new CompletableFuture<>();
+
         volatile Order latest;
 
         Waiter(Order order) {
             latest = order;
         }
+
+        void advance(Order order) {
+            latest = order;
+            if (hasOutcome(order)) {
+                end.complete(order);
+            }
+        }
     }
 
     private final Orders orders;
-    private final Set<Waiter> waiters = new HashSet<>();
+    private final LiveInstances instances;
+    private final Map<OrderId, List<Waiter>> waiters = new HashMap<>();
+    private int count;
     private boolean isPolling;
     private boolean isStopping;
 
-    public Outcomes(Orders orders) {
+    public Outcomes(Orders orders, LiveInstances instances) {
         this.orders = orders;
+        this.instances = instances;
     }
 
     /**
@@ -66,10 +79,23 @@ public final class Outcomes implements GracefulShutdownCapable {
         }
         return waiter.end
                 .completeOnTimeout(null, timeout.toNanos(), TimeUnit.NANOSECONDS)
-                .thenApply(ended -> {
+                .thenApply(outcome -> {
                     remove(waiter);
-                    return waiter.latest;
+                    return outcome == null ? waiter.latest : outcome;
                 });
+    }
+
+    /** Passes a state that is committed to the requests that wait for its order. Never blocks. */
+    public void committed(Order order) {
+        waitersOf(order.id()).forEach(it -> it.advance(order));
+    }
+
+    private synchronized List<Waiter> waitersOf(OrderId order) {
+        return List.copyOf(waiters.getOrDefault(order, List.of()));
+    }
+
+    private List<Waiter> all() {
+        return waiters.values().stream().flatMap(List::stream).toList();
     }
 
     private static boolean hasOutcome(Order order) {
@@ -77,10 +103,11 @@ public final class Outcomes implements GracefulShutdownCapable {
     }
 
     private synchronized boolean add(Waiter waiter) {
-        if (isStopping || waiters.size() >= MOST_WAITERS) {
+        if (isStopping || count >= MOST_WAITERS) {
             return false;
         }
-        waiters.add(waiter);
+        waiters.computeIfAbsent(waiter.latest.id(), id -> new ArrayList<>()).add(waiter);
+        count++;
         if (!isPolling) {
             isPolling = true;
             Thread.ofVirtual().name("order-outcomes").start(this::pollWhileAwaited);
@@ -89,19 +116,22 @@ public final class Outcomes implements GracefulShutdownCapable {
     }
 
     private synchronized void remove(Waiter waiter) {
-        waiters.remove(waiter);
+        waiters.computeIfPresent(waiter.latest.id(), (id, same) -> same.remove(waiter) && same.isEmpty() ? null : same);
+        count--;
     }
 
     /** An empty result ends the polling thread. */
     private synchronized List<Waiter> nextPoll() {
         isPolling = !waiters.isEmpty();
-        return List.copyOf(waiters);
+        return all();
     }
 
     private void pollWhileAwaited() {
         long pause = 0;
         while (true) {
-            LockSupport.parkNanos(Math.clamp(pause, SHORTEST_PAUSE.toNanos(), LONGEST_PAUSE.toNanos()));
+            // A single instance still polls, because it learns of a new one late.
+            Duration shortest = instances.of("order-service").size() > 1 ? SHORTEST_PAUSE : LONGEST_PAUSE;
+            LockSupport.parkNanos(Math.clamp(pause, shortest.toNanos(), LONGEST_PAUSE.toNanos()));
             List<Waiter> waiting = nextPoll();
             if (waiting.isEmpty()) {
                 return;
@@ -122,14 +152,7 @@ public final class Outcomes implements GracefulShutdownCapable {
         Map<UUID, Long> sequences = new HashMap<>();
         waiting.forEach(it ->
                 sequences.merge(it.latest.id().value(), it.latest.progress().sequence(), Math::min));
-        Map<UUID, Order> advanced = new HashMap<>();
-        orders.advanced(sequences).forEach(order -> advanced.put(order.id().value(), order));
-        for (Waiter waiter : waiting) {
-            waiter.latest = advanced.getOrDefault(waiter.latest.id().value(), waiter.latest);
-            if (hasOutcome(waiter.latest)) {
-                waiter.end.complete(null);
-            }
-        }
+        orders.advanced(sequences).forEach(this::committed);
     }
 
     @Override
@@ -143,7 +166,7 @@ public final class Outcomes implements GracefulShutdownCapable {
         List<Waiter> waiting;
         synchronized (this) {
             isStopping = true;
-            waiting = List.copyOf(waiters);
+            waiting = all();
         }
         waiting.forEach(it -> it.end.complete(null));
     }
