@@ -57,9 +57,10 @@ class Reservations {
 
     /** Creates the row if necessary, so that two instances never handle the same order at once. */
     Reservation lock(UUID order) throws SQLException {
-        Sql.update(transaction, "insert into reservations (order_id) values (?) on conflict do nothing", order);
+        String create = "insert into reservations (order_id) values (?) on conflict do nothing returning *";
+        List<Reservation> created = Sql.select(transaction, create, Reservations::read, order);
         String sql = "select * from reservations where order_id = ? for update";
-        return Sql.select(transaction, sql, Reservations::read, order).getFirst();
+        return (created.isEmpty() ? Sql.select(transaction, sql, Reservations::read, order) : created).getFirst();
     }
 
     List<UUID> list(State state, UUID after) throws SQLException {
@@ -77,11 +78,11 @@ class Reservations {
      * @param items the ordered units of the tracked articles
      */
     void answer(Reservation order, Map<String, Long> items, @Nullable Refusal refusal) throws SQLException {
-        for (var item : items.entrySet()) {
-            String sql = "insert into reservation_items values (?, ?, ?)";
-            Sql.update(transaction, sql, order.id(), item.getKey(), item.getValue());
-        }
-        Sql.update(transaction, "update reservations set answered = true where order_id = ?", order.id());
+        String sql = """
+                with answered as (update reservations set answered = true where order_id = ? returning order_id)
+                insert into reservation_items select * from answered, unnest(?::text[], ?::bigint[])""";
+        var skus = List.copyOf(items.keySet());
+        Sql.update(transaction, sql, order.id(), Sql.array("text", skus, sku -> sku), Sql.array("bigint", skus, items::get));
         if (refusal != null) {
             refuse(order, refusal);
         }
