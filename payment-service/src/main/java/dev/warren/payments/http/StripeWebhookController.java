@@ -1,6 +1,7 @@
 package dev.warren.payments.http;
 
 import dev.warren.edge.beans.DatabaseJobs;
+import dev.warren.payments.domain.PaymentStatus;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.events.OrderId;
 import dev.warren.messaging.Commands;
@@ -107,9 +108,10 @@ final class StripeWebhookController {
         }
     }
 
-    /** The account may have payments that are not ours. */
+    /** The account may have payments that are not ours. Most events only report a capture that is already stored. */
     private CompletableFuture<?> look(StripeEvents.Signal signal) throws SQLException {
-        var payment = payments.withReference(signal.reference());
+        var payment = payments.withReference(signal.reference())
+                .filter(it -> signal.isAboutReturns() || it.status() != PaymentStatus.CAPTURED);
         return payment.isEmpty()
                 ? CompletableFuture.completedFuture(signal)
                 : commands.submit(new Signalled(new OrderId(payment.get().orderId()), signal.isAboutReturns()));
