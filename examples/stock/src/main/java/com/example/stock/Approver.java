@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Handles the events of an order, which can be repeated and arrive in any order. Each listener is one transaction. */
+/** Handles the events of an order, which can be repeated and arrive in any order. Each listener runs in a transaction. */
 @Singleton
 class Approver implements WarrenCustomizer {
 
@@ -67,7 +67,8 @@ class Approver implements WarrenCustomizer {
         service.removedSaga("shipping");
     }
 
-    @WarrenListener
+    /** Requests that have piled up share a transaction, so the shop also gets their answers together. */
+    @WarrenListener(batchSize = 100)
     void request(ApprovalRequested event) throws SQLException {
         answer(event.orderId(), event.items(), true);
     }

@@ -39,7 +39,7 @@ class Articles {
         this.hasSamples = !operators.checksTokens();
     }
 
-    /** Returns those that exist. All transactions lock in the same order, so that two orders cannot deadlock. */
+    /** Returns those that exist. No operator can change them until the transaction ends. */
     List<Article> lock(Collection<String> skus) throws SQLException {
         String sql = """
                 with locked as materialized (select * from articles where sku = any(?) order by sku for update)
@@ -72,7 +72,6 @@ class Articles {
             return;
         }
         List<Share> changes = Stream.concat(before.stream().map(Share::negated), after.stream()).toList();
-        lock(changes.stream().map(Share::sku).toList());
         String sql = """
                 update articles
                 set reserved = articles.reserved + change.reserved, on_hand = greatest(0, on_hand - change.removed)

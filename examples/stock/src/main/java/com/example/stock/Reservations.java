@@ -55,9 +55,14 @@ class Reservations {
         this.orderUnits = orderUnits;
     }
 
-    /** Creates the row if necessary, so that two instances never handle the same order at once. */
+    /**
+     * Creates the row if necessary. The instances take turns, because their batches would otherwise lock the same
+     * articles in different orders, and deadlock.
+     */
     Reservation lock(UUID order) throws SQLException {
-        String create = "insert into reservations (order_id) values (?) on conflict do nothing returning *";
+        String create = """
+                insert into reservations (order_id) select ? from pg_advisory_xact_lock(hashtext('reservations'))
+                on conflict do nothing returning *""";
         List<Reservation> created = Sql.select(transaction, create, Reservations::read, order);
         String sql = "select * from reservations where order_id = ? for update";
         return (created.isEmpty() ? Sql.select(transaction, sql, Reservations::read, order) : created).getFirst();
