@@ -43,8 +43,8 @@ public final class DeciderLoop<K extends Comparable<K>, S, I, F> {
     /** On a saturated machine, the loop works for a third of the time at most, unless batches are full. */
     private static final int REST = 2;
 
-    /** Smaller batches show that the service keeps up, so a pause would only add latency. */
-    private static final int SMALLEST_BEFORE_REST = 8;
+    /** A single input shows that nothing piles up, so a pause would only add latency. */
+    private static final int SMALLEST_BEFORE_REST = 2;
 
     private final Machine machine;
     private final int batchSize;

@@ -11,9 +11,9 @@ class DeciderLoopTest {
     private static final Duration TOOK = Duration.ofMillis(10);
 
     @Test
-    void it_pauses_after_a_large_batch_but_not_after_a_small_or_a_full_one() {
-        assertThat(DeciderLoop.rest(8, MOST, TOOK)).isEqualTo(Duration.ofMillis(20));
-        assertThat(DeciderLoop.rest(7, MOST, TOOK)).isZero();
+    void it_pauses_after_a_batch_but_not_after_a_single_input_or_a_full_batch() {
+        assertThat(DeciderLoop.rest(2, MOST, TOOK)).isEqualTo(Duration.ofMillis(20));
+        assertThat(DeciderLoop.rest(1, MOST, TOOK)).isZero();
         assertThat(DeciderLoop.rest(MOST, MOST, TOOK)).isZero();
     }
 
