@@ -38,6 +38,11 @@ public final class KnownInstances {
     private @Nullable Instant deafSince;
     private Instant hearingSince = Instant.MIN;
 
+    /** A gateway asks several times for each request. The list holds until a message arrives or a heartbeat is late. */
+    private List<Instance> listed = List.of();
+
+    private Instant listedUntil = Instant.MIN;
+
     /** Two instances cannot be in one place at a time: the later one is a restart of the earlier. */
     private record Place(String service, String address, int port) {
 
@@ -77,6 +82,7 @@ public final class KnownInstances {
 
     /** @return whether it is an instance that was not known before */
     public synchronized boolean hear(Heartbeat heartbeat, Instant now) {
+        listedUntil = Instant.MIN;
         boolean own = heartbeat.instanceId().equals(self);
         if (deafSince != null || own && hasNotHeardItself(now)) {
             hearAgain(now);
@@ -95,6 +101,7 @@ public final class KnownInstances {
     }
 
     public synchronized void hear(Left left, Instant now) {
+        listedUntil = Instant.MIN;
         missing.remove(left.service());
         lives.replaceAll(
                 (place, life) -> life.id().equals(left.instanceId()) ? new Life(life.heartbeat(), now, true) : life);
@@ -107,15 +114,25 @@ public final class KnownInstances {
 
     /** Who is alive, by service and then by start. */
     public synchronized List<Instance> instances(Instant now) {
+        if (now.isBefore(listedUntil)) {
+            return listed;
+        }
         Instant until = until(now);
         forgetWhoIsGone(until);
-        return lives.values().stream()
+        Instant firstLate = lives.values().stream()
+                .filter(life -> !life.left())
+                .map(life -> life.at().plus(life.heartbeat().interval()))
+                .min(Comparator.naturalOrder())
+                .orElse(Instant.MIN);
+        listedUntil = now.isBefore(firstLate) ? firstLate : Instant.MIN;
+        listed = lives.values().stream()
                 .filter(life -> !life.left())
                 .map(life -> instance(life, until))
                 .sorted(Comparator.comparing(Instance::service)
                         .thenComparing(Instance::startedAt)
                         .thenComparing(Instance::id))
                 .toList();
+        return listed;
     }
 
     /**

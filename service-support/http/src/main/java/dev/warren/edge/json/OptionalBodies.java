@@ -23,6 +23,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class OptionalBodies {
 
+    /** Stripe's webhooks have this type, and need no search of the routes. */
+    private static final String JSON_IN_UTF_8 = "application/json; charset=utf-8";
+
     private final Router router;
 
     OptionalBodies(Router router) {
@@ -42,6 +45,7 @@ final class OptionalBodies {
         String type = request.getHeaders().get(HttpHeaders.CONTENT_TYPE);
         if (request.getMethod() == HttpMethod.POST
                 && !MediaType.APPLICATION_JSON.equals(type)
+                && !JSON_IN_UTF_8.equals(type)
                 && !Negotiation.SENT_AS_CBOR.equals(type)
                 && request.getHeaders() instanceof MutableHttpHeaders headers
                 && router.findAny(request).stream()
