@@ -70,7 +70,9 @@ class WebhooksTest {
             new Webhook(SECRET).verify(last.body(), last.headers().map());
             assertEquals(requests.getFirst().body(), last.body());
             JsonNode event = new ObjectMapper().readTree(last.body());
-            assertEquals(last.headers().firstValue("webhook-id").orElseThrow(), event.get("id").asText());
+            assertEquals(
+                    last.headers().firstValue("webhook-id").orElseThrow(),
+                    event.get("id").asText());
             assertEquals("order.confirmed.v1", event.get("type").asText());
             assertEquals(flow.order(), event.at("/data/orderId").asText());
             assertEquals("64.40", event.at("/data/total/amount").asText());
@@ -86,7 +88,8 @@ class WebhooksTest {
             }
 
             String bodies = requests.stream().map(Request::body).toList().toString();
-            for (String type : List.of("address-changed", "shipped", "shipment-corrected", "fulfilled", "items-returned")) {
+            for (String type :
+                    List.of("address-changed", "shipped", "shipment-corrected", "fulfilled", "items-returned")) {
                 assertTrue(bodies.contains("\"type\":\"order." + type + ".v1\""), type);
             }
         }
@@ -100,7 +103,8 @@ class WebhooksTest {
             assertThrows(
                     AssertionError.class,
                     () -> Flow.named("confirmed").replay("forwarder", broker, service.warren()::awaitIdle));
-            var console = new TestClient(URI.create("http://127.0.0.1:" + service.server().getAddress().getPort()));
+            var console = new TestClient(URI.create(
+                    "http://127.0.0.1:" + service.server().getAddress().getPort()));
             String list = "/warren/api/dead-letters";
             JsonNode letters = await().atMost(1, MINUTES)
                     .until(() -> console.get(list, login(PASSWORD)).json(200).get("items"), it -> it.size() == 1);
@@ -117,7 +121,9 @@ class WebhooksTest {
     void it_does_not_start_without_a_url_or_with_a_short_password() {
         var settings = new Settings(Map.of("FORWARDER_URL", "erp.example.com", "FORWARDER_CONSOLE_PASSWORD", "short"));
 
-        assertTrue(assertThrows(IllegalArgumentException.class, settings::receiver).getMessage().contains("_URL"));
+        assertTrue(assertThrows(IllegalArgumentException.class, settings::receiver)
+                .getMessage()
+                .contains("_URL"));
         assertThrows(IllegalArgumentException.class, settings::consolePassword);
     }
 
@@ -128,13 +134,21 @@ class WebhooksTest {
 
     private Main start(TestDatabase database, TestVhost broker) throws InterruptedException, IOException {
         return Main.start(new Settings(Map.of(
-                "FORWARDER_URL", "http://127.0.0.1:" + receiver.getAddress().getPort(),
-                "FORWARDER_SECRET", SECRET,
-                "FORWARDER_CONSOLE_PASSWORD", PASSWORD,
-                "MICRONAUT_SERVER_PORT", "0",
-                "DATASOURCES_DEFAULT_URL", database.jdbcUrl(),
-                "DATASOURCES_DEFAULT_USERNAME", database.owner(),
-                "DATASOURCES_DEFAULT_PASSWORD", database.password(),
-                "BROKER_URI", broker.amqpUri().toString())));
+                "FORWARDER_URL",
+                "http://127.0.0.1:" + receiver.getAddress().getPort(),
+                "FORWARDER_SECRET",
+                SECRET,
+                "FORWARDER_CONSOLE_PASSWORD",
+                PASSWORD,
+                "MICRONAUT_SERVER_PORT",
+                "0",
+                "DATASOURCES_DEFAULT_URL",
+                database.jdbcUrl(),
+                "DATASOURCES_DEFAULT_USERNAME",
+                database.owner(),
+                "DATASOURCES_DEFAULT_PASSWORD",
+                database.password(),
+                "BROKER_URI",
+                broker.amqpUri().toString())));
     }
 }

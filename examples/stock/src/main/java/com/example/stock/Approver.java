@@ -86,9 +86,13 @@ class Approver implements WarrenCustomizer {
             Map<String, Long> wanted =
                     items.stream().collect(groupingBy(Item::sku, LinkedHashMap::new, summingLong(Item::quantity)));
             Map<String, Article> known = articles.lock(wanted.keySet()).stream().collect(toMap(Article::sku, it -> it));
-            List<String> unknown = wanted.keySet().stream().filter(sku -> !known.containsKey(sku)).toList();
-            List<Article> tracked =
-                    wanted.keySet().stream().map(known::get).filter(it -> it != null && it.tracked()).toList();
+            List<String> unknown = wanted.keySet().stream()
+                    .filter(sku -> !known.containsKey(sku))
+                    .toList();
+            List<Article> tracked = wanted.keySet().stream()
+                    .map(known::get)
+                    .filter(it -> it != null && it.tracked())
+                    .toList();
             if (mayWait && refusal == null && unknown.isEmpty() && lacksOnlyReservedUnits(wanted, tracked)) {
                 // The reminder joins the end of the queue, behind any cancellation that releases those units.
                 warren.publishAt(Instant.now().plus(recheckDelay), new RecheckDue(id, items));
@@ -116,10 +120,18 @@ class Approver implements WarrenCustomizer {
             log.info("Order {} lists the unknown articles {}", order, unknown);
             return new Refusal("unknown-article", unknown.getFirst());
         }
-        var lacking = tracked.stream().filter(it -> it.available() < wanted.get(it.sku())).toList();
+        var lacking = tracked.stream()
+                .filter(it -> it.available() < wanted.get(it.sku()))
+                .toList();
         lacking.forEach(it -> log.info(
-                "Order {} needs {} of {}, but {} are available", order, wanted.get(it.sku()), it.sku(), it.available()));
-        return lacking.isEmpty() ? null : new Refusal("out-of-stock", lacking.getFirst().sku());
+                "Order {} needs {} of {}, but {} are available",
+                order,
+                wanted.get(it.sku()),
+                it.sku(),
+                it.available()));
+        return lacking.isEmpty()
+                ? null
+                : new Refusal("out-of-stock", lacking.getFirst().sku());
     }
 
     /** Each event has the numbers of the whole order, so it does not matter which ones came before it. */

@@ -49,7 +49,8 @@ class Articles {
 
     Optional<Article> find(String sku) throws SQLException {
         String sql = "select * from articles where sku = ? and (not sample or ?)";
-        return Sql.select(transaction, sql, Articles::read, sku, hasSamples).stream().findFirst();
+        return Sql.select(transaction, sql, Articles::read, sku, hasSamples).stream()
+                .findFirst();
     }
 
     List<Article> list(String after) throws SQLException {
@@ -63,7 +64,8 @@ class Articles {
                 insert into articles (sku, on_hand, tracked) values (?, coalesce(?::bigint, 0), ?) on conflict (sku)
                 do update set on_hand = coalesce(?::bigint, articles.on_hand), tracked = excluded.tracked, sample = false
                 returning *""";
-        return Sql.select(transaction, sql, Articles::read, sku, onHand, tracked, onHand).getFirst();
+        return Sql.select(transaction, sql, Articles::read, sku, onHand, tracked, onHand)
+                .getFirst();
     }
 
     /** Changes the counts by the difference between an order's shares before and after an event. */
@@ -71,7 +73,8 @@ class Articles {
         if (before.equals(after)) {
             return;
         }
-        List<Share> changes = Stream.concat(before.stream().map(Share::negated), after.stream()).toList();
+        List<Share> changes = Stream.concat(before.stream().map(Share::negated), after.stream())
+                .toList();
         String sql = """
                 update articles
                 set reserved = articles.reserved + change.reserved, on_hand = greatest(0, on_hand - change.removed)
@@ -94,7 +97,8 @@ class Articles {
                 update articles set on_hand = on_hand + quantity from added where added.sku = articles.sku""";
         Sql.update(transaction, add, sku, key, quantity);
         String sql = "select quantity from deliveries where sku = ? and key = ?";
-        return Sql.select(transaction, sql, row -> row.number("quantity"), sku, key).getFirst();
+        return Sql.select(transaction, sql, row -> row.number("quantity"), sku, key)
+                .getFirst();
     }
 
     private static Article read(Row row) throws SQLException {

@@ -87,7 +87,12 @@ class Reservations {
                 with answered as (update reservations set answered = true where order_id = ? returning order_id)
                 insert into reservation_items select * from answered, unnest(?::text[], ?::bigint[])""";
         var skus = List.copyOf(items.keySet());
-        Sql.update(transaction, sql, order.id(), Sql.array("text", skus, sku -> sku), Sql.array("bigint", skus, items::get));
+        Sql.update(
+                transaction,
+                sql,
+                order.id(),
+                Sql.array("text", skus, sku -> sku),
+                Sql.array("bigint", skus, items::get));
         if (refusal != null) {
             refuse(order, refusal);
         }

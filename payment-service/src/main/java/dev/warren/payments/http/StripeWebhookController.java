@@ -1,7 +1,6 @@
 package dev.warren.payments.http;
 
 import dev.warren.edge.beans.DatabaseJobs;
-import dev.warren.payments.domain.PaymentStatus;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.events.OrderId;
 import dev.warren.messaging.Commands;
@@ -9,6 +8,7 @@ import dev.warren.messaging.UnavailableException;
 import dev.warren.payments.domain.Payment;
 import dev.warren.payments.domain.PaymentInput;
 import dev.warren.payments.domain.PaymentInput.Signalled;
+import dev.warren.payments.domain.PaymentStatus;
 import dev.warren.payments.provider.OutcomeUnknownException;
 import dev.warren.payments.provider.stripe.StripeEvents;
 import dev.warren.payments.storage.Payments;

@@ -56,8 +56,7 @@ import picocli.CommandLine.Option;
                     + " progress for payments.stripe.sweep-interval plus one minute. The command uses a fifth of"
                     + " payments.stripe.requests-per-second, and changes nothing without --refund. Such a refund sends"
                     + " no email, and a checkout that is repeated after it waits for an operator.",
-            "%nThe command check makes the same comparison for the newest 10,000 orders of the last 30"
-                    + " days."
+            "%nThe command check makes the same comparison for the newest 10,000 orders of the last 30" + " days."
         })
 public final class ReconcileCommand extends WritingCommand {
     private static final int INCOMPLETE = 2;
