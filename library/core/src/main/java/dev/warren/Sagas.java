@@ -117,8 +117,11 @@ public final class Sagas {
         return queries().find(key(saga, key));
     }
 
-    /** Sends a waiting step, or its compensation, again now. For a parked instance, it makes one more attempt,
-     * or calls the function again that has thrown. */
+    /**
+     * Sends a waiting step, or its compensation, again now. For a parked instance, it makes one more attempt, or calls
+     * the function that has thrown again, with the same reply or result. After a refusal that follows the pivot, it
+     * sends a new request with a new id.
+     */
     public void retry(String saga, Object key, String step, String actor) throws SQLException {
         SagaKey instance = key(saga, key);
         act(instance, new SagaInput.Retry(instance.key(), step), "RETRY", step, actor, null);

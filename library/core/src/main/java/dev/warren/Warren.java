@@ -328,6 +328,8 @@ public final class Warren implements AutoCloseable {
      * scheduled for later, for {@linkplain HeldEvents held events}, or for handlers that are running in other instances
      * or services.
      *
+     * <p>A test may truncate all tables afterwards, except {@code ordered_types} if it uses ordered events.
+     *
      * @throws IllegalStateException if the timeout expires; the message lists what is still pending, and the last
      *     failure of a handler. Also at once, if a {@linkplain #recovery gap} holds the queues
      */

@@ -226,6 +226,10 @@ public final class WarrenBuilder {
      * Adds a saga, and declares the events that it publishes and consumes. It has a separate queue, inbox entries and
      * dead letters, and Warren stores its instances. A service can have any number of sagas beside its handlers.
      *
+     * <p>A saga ignores the events that are replayed from the journal. If a release removes an event from a saga, also
+     * unbind it from the saga's queue. Each such message may be meant for a newer release, so it delays the saga's
+     * deadlines for a minute.
+     *
      * @throws IllegalArgumentException if the service already has a saga with this name
      */
     public WarrenBuilder saga(SagaDefinition<?> saga) {
@@ -245,7 +249,11 @@ public final class WarrenBuilder {
         return this;
     }
 
-    /** Lets the service start although a saga that it no longer has still has active instances. They never end. */
+    /**
+     * Lets the service start although a saga that it no longer has still has active instances. They never end, and are
+     * not listed, deleted or erased. Delete the saga's queue, {@code SERVICE.handler.saga.NAME.events}, which keeps
+     * filling.
+     */
     public WarrenBuilder removedSaga(String name) {
         service.sagas.removed.add(name);
         return this;
@@ -274,6 +282,11 @@ public final class WarrenBuilder {
     /**
      * Checks before a deployment that this release can continue the stored sagas. It needs only the {@link #database},
      * and changes nothing. It reads every active instance, whereas {@link #start()} waits only for a sample.
+     *
+     * <p>That sample has the 250 oldest and the 250 newest instances of each status and step, or all if a step has lost
+     * a request, a reply or a compensation. After a change, Warren checks the rest in the background, and reports
+     * problems in the log and the health detail {@code storedSagas}. Only this method and {@link #check} read the
+     * instances that have not started, which drop a kept event that the saga no longer consumes.
      *
      * @return the problems, each with its number of instances; empty if there are none
      */

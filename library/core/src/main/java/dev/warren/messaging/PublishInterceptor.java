@@ -8,6 +8,10 @@ import java.util.Map;
  * data, and its headers go to all events and calls of that instance. It is not called for recurring events or for the events of
  * a {@link Decider}. Implementations must be thread-safe.
  *
+ * <p>An exception fails the start of a saga, so do not cast the argument to an event. If an event starts the saga, the
+ * {@link ConsumeInterceptor consume interceptors} run first, for that event. They also wrap the calls of an instance
+ * that has headers.
+ *
  * @since 0.1.0
  */
 @FunctionalInterface

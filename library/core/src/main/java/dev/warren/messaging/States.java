@@ -75,6 +75,9 @@ public interface States<K, S, I> {
      * deadline that should not count that period, for example one that waits for another service. The default does
      * nothing.
      *
+     * <p>It is also called after an operator's pause, which is refused if {@link #due} is implemented and this method
+     * is not. Warren cannot see that through a {@link java.lang.reflect.Proxy}.
+     *
      * @param by the length of the period
      */
     default void postpone(Connection transaction, Duration by) throws SQLException {}

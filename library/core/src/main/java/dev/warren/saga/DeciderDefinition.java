@@ -81,6 +81,8 @@ public final class DeciderDefinition<S, I, F> {
     /**
      * Sets the name under which a state appears in the list of waiting instances. Return null for a state that has
      * ended. By default, no state ends, so none is ever deleted.
+     *
+     * <p>An erasure also deletes a state only after it has ended.
      */
     public DeciderDefinition<S, I, F> waitsIn(Function<? super S, @Nullable String> step) {
         return with(it -> it.step = step);
@@ -103,6 +105,8 @@ public final class DeciderDefinition<S, I, F> {
     /**
      * Sets what performs the decider's effects. Only {@link Effects#perform} is used; there is no circuit breaker. The
      * definition also needs a {@link #deadline}, whose input requests an effect again after a crash or an exception.
+     *
+     * <p>A decision that requests an effect and leaves no deadline is rejected.
      */
     public DeciderDefinition<S, I, F> effects(Effects<I, F> effects) {
         return with(it -> it.effects = effects);

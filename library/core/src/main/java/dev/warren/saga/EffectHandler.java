@@ -14,6 +14,16 @@ import java.time.Duration;
  * step then fails immediately. After any other exception the outcome is unknown: the call is retried, and finally
  * compensated.
  *
+ * <p>Each process runs up to {@code messaging.effect-concurrency} calls of each effect. Further calls wait in the
+ * database, in order, and their timeouts start with the call. A call that ignores its interruption keeps its place, and
+ * health reports it.
+ *
+ * <p>A shutdown gives a running call four seconds, and then interrupts it. Another process repeats it at once, without
+ * using a retry, even if the step is then compensated. After a crash, another process repeats the call about a minute
+ * later, unless its timeout ends the attempt first. A lost call counts as an attempt, and parks the instance after
+ * three repetitions beyond its retries. A process that cannot reach the database for that minute also counts as gone,
+ * so its call can overlap the repetition.
+ *
  * @param calls the most in each period; 0 without a {@linkplain #rateLimit rate limit}
  * @since 0.1.0
  */
@@ -41,6 +51,9 @@ public record EffectHandler(
      * Returns a copy that stops calling in an instance in which ten different calls have failed without a success in
      * between. Those failures do not fail their steps. Calls then wait in the database, and one is tried every five
      * seconds until one succeeds. A {@link dev.warren.messaging.NonRetryableException} never opens the breaker.
+     *
+     * <p>With little traffic, the first calls of an outage use up their retries before the breaker opens. Give the step
+     * a schedule that outlasts an outage, such as {@code Retries.times(3, ofSeconds(10)).then(60, ofMinutes(1))}.
      */
     public EffectHandler circuitBreaker() {
         return new EffectHandler(name, call, calls, period, true);

@@ -4,6 +4,15 @@ package dev.warren.saga;
  * States which replies decide a step that publishes a command; see {@link SagaDefinition#matchReplies}. A step that only
  * waits always takes any event with the instance's key.
  *
+ * <p>A class that several steps, items or iterations share is always matched by command. The handler of one instance's
+ * command cannot answer another instance by publishing, as when a cancellation frees a room for the next guest. Store
+ * the id of that instance's command, and answer it with {@code reply}.
+ *
+ * <p>A message names a command in the header {@code cloudEvents:causationid}, or else in {@code correlation_id}. The
+ * final event of a saga also names the command that started it, in the header {@code warren-answers}. Without the
+ * header {@code warren-cause-key}, a reply for the wrong instance shows only in that instance's history, and does not
+ * become a dead letter.
+ *
  * @since 0.1.0
  */
 public enum ReplyMatching {

@@ -73,7 +73,9 @@ public final class SagaDefinition<T> {
     }
 
     /**
-     * Begins a definition.
+     * Begins a definition. Each key starts only one instance until the {@link #retention} has expired. To run a process
+     * again sooner, add a number to the key, as in {@code o -> o.id() + "/" + o.run()}, and {@link #correlate} the
+     * events likewise. All tenants share the keys.
      *
      * @param name unique in the service; it is stored, and is part of the name of the saga's queue
      * @param key returns what identifies an instance, such as an order id; it is compared as text of 1 to 255 characters
@@ -110,6 +112,8 @@ public final class SagaDefinition<T> {
      * Adds an alternative to the previous step. It runs only if that was refused, timed out or was skipped. The previous
      * step is compensated first if it may have taken effect, and again after a late success, even if the saga has
      * completed.
+     *
+     * <p>A late success does not change the data. Alternatives can be chained, and the saga fails if the last one does.
      */
     public SagaDefinition<T> orElse(String name, Consumer<StepBuilder<T>> step) {
         Step<T> alternative = StepBuilder.build(name, step);
@@ -136,6 +140,9 @@ public final class SagaDefinition<T> {
      * Adds a step for each item of a list in the data. They run in parallel. If one fails, those that may have taken
      * effect are compensated.
      *
+     * <p>The steps have names such as {@code line[pen]}. A list that breaks the limits below fails the start, or parks
+     * the instance if a reply supplies it. The items see each other's replies, so store those by item.
+     *
      * @param items at most 200, which must stay in the data until the saga ends
      * @param key identifies an item in the list, as text of at most 100 characters
      */
@@ -149,7 +156,19 @@ public final class SagaDefinition<T> {
         return then(List.of(each.with(name, each.flow().forEach(ItemLists.<T, E>of(name, items, key)))));
     }
 
-    /** Adds a step that waits for a time. An outage does not extend it, and a cancellation ends it. */
+    /**
+     * Adds a step that waits for a time. An outage does not extend it, and a cancellation ends it. The time counts from
+     * when Warren begins the step, which downtime can delay, so use {@link #sleepUntil} for a fixed end.
+     *
+     * <p>An update or a cancellation that was published after the sleep's end is applied after the next step has begun,
+     * even if both waited through downtime. Warren compares the event's own time. An event without a time and a call of
+     * {@code cancelSaga} apply at once, and an event from before the start counts as in time.
+     *
+     * <p>A late cancellation and up to 100 late updates and replies keep the order in which they arrive. If one of them
+     * fails, it becomes a dead letter with a new id, without retries, and no ordered event waits for it. Further ones
+     * are postponed, so later events can overtake them unless they are ordered. An ordered one that states a time
+     * within the sleep can then block the timer, which health reports; discard or skip the awaited event.
+     */
     public SagaDefinition<T> sleep(String name, Duration time) {
         Settings.between("The sleep " + name, time, Duration.ofMillis(1), Duration.ofDays(3650));
         return sleep(name, data -> time);
@@ -160,7 +179,10 @@ public final class SagaDefinition<T> {
         return sleep(name, Set.of(), (data, now) -> now.plus(time.apply(data)));
     }
 
-    /** Adds a step that waits until a time from the data. The time moves if an {@linkplain #updatesOn update} changes it. */
+    /**
+     * Adds a step that waits until a time from the data. The time moves if an {@linkplain #updatesOn update} changes
+     * it. If the previous step is still open at that time, the sleep ends when the instance reaches it.
+     */
     public SagaDefinition<T> sleepUntil(String name, Function<? super T, Instant> time) {
         return sleep(name, Set.of(Trait.WAKES_BY_DATA), (data, now) -> time.apply(data));
     }
@@ -173,6 +195,9 @@ public final class SagaDefinition<T> {
     /**
      * Repeats steps while a condition holds, which is tested before each iteration. An iteration that has ended is final:
      * its steps are no longer stored, and are never compensated.
+     *
+     * <p>The steps have names such as {@code charge[3]}. A loop cannot contain a list, another loop, a pivot, a step
+     * that only waits for an event, or a compensated step that may be given up.
      *
      * @param body adds the steps of an iteration to an empty definition; at least one of them must wait
      */
@@ -227,6 +252,9 @@ public final class SagaDefinition<T> {
      * begun outside a loop. A step that only publishes and has no compensation does not count, nor does a request that
      * is the whole data. The attempts of a step that has begun never see the update. Its compensation sees the update if
      * that leaves the step's request unchanged, so the function may also run on an earlier version of the data.
+     *
+     * <p>Updates apply in the order in which they arrive, and at most 100 are kept before the start. One that would
+     * reopen a loop becomes a dead letter too. Sleeps and requests without {@code equals} are not checked.
      */
     public <E> SagaDefinition<T> updatesOn(Class<E> event, BiFunction<T, ? super E, T> update) {
         require(!updates.containsKey(event), "already has updatesOn(%s.class, …)".formatted(event.getSimpleName()));
@@ -237,6 +265,9 @@ public final class SagaDefinition<T> {
      * Like {@link #updatesOn(Class, BiFunction)}, but only while the instance waits in one of the named steps or loops.
      * An event is kept until the instance reaches one of them, and is ignored if it has passed them all. It may change
      * what the steps before the first of them have requested, but not their lists.
+     *
+     * <p>Updates of other classes can overtake a kept one. At most 100 are kept, so write a decider for more. The next
+     * becomes a dead letter, and ordered events behind it block the instance's deadlines.
      */
     public <E> SagaDefinition<T> updatesOn(
             Class<E> event, BiFunction<T, ? super E, T> update, String step, String... moreSteps) {
@@ -249,17 +280,29 @@ public final class SagaDefinition<T> {
      * Starts an instance when an event arrives, unless an instance with the same key has already started. The same event
      * may then also {@linkplain #updatesOn update} the instance, or complete a step that only waits. Otherwise a second
      * event of this class becomes a dead letter if it would start the instance with other data or headers.
+     *
+     * <p>If the event is the command of another saga, the final event of {@link #onSuccess} or {@link #onFailure} is
+     * the reply to it, and needs that saga's key. Give each command its own instance, because one that finds its key in
+     * use gets no reply. A completed instance undoes nothing, even with {@link #cancelsOn}. The step that starts it
+     * therefore needs {@code noCompensation()}, or a compensation that a handler or a further saga carries out. Warren
+     * can check that only if both sagas are in one service.
      */
     public <E> SagaDefinition<T> startsOn(Class<E> event, Function<? super E, ? extends T> data) {
         return with(it -> it.starts.put(event, value -> data.apply(event.cast(value))));
     }
 
-    /** Cancels an instance when an event arrives. An instance that has completed, or has sent its pivot, is not affected. */
+    /**
+     * Cancels an instance when an event arrives. An instance that has completed, or has sent its pivot, is not
+     * affected. An event that arrives before the start is kept, and cancels the instance before its first step.
+     */
     public SagaDefinition<T> cancelsOn(Class<?> event) {
         return with(it -> it.cancellations.add(event));
     }
 
-    /** Sets where a reply or cancellation has the saga's key. The default is the event's subject. */
+    /**
+     * Sets where a reply or cancellation has the saga's key. The default is the event's subject. A reply that names an
+     * unanswered command but has another key becomes a dead letter, after retries of about 13 seconds.
+     */
     public <E> SagaDefinition<T> correlate(Class<E> event, Function<? super E, ?> key) {
         return with(it -> it.correlations.put(event, value -> key.apply(event.cast(value))));
     }
@@ -273,7 +316,10 @@ public final class SagaDefinition<T> {
         return with(it -> it.replyMatching = matching);
     }
 
-    /** Publishes an event when every step has completed or was skipped. */
+    /**
+     * Publishes an event when every step has completed or was skipped. If this function or that of {@link #onFailure}
+     * throws, the instance is parked in the step {@code (end)}.
+     */
     public <E> SagaDefinition<T> onSuccess(Class<E> type, Function<? super T, ? extends E> event) {
         require(onSuccess == null, "already has onSuccess(…). Publish further events in steps");
         return with(it -> it.onSuccess = new SagaModel.Ending<>(type, (data, reason) -> event.apply(data)));
@@ -302,6 +348,10 @@ public final class SagaDefinition<T> {
     /**
      * Names the person whose data an instance contains; the default is the key. When the service erases that subject,
      * the instance is deleted as soon as it has ended.
+     *
+     * <p>An active instance first finishes or compensates, and the next cleanup deletes it. An instance that starts
+     * after the service has handled the erasure is kept for the usual period, and so is the dead letter of a reply that
+     * does not name the person.
      */
     public SagaDefinition<T> erasedWith(Function<? super T, ?> subject) {
         return with(it -> it.person = subject);
@@ -322,7 +372,10 @@ public final class SagaDefinition<T> {
         return ifPassed(step, false);
     }
 
-    /** Lets the active instances that are past the place of an added step, sleep or loop run it after their current step. */
+    /**
+     * Lets the active instances that are past the place of an added step, sleep or loop run it after their current
+     * step. If it fails, they are compensated.
+     */
     public SagaDefinition<T> runIfPassed(String step) {
         return ifPassed(step, true);
     }

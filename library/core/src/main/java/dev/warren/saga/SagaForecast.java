@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What will happen to waiting instances if no reply arrives. Compensations that have not begun are assumed to succeed.
  *
+ * <p>The forecast stops at a step that is retried without limit.
+ *
  * @param instances how many instances were examined
  * @param from when the first of them is affected by a deadline, or null if none has one
  * @param until when the last deadline that was followed expires, or null

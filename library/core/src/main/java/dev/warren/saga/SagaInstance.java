@@ -32,7 +32,13 @@ public record SagaInstance(
         SagaForecast forecast) {
 
     /**
-     * An input that changed the instance.
+     * An input that changed the instance, or that it ignored or kept for later. An action then gives the reason, such
+     * as {@code kept: the update waits for its step}. One that begins with {@code warning:} concerns a restore. A
+     * command that finds the key of a child saga in use shows in the child's history.
+     *
+     * <p>Some inputs show only in a counter: a message with a known id, a reply to another saga whose key has no
+     * instance here, an input of an ended instance whose history is full, and a {@code startSaga} or {@code cancelSaga}
+     * that returns false. What a hand-written decider ignores is not recorded.
      *
      * @param input such as {@code RoomReserved} or {@code room: timer expired}
      * @param status the status after the input

@@ -6,7 +6,10 @@ package dev.warren.saga;
  * @since 0.1.0
  */
 public enum SagaStatus {
-    /** A reply or a cancellation has arrived before the start, and is kept for it. */
+    /**
+     * A reply or a cancellation has arrived before the start, and is kept for it. Many such instances usually mean that
+     * an event's subject is not the saga's key; see {@link SagaDefinition#correlate}.
+     */
     NOT_STARTED,
     RUNNING,
     /** A step failed or the instance was cancelled, and compensations are in progress. */

@@ -82,12 +82,28 @@ public final class StepBuilder<T> {
         return this;
     }
 
-    /** Waits for an event whose subject is the saga's key; see {@link SagaDefinition#correlate}. */
+    /**
+     * Waits for an event whose subject is the saga's key; see {@link SagaDefinition#correlate}. If the step publishes a
+     * command, the event must be {@linkplain ReplyMatching the reply to it}, and several such steps can share a class.
+     * A step that only waits needs its own class, and keeps an event that arrives before it or before the start.
+     *
+     * <p>A repeated reply is ignored. A reply that is published after the timeout still counts if Warren handles it
+     * first, as after downtime.
+     *
+     * <p>Only the event's class decides. For a reply with a status field, write a handler that publishes one of two
+     * events with {@code reply} and the id in {@code transaction.message().causationId()}. If the participant is a
+     * saga, that id is not the command's, so let it end with two different events instead.
+     */
     public StepBuilder<T> completesOn(Class<?> event) {
         return completesOn(event, (data, ignored) -> data);
     }
 
-    /** Like {@link #completesOn(Class)}, and adds the event to the saga's data. */
+    /**
+     * Like {@link #completesOn(Class)}, and adds the event to the saga's data. If the function throws, the step is
+     * parked. A {@link dev.warren.messaging.NonRetryableException} makes the event a dead letter instead, unless the
+     * event had arrived before its step. No later reply replaces such an early one, so skip the step or cancel the
+     * instance.
+     */
     public <E> StepBuilder<T> completesOn(Class<E> event, BiFunction<T, ? super E, T> update) {
         reply = once(reply, success(event, update), "an event that completes it");
         return this;
@@ -102,7 +118,10 @@ public final class StepBuilder<T> {
         return failsOn(event, ignored -> "%s failed: %s".formatted(name, event.getSimpleName()));
     }
 
-    /** Like {@link #failsOn(Class)}, with the reason that is passed to {@link SagaDefinition#onFailure}. */
+    /**
+     * Like {@link #failsOn(Class)}, with the reason that is passed to {@link SagaDefinition#onFailure}. If the function
+     * throws, the reason names its exception.
+     */
     public <E> StepBuilder<T> failsOn(Class<E> event, Function<? super E, String> reason) {
         failures.put(event, value -> reason.apply(event.cast(value)));
         return this;
@@ -112,6 +131,12 @@ public final class StepBuilder<T> {
      * Sets how long each attempt of the step, and of its compensation, may take. It is required if either of them waits
      * for a reply or calls an effect. Time in which the service cannot publish does not count, nor does a call's wait
      * for a free place. A call is interrupted at its timeout.
+     *
+     * <p>If a step waits for seven days, its compensation may hang for as long, so give a call's client its own
+     * timeout.
+     *
+     * <p>An outage does not extend the delay before a retry. After five seconds of a broker outage, calls continue
+     * without waiting for the messages in the broker, so a cancellation can come too late to prevent a call.
      *
      * @param timeout from 1 ms to 3650 days
      */
@@ -129,7 +154,7 @@ public final class StepBuilder<T> {
 
     /**
      * Continues with the next step when the last attempt has timed out, instead of failing the saga. The step is
-     * compensated if it has a compensation, and a later reply does not change the data.
+     * compensated if it has a compensation, and a later reply does not change the data. A refusal still fails the saga.
      *
      * @param update records the timeout in the data
      */
@@ -139,7 +164,7 @@ public final class StepBuilder<T> {
     }
 
     /**
-     * Publishes an event once if the step is still waiting. Call it for each reminder or escalation.
+     * Publishes an event once if the step is still waiting or is parked. Call it for each reminder or escalation.
      *
      * @param after counted from the step's first attempt; from 1 ms to 3650 days
      */
@@ -153,6 +178,11 @@ public final class StepBuilder<T> {
      * Makes this step the point of no return. It is retried until it succeeds or is refused, and the saga cannot be
      * cancelled once it is sent. A refusal compensates the earlier steps. After a success, each later step is retried
      * without limit, and its refusal parks the instance.
+     *
+     * <p>The participant must refuse only if no attempt has taken effect. After a step's own retries, the delays are
+     * those of {@link Retries#DEFAULT}, and then one minute. An instance whose step is unanswered after its own retries
+     * and at least two attempts is parked, and the retries continue. Only a step with an alternative or with
+     * {@link #continuesOnTimeout} can still be given up and compensated.
      */
     public StepBuilder<T> pivot() {
         isPivot = true;
@@ -172,19 +202,42 @@ public final class StepBuilder<T> {
     /**
      * Undoes the step by publishing an event. A compensation is also sent if the step's outcome is unknown, and can be
      * sent more than once, so its receiver must accept it when there is nothing to undo.
+     *
+     * <p>The function gets the data from which the step was requested, with the step's reply if there was one. For a
+     * refund, store the charged amount with the reply, and refund that instead of the current price. The function also
+     * sees each later change that leaves the request as it was. To find out, Warren applies the change to the step's
+     * version of the data, and creates the request again:
+     *
+     * <ul>
+     *   <li>An update is seen if both requests are the same, field by field. A request that is the whole data, or
+     *       contains a random id, the current time or a JDK object without {@code equals}, hides every update.
+     *   <li>The reply of another step is seen unless {@code equals} shows that it changes the request. If the request
+     *       is the whole data or has no {@code equals}, the reply may only fill fields that were null.
+     *   <li>The items of a list see a change only if it leaves all their requests as they were.
+     *   <li>A change whose function throws on the step's version of the data is not seen. In an update, take an amount
+     *       from its event, and not from a value that an earlier update may have changed.
+     * </ul>
      */
     public <E> StepBuilder<T> compensate(Class<E> type, Function<? super T, ? extends E> event) {
         compensation = once(compensation, new Step.Publish<>(type, event), "a compensation");
         return this;
     }
 
-    /** Undoes the step by calling an effect. As with an event, there may be nothing to undo. */
+    /**
+     * Undoes the step by calling an effect. As with {@linkplain #compensate(Class, Function) an event}, there may be
+     * nothing to undo. Warren waits for the step's running call, up to its timeout, before it compensates it.
+     */
     public <Q> StepBuilder<T> compensate(Effect<Q> effect, Function<? super T, ? extends Q> request) {
         compensation = once(compensation, new Step.Call<>(effect.name(), request), "a compensation");
         return this;
     }
 
-    /** Waits for an event that confirms the published compensation, and retries the compensation without it. */
+    /**
+     * Waits for an event that confirms the published compensation, and retries the compensation without it. Otherwise
+     * the next compensation can begin before the participant has acted. After a late success, the step waits for a new
+     * confirmation. A class of {@link #failsOn} that several steps share can refuse the compensation, which parks the
+     * instance.
+     */
     public StepBuilder<T> compensatedOn(Class<?> event) {
         confirmation = once(confirmation, event, "an event that confirms its compensation");
         return this;

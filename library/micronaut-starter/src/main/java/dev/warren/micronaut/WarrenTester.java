@@ -30,6 +30,10 @@ import javax.sql.DataSource;
  * assertThat(warren.published(OrderPlaced.class)).extracting(OrderPlaced::item).containsExactly("book");
  * }
  *
+ * <p>Like the real template, the recording one refuses an event that the application does not publish or cannot write
+ * as JSON, a reserved header, and a call without a transaction. Without a {@code DataSource} or a transaction manager,
+ * it needs no transaction. A rollback to a savepoint removes nothing from the recording.
+ *
  * @since 0.1.0
  */
 @Singleton
@@ -131,6 +135,8 @@ public final class WarrenTester {
      *
      * <p>If a listener throws, its transaction is rolled back and this method throws the exception; a checked one is
      * wrapped in an {@link UndeclaredThrowableException}. There are no retries.
+     *
+     * <p>Sagas, and the handlers and interceptors that a {@link WarrenCustomizer} adds, are not called.
      *
      * @throws IllegalArgumentException if the context has no listener for the event, or the event cannot be converted
      */

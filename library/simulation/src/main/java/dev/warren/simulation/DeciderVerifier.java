@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  *         .verify();
  * }
  *
- * <p>It checks your invariants, that the decider can always end, and that it neither throws nor rejects a reply. For a
- * saga definition, use {@link SagaVerifier}. Not thread-safe.
+ * <p>It checks your invariants, that the decider can always end, that it neither throws nor rejects a reply, and that
+ * it clears or moves each expired deadline. For a saga definition, use {@link SagaVerifier}. Not thread-safe.
  *
  * @since 0.1.0
  */

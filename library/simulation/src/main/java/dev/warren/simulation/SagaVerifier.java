@@ -24,7 +24,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * Checks one instance of a saga definition in every order of replies, timeouts and duplicates, without a broker or
- * database. The participants are derived from the steps: each answers, refuses, stays silent, or answers late or twice.
+ * database. For a hand-written decider, use {@link DeciderVerifier}. Not thread-safe.
  *
  * {@snippet :
  * SagaVerifier.verify(TRIP, sampleTrip);
@@ -35,10 +35,39 @@ import java.util.function.UnaryOperator;
  *         .verify();
  * }
  *
- * <p>It checks that the saga can always end or be ended by an operator, that every step that took effect is kept or compensated, that no function
- * of the definition throws, and that the final event is published exactly once. It does not check what a
- * compensation means. For a hand-written decider, use
- * {@link DeciderVerifier}. Not thread-safe.
+ * <h2>What it explores</h2>
+ *
+ * <ul>
+ *   <li>A participant answers, refuses, stays silent with or without effect, or answers late or twice.
+ *   <li>The event for a step that only waits arrives before the step or the start.
+ *   <li>A call returns, is refused, is lost in a crash, throws with or without effect, or ends after its timeout.
+ *   <li>A compensation succeeds, overtakes its command, fails, or is not confirmed.
+ * </ul>
+ *
+ * <p>The report states the bounds of the search, and what it assumes about the participants. The search skips states
+ * that differ only in counters or outstanding answers, so write invariants about data, statuses and the reason.
+ *
+ * <h2>What it checks</h2>
+ *
+ * <ul>
+ *   <li>From every state, timers or an operator can end the saga, even if no participant answers.
+ *   <li>In a completed saga, every step is in effect except those that were skipped or given up. In a failed saga, only
+ *       steps with {@code noCompensation()} remain in effect.
+ *   <li>Every step that publishes or calls before the pivot has a compensation or {@code noCompensation()}.
+ *   <li>No function throws, changes the key or changes the data in place, and the data survives JSON.
+ *   <li>No step or compensation sends a value from a reply that may not have arrived, unless it sends the whole data.
+ *   <li>No update contradicts a step that has begun. Outside loops, any change contradicts a request that is the whole
+ *       data.
+ *   <li>No command is repeated by a second step, with other content, or after the 30 days for which an inbox remembers
+ *       it.
+ *   <li>Each reply has the saga's key as its subject, judged by a sample reply or else by the names of its components.
+ *   <li>No step waits for a reply that has already arrived, and no reminder is due after its step's timeout.
+ *   <li>A loop can end within 10,000 successful iterations or be cancelled, and its data stops growing within 500.
+ *   <li>The final event is published exactly once.
+ * </ul>
+ *
+ * <p>It does not check what a compensation means, the function of {@code startsOn}, the handlers of effects, or
+ * conflicts between instances.
  *
  * @param <T> the saga's data
  * @since 0.1.0
@@ -101,8 +130,12 @@ public final class SagaVerifier<T> {
     }
 
     /**
-     * Sets sample replies, updates or cancellation events. Several of one class are alternatives, and each is explored. For any
-     * other class, the verifier creates a record with the saga's key as its subject.
+     * Sets sample replies, updates or cancellation events. Several of one class are alternatives, and each is explored.
+     * Pass one if an event is not a record, or validates its values.
+     *
+     * <p>For any other class, the verifier creates a record with the saga's key as its subject. Its other components
+     * are copied from the data by name and type, or get placeholders. An update also gets a variant that changes the
+     * data.
      */
     public SagaVerifier<T> replies(Object... events) {
         for (Object event : events) {
@@ -193,7 +226,10 @@ public final class SagaVerifier<T> {
         return this;
     }
 
-    /** Sets how many iterations of each loop are explored. The default is 3. */
+    /**
+     * Sets how many iterations of each loop are explored. The default is 3. A loop that ends within 100 is then
+     * followed in one order.
+     */
     public SagaVerifier<T> iterations(int most) {
         iterations = requireAtLeast(1, most, "iterations");
         return this;
@@ -232,6 +268,9 @@ public final class SagaVerifier<T> {
 
     /**
      * Explores every state within the bounds, and prints the result to standard output. It blocks until it is done.
+     *
+     * <p>To run the printed story, supply the variable {@code saga}, and any value that it shows as {@code null}
+     * because it was neither a record nor parsable from text.
      *
      * @throws AssertionError for a fault, with the shortest sequence that shows it as a {@link Story}; or if the search
      *     reaches {@link #maxStates}, with what it has covered and the bounds with which it finishes

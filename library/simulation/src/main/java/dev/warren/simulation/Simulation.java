@@ -39,6 +39,9 @@ import java.util.stream.LongStream;
  * <p>The same seed reproduces the same run, unless the scenario uses other sources of randomness or time. Not
  * thread-safe.
  *
+ * <p>Your SQL and your handlers are not simulated, and outages do not postpone deadlines. A run fails if it is still
+ * busy after 20,000 steps. Warren logs every step, so set the logger {@code dev.warren} to {@code OFF}.
+ *
  * @since 0.1.0
  */
 public final class Simulation {

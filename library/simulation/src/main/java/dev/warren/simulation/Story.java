@@ -61,7 +61,14 @@ public final class Story<S, I, F> {
         return new Story<>(decider, null, START_TIME, null, List.of());
     }
 
-    /** Starts a story for a saga definition. Its first input is usually {@link SagaDefinition#start}. */
+    /**
+     * Starts a story for a saga definition. Its first input is usually {@link SagaDefinition#start}.
+     *
+     * <p>A story has no messages, so a reply counts as naming its step's command once that is sent. A reply that
+     * several steps share goes to the item whose key it contains, or else to the one step that waits. To name the step,
+     * pass a {@link SagaInput.Answered}. A second starting event does not become a dead letter. The same holds in a
+     * {@link Simulation}.
+     */
     public static <T> Story<SagaState<T>, SagaInput, SagaCall> of(SagaDefinition<T> saga) {
         return of(SagaDeciders.of(saga));
     }

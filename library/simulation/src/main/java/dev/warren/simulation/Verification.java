@@ -24,7 +24,15 @@ public record Verification(
         assumptions = List.copyOf(assumptions);
     }
 
-    /** Returns the probable mistakes that do not break the protocol, such as a compensation that equals its request. */
+    /**
+     * Returns the probable mistakes that do not break the protocol:
+     *
+     * <ul>
+     *   <li>A compensation equals its own request, or the compensation of another step or item.
+     *   <li>A compensation's event has another subject than its request.
+     *   <li>A step after the pivot has {@code failsOn} and no alternative, so a refusal parks the instance.
+     * </ul>
+     */
     public List<String> warnings() {
         return bounds.stream().filter(it -> it.startsWith(WARNING)).toList();
     }

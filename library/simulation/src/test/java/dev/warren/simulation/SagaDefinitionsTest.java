@@ -48,6 +48,7 @@ class SagaDefinitionsTest {
 
     @Test
     void a_definition_runs_in_a_story() {
+        // manual:begin
         var story = Story.of(TRIP)
                 .given(TRIP.start(SAMPLE))
                 .whenConsumed(new RoomReserved(ID, "7"), 1)
@@ -55,6 +56,7 @@ class SagaDefinitionsTest {
                 .when(new SagaInput.TimedOut(ID.toString(), "flight"))
                 .expectEvents(new CancelFlight(ID), new ReleaseRoom(ID), new TripCancelled(ID, "flight timed out"))
                 .expectThat("it has failed", trip -> trip.status() == SagaStatus.COMPENSATED);
+        // manual:end
 
         assertThatThrownBy(() ->
                         story.expectThat("it is running", trip -> trip.status().isActive()))

@@ -36,6 +36,16 @@ class SagaVerifierTest {
     record Receipt(String number) {}
 
     @Test
+    void the_saga_of_the_manual_keeps_its_condition_under_cancellation() {
+        // manual:begin
+        SagaVerifier.of(TRIP, new Trip(UUID.randomUUID(), 100, null))
+                .cancellation()
+                .atEnd("a paid trip has a room", (trip, done) -> !done.contains("pay") || done.contains("room"))
+                .verify();
+        // manual:end
+    }
+
+    @Test
     void the_saga_of_the_manual_is_verified_and_the_report_states_the_bounds() {
         var result = SagaVerifier.verify(TRIP, SAMPLE);
 

@@ -68,13 +68,13 @@ final class Trips {
             };
         }
     }
+    // manual:end
 
     static WarrenBuilder trips() {
         return Warren.service("trips")
                 .publishes(TripRequested.class, TripCancelled.class)
                 .consumes(RoomReserved.class);
     }
-    // manual:end
 
     static WarrenBuilder rooms() {
         return Warren.service("rooms").publishes(RoomReserved.class).consumes(TripRequested.class, TripCancelled.class);

@@ -25,6 +25,19 @@ import javax.sql.DataSource;
  * assertThat(warren.published(OrderPlaced.class)).extracting(OrderPlaced::item).containsExactly("book");
  * }
  *
+ * <p>Like the real template, the recording one refuses an event that the application does not publish or cannot write
+ * as JSON, a reserved header, and a call without a transaction. Without a {@code DataSource} or a transaction manager,
+ * it needs no transaction.
+ *
+ * <p>A slice gets the recording template whatever the value of {@code warren.enabled}, unless a {@code @MockitoBean} or
+ * another template bean replaces it. It accepts any event, treats every {@code @Event} class as a domain event, and
+ * skips the conversion to JSON. To deliver an event there, {@code @Import} the listener's class.
+ *
+ * <p>With a real broker, cached test contexts would consume from the same queues. Warren therefore stops in an unused
+ * context, and starts again when a test returns to it, which resumes paused handlers. On Spring Boot 4, this requires
+ * that {@code spring.test.context.cache.pause} is not {@code never}. On Spring Boot 3, {@code @TestExecutionListeners}
+ * must use {@code MERGE_WITH_DEFAULTS}.
+ *
  * @since 0.1.0
  */
 public final class WarrenTester {
@@ -116,6 +129,8 @@ public final class WarrenTester {
      *
      * <p>If a listener throws, its transaction is rolled back and this method throws the exception; a checked one is
      * wrapped in an {@link java.lang.reflect.UndeclaredThrowableException}. There are no retries.
+     *
+     * <p>Sagas, and the handlers and interceptors that a {@link WarrenCustomizer} adds, are not called.
      *
      * @throws IllegalArgumentException if the context has no listener for the event, or the event cannot be converted
      */

@@ -26,6 +26,9 @@ import org.testcontainers.utility.DockerImageName;
  * on port 15672 accepts the user {@code guest}; a new node of the locally installed RabbitMQ; a Docker container.
  * Instances are immutable.
  *
+ * <p>Docker Engine 29 can reject the Testcontainers of Micronaut 4 and Spring Boot 3. If Docker is not found, add
+ * {@code org.testcontainers:testcontainers:2.0.5} with the {@code test} scope.
+ *
  * @param host the broker's host
  * @param port the AMQP port
  * @param admin a client for the management API

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * An empty database on a real PostgreSQL server that all tests in this JVM share. The server is stopped and its data is
  * deleted when the JVM exits. Instances are immutable.
  *
+ * <p>To build your own pool, log in as the {@link #owner()}, because the {@link #user()} cannot create tables.
+ *
  * @param name the name of the database
  * @param jdbcUrl the JDBC URL, without credentials
  * @param user the application role, which can read and write the tables

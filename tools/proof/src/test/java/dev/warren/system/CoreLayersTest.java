@@ -10,38 +10,64 @@ import dev.warren.Warren;
 import dev.warren.internal.connections.Failures;
 import dev.warren.internal.saga.SagaEngine;
 import dev.warren.internal.support.Lifecycle;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The table of the core's packages in the manual is the definition of its layers. */
+/** Defines the layers of the core. The {@code package-info} of each package says what it contains. */
 @Tag("slow")
 class CoreLayersTest {
-    private static final String ROOT = Warren.class.getPackageName();
-    private static final Pattern ROW = Pattern.compile("(?m)^\\| `([a-z.]+)` \\|");
+
+    /** A package uses only those that follow it. */
+    private static final List<String> PACKAGES = List.of(
+            "dev.warren.internal.starter",
+            "dev.warren",
+            "dev.warren.internal.spi",
+            "dev.warren.internal.runtime",
+            "dev.warren.internal.declarations",
+            "dev.warren.internal.recovery",
+            "dev.warren.internal.saga",
+            "dev.warren.saga",
+            "dev.warren.internal.handlers",
+            "dev.warren.internal.deadletters",
+            "dev.warren.internal.decider",
+            "dev.warren.internal.consume",
+            "dev.warren.internal.requests",
+            "dev.warren.internal.publish",
+            "dev.warren.internal.journal",
+            "dev.warren.internal.health",
+            "dev.warren.internal.events",
+            "dev.warren.internal.jdbc",
+            "dev.warren.internal.amqp",
+            "dev.warren.messaging.requests",
+            "dev.warren.messaging.database",
+            "dev.warren.internal.codec",
+            "dev.warren.messaging.recovery",
+            "dev.warren.messaging",
+            "dev.warren.internal.connections",
+            "dev.warren.messaging.registry",
+            "dev.warren.messaging.deadletters",
+            "dev.warren.messaging.broker",
+            "dev.warren.messaging.encoding",
+            "dev.warren.internal.support");
+
     private static final JavaClasses CORE = new ClassFileImporter()
             .importUrl(Warren.class.getProtectionDomain().getCodeSource().getLocation());
 
     @Test
-    void the_table_has_each_package_once() throws IOException {
-        assertThat(packages())
+    void the_list_has_each_package_once() {
+        assertThat(PACKAGES)
                 .containsExactlyInAnyOrderElementsOf(
                         CORE.stream().map(JavaClass::getPackageName).distinct().toList());
     }
 
     @Test
-    void a_package_uses_only_those_that_follow_it() throws IOException {
-        List<String> packages = packages();
-
+    void a_package_uses_only_those_that_follow_it() {
         assertThat(CORE.stream().flatMap(type -> type.getDirectDependenciesFromSelf().stream()))
-                .filteredOn(use -> packages.contains(packageOf(use.getTargetClass())))
+                .filteredOn(use -> PACKAGES.contains(packageOf(use.getTargetClass())))
                 .isNotEmpty()
-                .filteredOn(use -> packages.indexOf(packageOf(use.getTargetClass()))
-                        < packages.indexOf(packageOf(use.getOriginClass())))
+                .filteredOn(use -> PACKAGES.indexOf(packageOf(use.getTargetClass()))
+                        < PACKAGES.indexOf(packageOf(use.getOriginClass())))
                 .map(Dependency::getDescription)
                 .isEmpty();
     }
@@ -87,12 +113,5 @@ class CoreLayersTest {
 
     private static String packageOf(JavaClass type) {
         return type.getPackageName();
-    }
-
-    private static List<String> packages() throws IOException {
-        return ROW.matcher(Files.readString(Path.of("../../docs/reference/architecture.md")))
-                .results()
-                .map(row -> row.group(1).equals(ROOT) ? ROOT : ROOT + "." + row.group(1))
-                .toList();
     }
 }

@@ -10,44 +10,55 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each guarantee in the manual names tests that CI runs. */
+/** Each guarantee in the manual has tests that CI runs. */
 class GuaranteesTest {
     private static final Path PROJECT = Path.of("../..").toAbsolutePath().normalize();
     private static final Path PAGE = PROJECT.resolve("docs/reference/guarantees.md");
-    private static final Pattern MENTION = Pattern.compile("`(\\w+(?:Test|IT))`(†?)");
+    private static final Path LIST = PROJECT.resolve("tools/guarantees.txt");
+    private static final Pattern BOLD = Pattern.compile("(?s)\\*\\*(.+?)\\.?\\*\\*");
+    private static final Pattern TESTS = Pattern.compile("(?m)^ +Tests: (.+)");
     private static final Pattern CONDITION = Pattern.compile("@(Enabled|Disabled)\\w*");
     private static final Pattern ONLY_WHEN_LONG =
             Pattern.compile("(@Enabled|@Disabled|assume)\\w*\\([^;{]*\"warren\\.long\"");
 
     @Test
-    void each_guarantee_names_a_test() throws IOException {
-        assertThat(Files.readString(PAGE).split("\n\n(?=\\*\\*|#)"))
-                .filteredOn(paragraph -> paragraph.startsWith("**"))
+    void each_guarantee_of_the_manual_is_in_the_list() throws IOException {
+        assertThat(BOLD.matcher(Files.readString(PAGE)).results())
+                .map(it -> it.group(1).replaceAll("\\s+", " ") + ".")
+                .as("the bold statements of %s, each of which begins an entry of %s", PAGE, LIST)
                 .isNotEmpty()
-                .allSatisfy(guarantee -> assertThat(guarantee).containsPattern(MENTION));
+                .isSubsetOf(entries().map(it -> it.split("\n", 2)[0]).toList());
     }
 
     @Test
-    void the_named_tests_exist_are_never_disabled_and_are_marked_if_slow() throws IOException {
+    void each_guarantee_names_a_test() throws IOException {
+        assertThat(entries()).isNotEmpty().allSatisfy(it -> assertThat(it).containsPattern(TESTS));
+    }
+
+    @Test
+    void the_named_tests_exist_and_are_never_disabled() throws IOException {
         List<Path> tests = Sources.ofTests();
-        assertThat(MENTION.matcher(Files.readString(PAGE)).results())
+        var names = TESTS.matcher(Files.readString(LIST))
+                .results()
+                .flatMap(line -> Stream.of(line.group(1).split(" ")))
+                .distinct();
+
+        assertThat(names)
                 .isNotEmpty()
-                .allSatisfy(mention -> assertThat(tests)
-                        .filteredOn(test -> test.endsWith(mention.group(1) + ".java"))
-                        .as(mention.group())
+                .allSatisfy(name -> assertThat(tests)
+                        .filteredOn(test -> test.endsWith(name + ".java"))
+                        .as(name)
                         .isNotEmpty()
-                        .allSatisfy(test -> {
-                            String source = Files.readString(test);
-                            assertThat(CONDITION.matcher(source).results().map(it -> it.group()))
-                                    .as("conditions that can skip %s", test)
-                                    .isEmpty();
-                            assertThat(source.contains("\n@Tag(\"slow\")"))
-                                    .as("%s is tagged slow", test)
-                                    .isEqualTo(!mention.group(2).isEmpty());
-                        }));
+                        .allSatisfy(test -> assertThat(CONDITION
+                                        .matcher(Files.readString(test))
+                                        .results()
+                                        .map(it -> it.group()))
+                                .as("conditions that can skip %s", test)
+                                .isEmpty()));
     }
 
     @Test
@@ -64,7 +75,11 @@ class GuaranteesTest {
     @Test
     void after_a_run_the_check_names_each_test_that_was_skipped_or_did_not_run(@TempDir Path project)
             throws IOException {
-        write(project.resolve("docs/reference/guarantees.md"), "`RanIT`, `PartlyIT`†, `AbsentIT` and `TwinIT`.");
+        write(project.resolve("tools/guarantees.txt"), """
+                Nothing is lost.
+                    Tests: RanIT PartlyIT
+                    Tests: AbsentIT TwinIT
+                """);
         for (String test : List.of("RanIT", "PartlyIT", "AbsentIT", "TwinIT", "UnnamedIT")) {
             write(project.resolve("one/src/test/java/shop/" + test + ".java"), "");
         }
@@ -92,7 +107,11 @@ class GuaranteesTest {
                         "GUARANTEE_NOT_TESTED: shop.AbsentIT in one did not run",
                         "GUARANTEE_NOT_TESTED: shop.PartlyIT in one skipped a test",
                         "GUARANTEE_NOT_TESTED: shop.TwinIT in other did not run",
-                        "The manual names these tests as proof of a guarantee. Their reports give the reasons.");
+                        "These tests are named in tools/guarantees.txt. Their reports give the reasons.");
+    }
+
+    private static Stream<String> entries() throws IOException {
+        return Stream.of(Files.readString(LIST).split("\n\n")).filter(it -> !it.startsWith("#"));
     }
 
     private static void write(Path file, String text) throws IOException {

@@ -33,7 +33,10 @@ class ReadmeTest {
         "docs/library/saga-processes.md, library/simulation/src/test/java/dev/warren/simulation/processes/Reservation.java",
         "docs/library/saga-processes.md, library/simulation/src/test/java/dev/warren/simulation/processes/Approval.java",
         "docs/library/saga-processes.md, library/simulation/src/test/java/dev/warren/simulation/processes/Subscription.java",
-        "docs/library/deciders.md, library/simulation/src/test/java/dev/warren/simulation/Trips.java",
+        "docs/library/saga-processes.md, library/simulation/src/test/java/dev/warren/simulation/Trips.java",
+        "docs/library/testing.md, library/core/src/test/java/dev/warren/TestKitExampleIT.java",
+        "docs/library/testing.md, library/simulation/src/test/java/dev/warren/simulation/SagaVerifierTest.java",
+        "docs/library/testing.md, library/simulation/src/test/java/dev/warren/simulation/SagaDefinitionsTest.java",
         "docs/library/frameworks.md, examples/spring-boot/src/main/java/com/example/shop/Orders.java"
     })
     void a_service_in_the_manual_is_one_that_is_compiled(String page, String source) throws IOException {

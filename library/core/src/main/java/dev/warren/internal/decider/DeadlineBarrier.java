@@ -36,6 +36,16 @@ import org.slf4j.LoggerFactory;
  * Keeps deadlines behind the messages that reached a queue before them. While a saga or decider has an expired deadline,
  * a thread runs {@linkplain BarrierRound rounds} for its queues, and passes on the time up to which deadlines may expire.
  * It does not matter why the messages wait. Thread-safe.
+ *
+ * <p>The queues of other handlers do not count. A saga instance also waits for its messages that are retried, postponed
+ * or held, even behind a dead letter, and for the events that a restore has undone. These messages can be overtaken:
+ *
+ * <ul>
+ *   <li>a dead letter;
+ *   <li>a held event whose release takes over 30 seconds to commit;
+ *   <li>a message that another program has taken from the queue, after about a minute;
+ *   <li>for a decider with its own table, a retry, and the events that its effects hold back.
+ * </ul>
  */
 public final class DeadlineBarrier {
 

@@ -23,6 +23,10 @@ import org.slf4j.LoggerFactory;
  * <p>A reported commit does not prove that an event is stored. The application may have rolled back to a savepoint, rolled
  * back the connection, or caught an SQL error, after which PostgreSQL answers the commit with a rollback. All three can be
  * ruled out without a round trip. If one cannot, a single query after the commit finds the events that are stored.
+ *
+ * <p>That query follows the commit of a handler, of JPA in Spring Boot, and of an event under a savepoint. To notice a
+ * rollback without it, Warren sets {@code default_transaction_read_only} until the transaction ends, which makes no
+ * transaction read-only.
  */
 public final class TransactionEvents implements AutoCloseable {
 

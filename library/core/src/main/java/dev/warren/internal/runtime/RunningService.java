@@ -56,6 +56,10 @@ import java.util.stream.Stream;
 /**
  * Creates the parts of one service, gives each what it uses, and reports their health. The {@link Engine} starts them.
  * Only the code that assembles a service may use this class.
+ *
+ * <p>A few parts are created elsewhere. {@link MessagePath} creates the relay, the sweep, {@code Deliveries} and the
+ * decider's loop, and {@code SagaRuntime} the parts of the sagas. The engine creates the request client and the request
+ * handlers after the other parts have started.
  */
 public final class RunningService {
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** The fake answers as docs/library/console.md describes, behind an application that requires a CSRF token. */
+/** The fake answers like the console's API, behind an application that requires a CSRF token. */
 class DeadLettersByUrlTest {
 
     private static final String ID = "0198c0de-0000-7000-8000-000000000001";
