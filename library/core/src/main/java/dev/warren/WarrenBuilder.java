@@ -416,6 +416,8 @@ public final class WarrenBuilder {
      * erase a dead letter of the erasing event, delayed events that are published in or after its transaction, a note
      * on a dead letter whose retention has ended, or your tables and logs. It finds another publisher's CloudEvent by
      * its {@code subject}, which must be the id alone. It does not see a UUID in {@code data_base64} or in UTF-16 text.
+     *
+     * <p>If the erasing event is delayed, it erases only in the services that consume it.
      */
     public WarrenBuilder erasesSubjectOn(Class<?> event) {
         return erasesSubjectOn(event, new Class<?>[0]);
