@@ -25,8 +25,8 @@ class ManualTest {
     private static final CommandLine WARREN = Warren.commandLine();
     private static final Path PROJECT = Path.of("../..");
     private static final String INDEX = "docs/README.md";
-    private static final Set<String> GENERATED = Set.of(
-            "docs/reference/commands.md", "docs/reference/configuration.md", "docs/reference/library-configuration.md");
+    private static final Set<String> GENERATED =
+            Set.of("docs/reference/commands.md", "docs/reference/configuration.md");
     private static final int MAX_COLUMNS = 120;
     private static final int MAX_CELL_LENGTH = 140;
 

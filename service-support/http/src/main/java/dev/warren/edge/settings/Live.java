@@ -11,6 +11,11 @@ import java.lang.annotation.Target;
  * through {@link LiveSettings}. Each component must have a default, and the constructor must validate it independently
  * of the other components. Values are logged, so the record must not contain secrets.
  *
+ * <p>A service that is a module of this repository follows the settings file if it depends on
+ * {@code dev.warren:warren-settings}. That module builds on this HTTP layer, and is not for a service with one of the
+ * library's starters. {@code ./warren settings set} validates the settings of the modules on which {@code tools/dev}
+ * depends, and needs {@code --own} for any other.
+ *
  * @since 0.1.0
  */
 @Introspected

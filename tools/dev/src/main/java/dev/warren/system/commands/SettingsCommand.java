@@ -23,7 +23,26 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 
 /** Writes and reads the file of changes that the services follow; none of them has to run. */
-@Command(name = "settings", description = "View and change service settings at runtime, without a restart.")
+@Command(
+        name = "settings",
+        description = "View and change service settings at runtime, without a restart.",
+        footer = {
+            "%nA value for one service overrides a value for all services. To remove it, give unset the same"
+                    + " --service.",
+            "%nThe changes are lines in the file that the services' WARREN_SETTINGS_FILE names. For ./warren up,"
+                    + " it is .warren/settings.jsonl, which is deleted with the local data. For Compose, it is"
+                    + " deploy/docker/settings/settings.jsonl, which the user with the ID 10001 must be able to read."
+                    + " On one server, it is production/live-settings/settings.jsonl.",
+            "%nOn Kubernetes, change a local file named settings.jsonl with --file, and keep it in version"
+                    + " control, because an outdated copy undoes newer changes. Pods typically see a change within two"
+                    + " minutes after you apply the file:",
+            "%n    kubectl create configmap live-settings --from-file settings.jsonl \\",
+            "      --dry-run=client -o yaml | kubectl -n warren apply -f -",
+            "%nA service skips an invalid line, and logs SETTING_REFUSED. It silently ignores a misspelled setting"
+                    + " that --own has set for all services. While it cannot read the file, it keeps its current"
+                    + " values. If the file is deleted, the startup configuration applies again. Anyone who can write"
+                    + " to the file can alter its history, so it is no audit log."
+        })
 public final class SettingsCommand extends CommandGroup {
 
     @Option(

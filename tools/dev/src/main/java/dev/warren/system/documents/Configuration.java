@@ -2,11 +2,13 @@ package dev.warren.system.documents;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.warren.extras.settings.Changeable;
 import dev.warren.internal.runtime.EngineSettings;
 import dev.warren.internal.support.Settings;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URL;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -16,7 +18,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The page of the shop's settings. Its base lists those that no record describes. */
+/** The page of the settings of the shop and the library. Its base lists those that no record describes. */
 final class Configuration {
 
     static final String HEADER = "| Setting | Type | Default | Description |\n|---|---|---|---|\n";
@@ -29,24 +31,11 @@ final class Configuration {
 
     private Configuration() {}
 
-    /** As Markdown; the same as long as the code is. */
-    static String text() {
-        try {
-            var page = new StringBuilder(
-                    BasePage.read("configuration-base.md").replace("<!-- library defaults -->\n", differingDefaults()));
-            ofServices()
-                    .sorted(Comparator.comparing(Section::name).thenComparing(Section::type))
-                    .forEach(section -> {
-                        page.append("\n")
-                                .append(section.meaning())
-                                .append("\n\n")
-                                .append(HEADER);
-                        section.rows().forEach(page::append);
-                    });
-            return page.toString();
-        } catch (IOException e) {
-            throw new UncheckedIOException("The descriptions of the settings could not be read", e);
-        }
+    static String text(Path project) throws IOException {
+        return base().replace("<!-- shop settings -->\n", shopSettings())
+                .replace("<!-- library defaults -->\n", differingDefaults())
+                .replace("<!-- library settings -->\n", LibraryConfiguration.settings())
+                .replace("<!-- starter properties -->\n", LibraryConfiguration.starterProperties(project));
     }
 
     /** Returns the names of all settings of the shop and the library. */
@@ -57,6 +46,29 @@ final class Configuration {
                 EngineSettings.GROUPS.stream()
                         .flatMap(group -> Settings.of(group).stream())
                         .map(Settings.Known::name));
+    }
+
+    private static String base() throws IOException {
+        try (var base = Configuration.class.getResourceAsStream("configuration-base.md")) {
+            return new String(base.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    private static String shopSettings() throws IOException {
+        List<Section> sections = ofServices()
+                .sorted(Comparator.comparing(Section::name).thenComparing(Section::type))
+                .toList();
+        var text = new StringBuilder();
+        String heading = "";
+        for (Section section : sections) {
+            if (!section.name().equals(heading)) {
+                heading = section.name();
+                text.append("\n### %s\n".formatted(heading));
+            }
+            text.append("\n%s\n\n".formatted(section.meaning())).append(HEADER);
+            section.rows().forEach(text::append);
+        }
+        return text.toString();
     }
 
     private static String differingDefaults() {
@@ -86,7 +98,11 @@ final class Configuration {
                                         it.get("name").asText(),
                                         it.get("type").asText(),
                                         it.path("defaultValue").asText(),
-                                        words(it)))));
+                                        liveMark(it) + words(it)))));
+    }
+
+    private static String liveMark(JsonNode setting) {
+        return Changeable.includes(setting.get("name").asText()) ? "**Live.** " : "";
     }
 
     /** Libraries describe theirs in files of the same name, and a jar may be on the class path more than once. */

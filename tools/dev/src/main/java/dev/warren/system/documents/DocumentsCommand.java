@@ -21,7 +21,6 @@ public final class DocumentsCommand implements Callable<Integer> {
     static final Path OPENAPI = Path.of("order-service/src/main/resources/openapi.yaml");
     static final Path ASYNCAPI = Path.of("events-schema/src/main/resources/asyncapi.yaml");
     static final Path CONFIGURATION = Path.of("docs/reference/configuration.md");
-    static final Path LIBRARY_CONFIGURATION = Path.of("docs/reference/library-configuration.md");
     static final Path HINTS = Path.of("library/core/src/main/resources/META-INF/spring-configuration-metadata.json");
 
     @Spec
@@ -38,8 +37,7 @@ public final class DocumentsCommand implements Callable<Integer> {
         Files.writeString(project.resolve(OPENAPI), OpenApi.text());
         Files.writeString(project.resolve(ASYNCAPI), ShopMessages.asyncApi());
         ProtoFiles.write(project.resolve(ASYNCAPI).resolveSibling("schemas"));
-        Files.writeString(project.resolve(CONFIGURATION), Configuration.text());
-        Files.writeString(project.resolve(LIBRARY_CONFIGURATION), LibraryConfiguration.text(project));
+        Files.writeString(project.resolve(CONFIGURATION), Configuration.text(project));
         Files.writeString(project.resolve(HINTS), LibraryConfiguration.hints());
         for (var file : Deployment.texts(project).entrySet()) {
             Path path = project.resolve(file.getKey());

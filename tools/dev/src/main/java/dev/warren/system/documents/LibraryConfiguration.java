@@ -21,10 +21,9 @@ final class LibraryConfiguration {
 
     private LibraryConfiguration() {}
 
-    /** Returns the page of the manual. */
-    static String text(Path project) throws IOException {
-        var page = new StringBuilder(BasePage.read("library-configuration-base.md")
-                .replace("<!-- starter properties -->\n", starterProperties(project)));
+    /** Returns a heading and a table for each group of {@code messaging.*} settings. */
+    static String settings() {
+        var page = new StringBuilder();
         for (var type : EngineSettings.GROUPS) {
             var group = type.getAnnotation(Setting.Group.class);
             page.append("\n### %s\n\n".formatted(group.name())).append(Configuration.HEADER);
@@ -66,7 +65,8 @@ final class LibraryConfiguration {
         return Settings.written(EngineSettings.BUILDER_DEFAULTS.getOrDefault(setting.name(), setting.usual()));
     }
 
-    private static String starterProperties(Path project) throws IOException {
+    /** Returns a table row for each property of the starters. */
+    static String starterProperties(Path project) throws IOException {
         JsonNode metadata = JSON.readTree(project.resolve(STARTER_METADATA).toFile());
         var rows = new StringBuilder();
         for (JsonNode property : metadata.path("properties")) {

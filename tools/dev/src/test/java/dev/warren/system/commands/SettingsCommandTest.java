@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.extras.settings.Changeable;
 import dev.warren.system.check.Limits;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,7 +87,12 @@ class SettingsCommandTest {
     }
 
     @Test
-    void the_manual_lists_all_that_can_change() {
-        assertThat(Path.of("../../docs/operations/live-settings.md")).content().contains(Changeable.names());
+    void the_manual_marks_all_that_can_change() throws IOException {
+        List<String> marked = Files.readAllLines(Path.of("../../docs/reference/configuration.md")).stream()
+                .filter(row -> row.contains("| **Live.** "))
+                .map(row -> row.split("`", -1)[1])
+                .toList();
+
+        assertThat(marked).containsExactlyInAnyOrderElementsOf(Changeable.names());
     }
 }

@@ -83,17 +83,12 @@ class DocumentsTest {
 
     @Test
     void the_list_of_settings_is_the_generated_one() throws IOException {
-        assertUpToDate(DocumentsCommand.CONFIGURATION, Configuration.text());
+        assertUpToDate(DocumentsCommand.CONFIGURATION, Configuration.text(PROJECT));
     }
 
     @Test
     void what_editors_know_of_the_runtimes_settings_is_the_generated_one() throws IOException {
         assertUpToDate(DocumentsCommand.HINTS, LibraryConfiguration.hints());
-    }
-
-    @Test
-    void the_list_of_the_librarys_settings_is_the_generated_one() throws IOException {
-        assertUpToDate(DocumentsCommand.LIBRARY_CONFIGURATION, LibraryConfiguration.text(PROJECT));
     }
 
     @Test
@@ -128,7 +123,7 @@ class DocumentsTest {
                 }
             }
         }
-        String page = LibraryConfiguration.text(PROJECT);
+        String page = LibraryConfiguration.starterProperties(PROJECT);
 
         assertThat(found("(?m)^\\| `(warren\\.[^`]+)`", page))
                 .as("the properties in %s", LibraryConfiguration.STARTER_METADATA)
@@ -150,7 +145,7 @@ class DocumentsTest {
     void what_is_read_past_the_settings_records_is_on_their_list_too() throws IOException {
         var read = Pattern.compile(
                 "@Value\\(\"\\$\\{(?!micronaut\\.|info\\.|warren\\.clock-offset)([a-z.-]+)|\"(WARREN_(?!TEST_)[A-Z_]+)");
-        String page = Configuration.text();
+        String page = Configuration.text(PROJECT);
         for (Path file : Sources.ofProduct()) {
             assertThat(read.matcher(Files.readString(file)).results())
                     .as("%s reads what %s does not name", file, DocumentsCommand.CONFIGURATION)

@@ -59,7 +59,7 @@ class ConfigureTest {
         own.addAll(SettingsRules.PER_SERVICE);
         own.addAll(BackupSettings.NAMES);
         var existing = new HashSet<>(own);
-        existing.addAll(documentedVariables("configuration.md"));
+        existing.addAll(documentedVariables());
 
         assertThat(found("(?m)^#(?:[a-z]+\\.)?([A-Z_0-9]+)=", DEPLOYMENT.resolve("settings.example.conf")))
                 .isSubsetOf(existing)
@@ -68,10 +68,7 @@ class ConfigureTest {
 
     @Test
     void every_documented_setting_reaches_a_service() throws IOException {
-        var documented = new HashSet<>(documentedVariables("configuration.md"));
-        documented.addAll(documentedVariables("library-configuration.md"));
-
-        assertThat(documented)
+        assertThat(documentedVariables())
                 .hasSizeGreaterThan(100)
                 .allMatch(name -> Service.ALL.stream().anyMatch(service -> ServiceVariables.reads(service, name)));
     }
@@ -259,8 +256,9 @@ class ConfigureTest {
                 .toList();
     }
 
-    private static List<String> documentedVariables(String page) throws IOException {
-        return found("(?m)^\\| `([a-z0-9-]+\\.[a-z0-9.-]+)` \\|", Path.of("../../docs/reference", page)).stream()
+    private static List<String> documentedVariables() throws IOException {
+        Path page = Path.of("../../docs/reference/configuration.md");
+        return found("(?m)^\\| `([a-z0-9-]+\\.[a-z0-9.-]+)` \\|", page).stream()
                 .map(name -> name.toUpperCase(Locale.ROOT).replaceAll("[.-]", "_"))
                 .toList();
     }
