@@ -17,7 +17,8 @@ import picocli.CommandLine.Mixin;
 /** Shows every way an order can go, on the running system. */
 @Command(
         name = "demo",
-        description = "Place nine sample orders that succeed or fail in different ways, and show their events.",
+        description = "Place nine sample orders that succeed or fail in different ways, and show their events."
+                + " Requires the simulated payment provider.",
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:every order had the expected outcome",

@@ -4,11 +4,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** The help of every command as one page. */
+/** The help of the commands for users, as one page. */
 public final class CommandsPage {
 
     private static final String PREAMBLE = """
@@ -21,10 +22,17 @@ public final class CommandsPage {
             ./warren help logs   # describes one command
             ```
 
+            `./warren documents` generates this page from the help texts. It leaves out the commands that test,
+            measure and release Warren itself, which `./warren help` describes.
+
             Wherever a command has an `--order` option, it accepts a full order ID or its last eight characters.
 
-            This page is generated from the help texts by `./warren documents`.
+            If users' text has a character that could reverse or break a line, the commands print an escape such as
+            `\\u202e`, so JSON output keeps its value. The CSV of the command `prices` is escaped only on a terminal.
             """;
+
+    private static final Set<String> FOR_CONTRIBUTORS = Set.of(
+            "bench", "chaos", "contest", "crash-matrix", "documents", "release", "simulate", "site", "test", "timings");
 
     private final StringBuilder page = new StringBuilder(PREAMBLE);
 
@@ -42,7 +50,7 @@ public final class CommandsPage {
     private void below(CommandSpec parent) {
         parent.subcommands().values().stream()
                 .map(CommandLine::getCommandSpec)
-                .filter(it -> !it.helpCommand())
+                .filter(it -> !it.helpCommand() && !FOR_CONTRIBUTORS.contains(it.name()))
                 .sorted(Comparator.comparing(CommandSpec::name))
                 .forEach(command -> {
                     describe(command);
@@ -80,6 +88,16 @@ public final class CommandsPage {
         if (!shared.isEmpty()) {
             page.append("\nShared options: %s\n".formatted(String.join(", ", shared)));
         }
+        String footer = footer(command);
+        if (!footer.isEmpty()) {
+            page.append("\n%s\n".formatted(footer));
+        }
+    }
+
+    /** Picocli reads a footer as a format string. */
+    private static String footer(CommandSpec command) {
+        String format = String.join("\n", command.usageMessage().footer());
+        return format.replace("%n", "\n").replace("%%", "%").strip();
     }
 
     private static String row(String name, ArgSpec argument) {
