@@ -92,10 +92,10 @@ class DocumentsTest {
     }
 
     @Test
-    void the_page_of_error_codes_has_exactly_the_codes_of_the_source() throws Exception {
+    void the_page_of_error_codes_has_exactly_those_of_the_library_and_the_services() throws Exception {
         String page = Files.readString(PROJECT.resolve("docs/reference/error-codes.md"));
-        // A code counts as listed in the first cell of a row, or in a sentence that begins a line with codes.
-        String lists = String.join(" ", found("(?m)^(\\| `[^|]+|`\\w+`, .*)", page));
+        // A code counts as listed in the first cell of a row.
+        String lists = String.join(" ", found("(?m)^(\\| `[^|]+)", page));
         Set<String> listed = found("`([A-Z_0-9]+)`", lists);
         Set<String> reported = ErrorCodes.inSource();
 

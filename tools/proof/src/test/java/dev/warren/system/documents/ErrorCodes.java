@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the error codes that the product reports. */
+/** Finds the error codes of the library and the services. Those of the tools explain themselves in a terminal. */
 final class ErrorCodes {
 
     private static final List<Pattern> REPORTS = Stream.of(
@@ -34,31 +34,24 @@ final class ErrorCodes {
             "dev.warren.messaging.recovery.Gap$Cause",
             "dev.warren.messaging.requests.RequestException$Reason");
 
-    private static final List<String> SCRIPTS = List.of(
-            "warren",
-            "deploy/docker/backup",
-            "deploy/docker/refuse-downgrade",
-            "deploy/docker/restore",
-            "deploy/production/Caddyfile",
-            "deploy/production/shop",
-            "tools/build-release",
-            "tools/check-guarantees",
-            "tools/check-machine",
-            "tools/find-tests",
-            "tools/test-report");
+    private static final List<Path> TOOLS = List.of(
+            Path.of("../../tools"), Path.of("../../library/testkit"), Path.of("../../service-support/fake-stripe"));
+
+    /** These report for the broker and the proxy of a running shop. */
+    private static final List<Path> DEPLOYMENT =
+            List.of(Path.of("../../deploy/docker/refuse-downgrade"), Path.of("../../deploy/production/Caddyfile"));
 
     private ErrorCodes() {}
 
     static Set<String> inSource() throws IOException, ClassNotFoundException {
         var codes = new TreeSet<String>();
         var files = new ArrayList<>(Sources.ofProduct());
-        SCRIPTS.forEach(it -> files.add(Path.of("../..", it)));
+        files.removeIf(file -> TOOLS.stream().anyMatch(tool -> file.startsWith(tool)));
+        files.addAll(DEPLOYMENT);
         for (Path file : files) {
             String source = Files.readString(file);
             REPORTS.forEach(report -> report.matcher(source).results().forEach(it -> codes.add(it.group(1))));
         }
-        // The production deployment's messages begin with the names of variables.
-        codes.removeIf(it -> it.matches("(EDGE_SECURITY|NOTIFICATIONS|PAYMENTS|SHOP)_.*"));
         for (String type : ENUMS) {
             for (Object constant : Class.forName(type).getEnumConstants()) {
                 codes.add(((Enum<?>) constant).name());
