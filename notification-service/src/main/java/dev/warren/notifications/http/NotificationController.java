@@ -94,7 +94,8 @@ final class NotificationController {
 
     /**
      * Returns the subject and text of a notification's email. The text is not stored. It is rendered from the current
-     * template and the user's current name, so it may differ from what was sent.
+     * template and the user's current name, so it may differ from what was sent. The name is {@code …} if user-service
+     * does not return the user.
      */
     @Get("/{id}/text")
     MailView mailText(String id, Caller caller) throws SQLException {

@@ -194,8 +194,8 @@ class OrderListsController {
     record Resent(int orders, boolean more) {}
 
     /**
-     * Resends the pending request of up to 500 orders that are waiting for the given cause. Orders whose request was
-     * sent recently are skipped.
+     * Resends the pending request of up to 500 orders that are waiting for the given cause. Orders that have changed
+     * within {@code orders.usual-wait} are skipped.
      */
     @Post("/waiting/resend")
     @Consumes(MediaType.ALL)

@@ -92,6 +92,20 @@ class DocumentsTest {
     }
 
     @Test
+    void the_page_of_the_http_api_lists_exactly_the_routes_of_the_openapi_document() throws IOException {
+        String page = Files.readString(PROJECT.resolve("docs/reference/http-api.md"));
+        String firstCells = String.join(" ", found("(?m)^(\\| `[^|]+)", page.substring(page.indexOf("## Routes"))));
+        var routes = new TreeSet<String>();
+        for (var path : Yaml.read(OpenApi.text()).get("paths").properties()) {
+            for (var operation : path.getValue().properties()) {
+                routes.add(operation.getKey().toUpperCase(Locale.ROOT) + " " + path.getKey());
+            }
+        }
+
+        assertThat(found("`([^`]+)`", firstCells)).containsExactlyInAnyOrderElementsOf(routes);
+    }
+
+    @Test
     void the_page_of_error_codes_has_exactly_those_of_the_library_and_the_services() throws Exception {
         String page = Files.readString(PROJECT.resolve("docs/reference/error-codes.md"));
         // A code counts as listed in the first cell of a row.
