@@ -18,7 +18,19 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.slf4j.LoggerFactory;
 
-/** Measures what waiting and failing retries cost ten healthy events per second. */
+/**
+ * Measures what waiting and failing retries cost ten healthy events per second. Run it with
+ * {@code -Dwarren.benchmark=true -Dtest.flags=-XX:TieredStopAtLevel=4}.
+ *
+ * <p>The handlers have no names and no log. Latency runs from the start of the transaction to the handler. The waiting
+ * retries are copies of one row, due in an hour.
+ *
+ * <p>In one run on two virtual cores, p50 and p99 were 6 and 12 ms without retries, 6 and 47 ms beside 500,000 waiting
+ * ones (an outbox of 582 MB), and 27 and 502 ms when another 20,000 failed every minute. The database used 0.9, 3.1 and
+ * 25 CPU-seconds per minute, or 1.2 CPU-ms for each failed attempt. On RabbitMQ 4.2, 20,000 events that each failed
+ * three times took 141 s and 238 CPU-seconds with the default schedule. At 50 new events per second, a retry came 49 ms
+ * after its delay at the median, and 112 ms at most.
+ */
 @EnabledIfSystemProperty(named = "warren.benchmark", matches = "true", disabledReason = "it only measures")
 class RetryBenchmarkIT {
 

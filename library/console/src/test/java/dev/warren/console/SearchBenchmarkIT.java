@@ -21,7 +21,13 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** Measures the console with a million rows in each table. Run it with {@code -Dwarren.benchmark=true}. */
+/**
+ * Measures the console with a million rows in each table. Run it with {@code -Dwarren.benchmark=true}.
+ *
+ * <p>The figures are medians, with {@code -Dtest.flags=-XX:TieredStopAtLevel=4}. On two virtual cores, the indexing in
+ * the background took seven minutes. A search then took 7 ms, and the list of dead-letter groups 0.2 s, or 6 s until
+ * the first vacuum.
+ */
 @EnabledIfSystemProperty(named = "warren.benchmark", matches = "true", disabledReason = "it only measures")
 class SearchBenchmarkIT {
 

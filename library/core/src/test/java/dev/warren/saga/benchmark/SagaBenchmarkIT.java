@@ -30,7 +30,14 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.LoggerFactory;
 
-/** Prints the throughput and the CPU time of the manual's saga, as a definition and as a hand-written decider. */
+/**
+ * Prints the throughput and the CPU time of the manual's saga, as a definition and as a hand-written decider.
+ *
+ * <p>Run it with {@code -Dwarren.benchmark=true -Dtest.flags=-XX:TieredStopAtLevel=4}. The figures are medians of
+ * alternating rounds, with 1,000 open sagas. The participants share the JVM and store nothing. The decider stores no
+ * history, running calls or indexes for operators. On two virtual cores with RabbitMQ 3.10, the definition reached 80%
+ * of its throughput, with 2.5 CPU-ms per saga against 1.9.
+ */
 @EnabledIfSystemProperty(named = "warren.benchmark", matches = "true", disabledReason = "it only measures")
 @ExtendWith(NeedsLocalNode.class)
 class SagaBenchmarkIT {

@@ -26,7 +26,14 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** Prints how long an operator and a release wait when a million instances are stored. */
+/**
+ * Prints how long an operator and a release wait when a million instances are stored.
+ *
+ * <p>Run it with {@code -Dwarren.benchmark=true -Dtest.flags=-XX:TieredStopAtLevel=4}. The figures are medians of seven
+ * calls. On two virtual cores, with 10,000 and with 1,000,000 waiting instances, {@code waiting()} and a page of 100
+ * took 4 and 12 ms (18 ms before the first vacuum, and up to 0.5 s for the first call), and {@code checkSagas()} 0.2
+ * and 16 s. A start and a stop took at most 1.4 s, against 1.3 s with three instances.
+ */
 @EnabledIfSystemProperty(named = "warren.benchmark", matches = "true", disabledReason = "it only measures")
 class SagasAtScaleIT {
 

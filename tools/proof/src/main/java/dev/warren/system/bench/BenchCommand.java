@@ -28,6 +28,32 @@ import picocli.CommandLine.Option;
         name = "bench",
         description = "Measure orders per second, latency and CPU time per order, and compare the throughput"
                 + " with the broker's limit or with another build.",
+        footer = {
+            "%nThe isolated system uses the first rabbitmq-server on the PATH. Each report is written to a"
+                    + " folder in bench/results.",
+            "%nThe accepted rate counts until the last response, and the confirmed rate until the last"
+                    + " confirmation. The broker's limit is the median rate of RabbitMQ's PerfTest, with persistent,"
+                    + " confirmed messages of 800 bytes in a quorum queue, divided by the messages per order. The"
+                    + " ratio to it depends less on the machine than the throughput does.",
+            "%nCPU time includes child processes, but no server that Warren did not start. If other"
+                    + " programs were busy, compare only CPU time. Work per order counts events without heartbeats,"
+                    + " statements inside transactions, all transactions including polling, and allocated bytes. A"
+                    + " proxy counts the database round trips at 10 orders/s, with background work, and pipelined"
+                    + " statements once. If an order takes over 100 ms, orders share batches, and that count is too"
+                    + " low.",
+            "%nWith --running, statements are not counted, and latency ends at order-service's decision"
+                    + " unless PostgreSQL has track_commit_timestamp.",
+            "%n--against takes the latest release or a newer revision, and builds it in .warren/builds."
+                    + " Each build has its own broker, database, flags and stock, under this build's load generator,"
+                    + " fakes and check. Both run throughout, so the rest of the machine includes the idle one."
+                    + " PerfTest is left out. To count only round trips, add --phases proxy --runs 1 --warm-up 500.",
+            "%nThe JSON has the fields setting, ordersPerSecond, acceptedPerSecond, cpuMsPerOrder (by"
+                    + " process, with the sums warren, fakes and total), cpuMsPerOrderAt (the same for each rate),"
+                    + " latencyMs and acceptedMs (by rate and percentile), perOrder, allocatedBytesPerOrder,"
+                    + " brokerLimitOrdersPerSecond, ratioToBrokerLimit and throughProxy. With --against, it has"
+                    + " setting, against, findings and comparison, which holds the medians, their ratio and all runs"
+                    + " of each figure."
+        },
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:The measurement completed and the consistency check passed.",

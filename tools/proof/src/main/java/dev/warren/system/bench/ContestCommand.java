@@ -17,6 +17,29 @@ import picocli.CommandLine.Option;
 @Command(
         name = "contest",
         description = "Benchmark the Warren library against a minimal hand-written outbox and other libraries.",
+        footer = {
+            "%nEach contestant is a process from tools/contest, with its own database and quorum queue, on"
+                    + " the first rabbitmq-server on the PATH. It is warmed up until its rate is steady. If the report"
+                    + " says that one had NOT settled, raise --warm-up.",
+            "%nWhen publishing, eight threads share 16 connections. An event is a persistent, mandatory"
+                    + " message, and is deleted after its confirm. The rate counts from the first commit to the last"
+                    + " delivery. No contestant keeps the order of events, and the others keep polling during one's"
+                    + " turn.",
+            "%nby-hand is the least code, without crash recovery, and so the upper limit. warren and"
+                    + " warren-starter have the defaults. warren-no-journal lets the broker write each event once, as"
+                    + " for the other libraries. warren-polling must poll for the commit. The outbox of"
+                    + " warren-full-outbox has had 10 million rows, and holds 100,000 delayed events.",
+            "%nspring-modulith has completion-mode=delete, and republishes on restart. namastack has the"
+                    + " lowest-latency profile of its tuning guide, because by default it relays only 10 keys every"
+                    + " two seconds. Its application.properties explains each value. In these versions, the RabbitMQ"
+                    + " modules of both do not wait for confirms, so a few lines of code with correlated confirms"
+                    + " replace them. transaction-outbox publishes on eight threads, each with a channel.",
+            "%nWhen consuming, each contestant has the same JVM flags, the log level WARN and 10"
+                    + " connections, or 44 for the slow handler. It starts on a queue with 3,000 to 20,000"
+                    + " CloudEvents, and is timed from the first tenth to the last commit. spring-amqp has Spring's"
+                    + " defaults, and inserts the inbox row in a transactional method, or those of a batch with one"
+                    + " statement. The ordered events have 1,000 subjects."
+        },
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:The measurement completed and no event was lost.",

@@ -31,8 +31,11 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A benchmark of support's queries on {@code -Dwarren.stored-orders} orders, of which one in 200 waits, with a user for every five.
- * It checks the answers and prints the response times.
+ * A benchmark of support's queries on {@code -Dwarren.stored-orders} orders, of which one in 200 waits, with a user for
+ * every five. It checks the answers and prints the response times.
+ *
+ * <p>They are medians of 101 sequential requests. With 1,000,000 orders on two virtual cores, each search and list took
+ * 6 to 16 ms.
  */
 @EnabledIfSystemProperty(named = "warren.stored-orders", matches = "\\d+")
 @Tag("slow")
