@@ -370,6 +370,8 @@ services:
       - 127.0.0.1:16686:16686
 
   # The services push their logs to Loki, so no container needs the Docker socket. View the logs in Grafana.
+  # Query them at http://localhost:3000/explore, as in {service_name=~".+"} | order_id="ID". A service looks for Loki
+  # and Jaeger only when it starts. The logs of the broker and the database are only in "docker compose logs".
   loki:
     image: grafana/loki:3.5.3
     profiles: [observability]

@@ -1,4 +1,5 @@
-# deploy/grafana/dashboards, as Grafana sees it.
+# Mount deploy/grafana/provisioning at /etc/grafana/provisioning, and deploy/grafana/dashboards at the path below.
+# The data sources need PROMETHEUS_URL, LOKI_URL and JAEGER_URL in Grafana's environment.
 apiVersion: 1
 providers:
   - name: Warren

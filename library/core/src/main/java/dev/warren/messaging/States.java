@@ -64,7 +64,7 @@ public interface States<K, S, I> {
 
     /**
      * Returns the stored {@linkplain Change#step() trace context} for each expired deadline that has one. Warren uses
-     * it to continue the trace in which the deadline was set. The default returns an empty map.
+     * it to continue the trace in which the deadline was set, with its baggage. The default returns an empty map.
      */
     default Map<I, String> steps(Connection connection, Collection<I> due) throws SQLException {
         return Map.of();

@@ -13,6 +13,9 @@ import org.slf4j.Marker;
  * rows, emails or settings, whichever level is configured for them. That output contains tokens, passwords and personal
  * data, in too many forms to mask. The default {@code logback.xml} installs the filter. Thread-safe.
  *
+ * <p>It recognizes the libraries by a fixed list of packages, so it may not cover one that you add. A service with its
+ * own {@code logback.xml} needs {@code <turboFilter class="dev.warren.edge.logging.SensitiveLoggers" />} in it.
+ *
  * @since 0.1.0
  */
 public final class SensitiveLoggers extends TurboFilter {

@@ -18,6 +18,9 @@ import java.util.concurrent.TimeUnit;
  * Configures OpenTelemetry from the {@code OTEL_…} variables. By default every trace is sampled and kept in memory, and
  * nothing is exported until {@code OTEL_EXPORTER_OTLP_ENDPOINT} is set. If the collector is unavailable, the spans that
  * do not fit into the queue are dropped.
+ *
+ * <p>A sampling ratio does not apply to a trace that begins with a request to {@code /services/NAME/PATH}, or with an
+ * event that is published outside any trace. With the sampler {@code always_off}, events still carry a trace id.
  */
 @Factory
 final class Telemetry {

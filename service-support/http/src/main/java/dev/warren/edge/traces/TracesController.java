@@ -37,7 +37,9 @@ final class TracesController {
 
     /**
      * Returns the spans of one trace that the live instances still hold in memory. With {@code local=true}, only this
-     * instance's spans are returned. An unknown trace has no spans.
+     * instance's spans are returned. An unknown trace has no spans. Instances that were registered over HTTP or
+     * discovered in Kubernetes are not asked. One that fails, is too slow or sends more than 10 MB is listed as
+     * missing.
      */
     @Get("/{traceId}")
     @ApiResponse(responseCode = "200", description = "The spans that were found.", useReturnTypeSchema = true)

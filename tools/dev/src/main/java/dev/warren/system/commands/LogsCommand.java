@@ -19,7 +19,10 @@ import picocli.CommandLine.Parameters;
 /** Shows what the services have logged, as one log. */
 @Command(
         name = "logs",
-        description = "Show the logs of all services in chronological order, with one color per service.",
+        description = "Show the logs of all services in chronological order, with one color per service."
+                + " The files are in .warren/logs. The shop's services rotate theirs at 20 MB and keep four older ones,"
+                + " which can have the JVM's own messages, such as an OutOfMemoryError. The broker's log is in"
+                + " .warren/broker/logs, or in its Docker container.",
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {"1:no log was found, or the service is unknown", "130:interrupted with Ctrl-C"})
 public final class LogsCommand extends WritingCommand {

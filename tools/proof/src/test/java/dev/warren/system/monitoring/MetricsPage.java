@@ -11,12 +11,13 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The tables of the two pages that list the metrics. */
+/** The tables of the page that lists the metrics. */
 final class MetricsPage {
 
-    static final Path LIBRARY = Path.of("../../docs/reference/library-metrics.md");
-    static final Path SHOP = Path.of("../../docs/reference/metrics.md");
+    static final String LIBRARY = "Metrics of the library";
+    static final String SHOP = "Metrics of the shop";
 
+    private static final Path PAGE = Path.of("../../docs/reference/metrics.md");
     private static final Pattern ONLY_AT = Pattern.compile("(?m)^\\| ([a-z][a-z, -]*) \\| (`warren_.*) \\|$");
     private static final Pattern NAME = Pattern.compile("`(\\w+)`( †)?");
 
@@ -40,30 +41,37 @@ final class MetricsPage {
         return new MetricsPage(rows);
     }
 
-    static MetricsPage read(Path page) throws IOException {
-        String shop = Files.readString(SHOP);
+    static MetricsPage read(String heading) throws IOException {
+        String shop = section(SHOP);
         var rows = new ArrayList<Row>();
-        for (String line : Files.readAllLines(page)) {
+        for (String line : section(heading).lines().toList()) {
             String[] cells = line.split(" *\\| *", -1);
-            if (line.startsWith("| `")) {
+            if (line.startsWith("| `warren_")) {
                 var name = NAME.matcher(cells[1]);
                 if (!name.matches()) {
-                    throw new IllegalStateException(page + " has a row without a metric: " + line);
+                    throw new IllegalStateException(heading + " has a row without a metric: " + line);
                 }
                 var labels = NAME.matcher(cells[2])
                         .results()
                         .map(label -> label.group(1))
                         .collect(Collectors.toSet());
-                String at = page.equals(SHOP) ? cells[4] : servicesOf(name.group(1), shop);
+                String at = heading.equals(SHOP) ? cells[4] : servicesOf(name.group(1), shop);
                 rows.add(new Row(name.group(1), name.group(2) == null, labels, at));
             }
         }
         return new MetricsPage(rows);
     }
 
-    /** All services have a metric of the library, unless the shop's page names it by its name or with a wildcard. */
-    private static String servicesOf(String metric, String shopPage) {
-        return ONLY_AT.matcher(shopPage)
+    private static String section(String heading) throws IOException {
+        return Arrays.stream(Files.readString(PAGE).split("(?m)^## ", -1))
+                .filter(it -> it.startsWith(heading + "\n"))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException(PAGE + " has no section " + heading));
+    }
+
+    /** All services have a metric of the library, unless the shop's section names it by its name or with a wildcard. */
+    private static String servicesOf(String metric, String shopSection) {
+        return ONLY_AT.matcher(shopSection)
                 .results()
                 .filter(row -> metric.matches(
                         row.group(2).replace("`", "").replace("*", ".*").replace(", ", "|")))

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Compares the pages with the source, which also has the metrics that no service of the shop reports. */
+/** Compares the page with the source, which also has the metrics that no service of the shop reports. */
 @Tag("slow")
 class MetricsPageTest {
 
@@ -23,7 +23,7 @@ class MetricsPageTest {
     private static final Pattern LABEL = Pattern.compile("\"(\\w+)\",");
 
     @Test
-    void each_page_lists_the_metrics_of_its_modules_with_their_labels() throws IOException {
+    void each_section_lists_the_metrics_of_its_modules_with_their_labels() throws IOException {
         var ofLibrary = new TreeSet<String>();
         var ofShop = new TreeSet<String>();
         for (Path file : Sources.ofProduct()) {
@@ -38,7 +38,7 @@ class MetricsPageTest {
     }
 
     @Test
-    void a_library_metric_belongs_to_every_service_unless_the_shops_page_names_some() throws IOException {
+    void a_library_metric_belongs_to_every_service_unless_the_shops_section_names_some() throws IOException {
         var page = MetricsPage.read();
 
         assertThat(page.requiredOf("payment-service"))
@@ -46,8 +46,8 @@ class MetricsPageTest {
         assertThat(page.allowedTo("user-service")).doesNotContain("warren_effects_pending", "warren_sagas_parked");
     }
 
-    private static Set<String> listedIn(Path file) throws IOException {
-        var page = MetricsPage.read(file);
+    private static Set<String> listedIn(String section) throws IOException {
+        var page = MetricsPage.read(section);
         return page.all().stream()
                 .map(metric -> metric + new TreeSet<>(page.labelsOf(metric)))
                 .collect(Collectors.toSet());
